@@ -61,12 +61,13 @@
     <archunit.version>1.5.1</archunit.version>
     <jmh.version>1.37</jmh.version>
 
-    <!-- The folder of the corpora: files from other projects. If it is empty, their tests are skipped. -->
-    <suil.corpora/>
-    <!-- The hosts.json that the nodes script of suil-testkit writes. If it is empty, tests on real nodes are
-         skipped. -->
-    <suil.nodes/>
+    <!-- The tags of the tests that run after packaging. dev.suil.testing.Tier describes them. -->
+    <suil.tags>verify &amp; !(ci | subject | long)</suil.tags>
+    <!-- Lists the tests that ran, and those that were skipped. -->
+    <suil.record>${maven.multiModuleProjectDirectory}/target/tests</suil.record>
     <suil.forks>2</suil.forks>
+    <!-- Most tests are short, so the optimizing compiler costs more than it saves. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
   </properties>
 
   <dependencyManagement>
@@ -82,6 +83,13 @@
         <groupId>dev.suil</groupId>
         <artifactId>suil-core</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.suil</groupId>
+        <artifactId>suil-core</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
       </dependency>
       <dependency>
         <groupId>dev.suil</groupId>
@@ -210,6 +218,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
@@ -262,12 +275,12 @@
           <version>3.6.1</version>
           <configuration>
             <forkCount>${suil.forks}</forkCount>
-            <!-- Most tests are short, so the optimizing compiler costs more than it saves. -->
-            <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+            <!-- A test that -Dtest names is in one module only. suil-cli checks that some module had it. -->
+            <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <systemPropertyVariables>
               <jqwik.database>${project.build.directory}/jqwik-${surefire.forkNumber}</jqwik.database>
-              <suil.corpora>${suil.corpora}</suil.corpora>
-              <suil.nodes>${suil.nodes}</suil.nodes>
+              <jqwik.reporting.onlyfailures>true</jqwik.reporting.onlyfailures>
+              <suil.record>${suil.record}</suil.record>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -286,6 +299,27 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <artifactId>maven-clean-plugin</artifactId>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <id>test-record</id>
+            <phase>initialize</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}/tests</directory>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <!-- The published POM has dependencies with versions, and no settings of this build. -->
         <groupId>org.codehaus.mojo</groupId>
@@ -384,60 +418,93 @@
       </build>
     </profile>
     <profile>
-      <!-- Active unless -Dtest names tests, or -P-brief is given: skips the few slow tests that take longest. -->
-      <id>brief</id>
+      <!-- Active unless -Dtest names tests: those run in 'mvn test', whatever their tier. -->
+      <id>tiers</id>
       <activation>
         <property>
           <name>!test</name>
-        </property>
-      </activation>
-      <properties>
-        <excludedGroups>lengthy</excludedGroups>
-      </properties>
-    </profile>
-    <profile>
-      <!-- -Dquick: skips slow tests and tests that start other programs, tries fewer random inputs, and tunes the
-           JVM for short runs. -->
-      <id>quick</id>
-      <activation>
-        <property>
-          <name>quick</name>
         </property>
       </activation>
       <build>
         <plugins>
           <plugin>
             <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <excludedGroups>slow</excludedGroups>
-              <systemPropertyVariables>
-                <jqwik.tries.default>100</jqwik.tries.default>
-              </systemPropertyVariables>
-            </configuration>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <configuration>
+                  <excludedGroups>any()</excludedGroups>
+                  <systemPropertyVariables>
+                    <!-- Java then starts no process, and quotes this text in its error. -->
+                    <jdk.lang.Process.launchMechanism>'a test that starts a process needs @Tag(Tier.VERIFY)'</jdk.lang.Process.launchMechanism>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+              <execution>
+                <id>tagged</id>
+                <phase>integration-test</phase>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <groups>${suil.tags}</groups>
+                  <excludedGroups>none()</excludedGroups>
+                  <reportsDirectory>${project.build.directory}/surefire-reports/tagged</reportsDirectory>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>
     </profile>
     <profile>
-      <!-- Tests on real hosts share them, so they run one after the other. -->
-      <id>hosts</id>
+      <!-- -Dgroups chooses the tests of 'mvn verify' by their tags. -->
+      <id>groups</id>
       <activation>
         <property>
-          <name>suil.nodes</name>
+          <name>groups</name>
         </property>
       </activation>
       <properties>
-        <suil.forks>1</suil.forks>
+        <suil.tags>${groups}</suil.tags>
       </properties>
     </profile>
     <profile>
-      <!-- Active unless -Dquick: slow steps that are not needed during development. -->
+      <!-- -Pcoverage: measures what the tests execute. suil-cli writes one report for all modules. -->
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.16</version>
+            <configuration>
+              <includes>
+                <include>dev/suil/**</include>
+              </includes>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Active unless -Dquick: 'mvn verify' checks the format, and runs Error Prone and NullAway. -->
       <id>checks</id>
       <activation>
         <property>
           <name>!quick</name>
         </property>
       </activation>
+      <properties>
+        <suil.errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepOpt:NullAway:OnlyNullMarked=true -Xep:MissingSummary:OFF -Xep:InvalidBlockTag:OFF -Xep:StringSplitter:OFF -Xep:EffectivelyPrivate:OFF -Xep:OperatorPrecedence:OFF -Xep:ArrayRecordComponent:OFF -Xep:UnusedVariable:WARN</suil.errorprone>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -457,14 +524,13 @@
                 <goals>
                   <goal>check</goal>
                 </goals>
-                <phase>process-sources</phase>
+                <phase>pre-integration-test</phase>
               </execution>
             </executions>
           </plugin>
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <fork>true</fork>
               <annotationProcessorPaths combine.children="append">
                 <path>
                   <groupId>com.google.errorprone</groupId>
@@ -477,25 +543,47 @@
                   <version>${nullaway.version}</version>
                 </path>
               </annotationProcessorPaths>
-              <compilerArgs combine.children="append">
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xlint:all,-processing,-serial,-options</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/jmh_generated/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:MissingSummary:OFF -Xep:InvalidBlockTag:OFF -Xep:StringSplitter:OFF -Xep:EffectivelyPrivate:OFF -Xep:OperatorPrecedence:OFF -Xep:ArrayRecordComponent:OFF -Xep:UnusedVariable:WARN</arg>
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
-                <arg>-J-XX:+UseSerialGC</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-              </compilerArgs>
             </configuration>
+            <!-- The linters compile into folders of their own, so 'mvn test' does not wait for them. The goal 'compile'
+                 would make such a folder the module's artifact. .mvn/jvm.config gives them access to the compiler. -->
+            <executions>
+              <execution>
+                <id>lint-main</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>testCompile</goal>
+                </goals>
+                <configuration>
+                  <compileSourceRoots>${project.build.sourceDirectory}</compileSourceRoots>
+                  <outputDirectory>${project.build.directory}/lint-main</outputDirectory>
+                  <generatedTestSourcesDirectory>${project.build.directory}/lint-generated</generatedTestSourcesDirectory>
+                  <compilerArgs>
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>-Xlint:all,-processing,-serial,-options</arg>
+                    <arg>${suil.errorprone} -Xep:NullAway:ERROR</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>lint-test</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>testCompile</goal>
+                </goals>
+                <configuration>
+                  <compileSourceRoots>${project.build.testSourceDirectory}</compileSourceRoots>
+                  <outputDirectory>${project.build.directory}/lint-test</outputDirectory>
+                  <generatedTestSourcesDirectory>${project.build.directory}/lint-generated</generatedTestSourcesDirectory>
+                  <compilerArgs>
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>-Xlint:all,-processing,-serial,-options</arg>
+                    <arg>${suil.errorprone} -Xep:NullAway:OFF</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>

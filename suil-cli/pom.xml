@@ -23,7 +23,16 @@
   <dependencies>
     <dependency>
       <groupId>dev.suil</groupId>
+      <artifactId>suil-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.suil</groupId>
       <artifactId>suil-ssh</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.suil</groupId>
+      <artifactId>suil-core</artifactId>
+      <type>test-jar</type>
     </dependency>
     <dependency>
       <groupId>dev.suil</groupId>
@@ -158,6 +167,72 @@
     </plugins>
   </build>
   <profiles>
+    <profile>
+      <!-- This module is the last, so it knows whether -Dtest ran anything. -->
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <version>3.6.2</version>
+            <executions>
+              <execution>
+                <phase>test</phase>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireFilesExist>
+                      <files>
+                        <file>${suil.record}/ran</file>
+                      </files>
+                      <message>-Dtest=${test} ran no test. Check the name. If the test was skipped, ${suil.record}/skipped says why.</message>
+                    </requireFilesExist>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <configuration>
+              <includeCurrentProject>true</includeCurrentProject>
+              <outputDirectory>${project.basedir}/../target/coverage</outputDirectory>
+            </configuration>
+            <executions>
+              <execution>
+                <id>after-test</id>
+                <phase>test</phase>
+                <goals>
+                  <goal>report-aggregate</goal>
+                </goals>
+              </execution>
+              <execution>
+                <id>after-verify</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>report-aggregate</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- Adds a small Java to the tar.gz, for machines without one. -->
       <id>runtime</id>

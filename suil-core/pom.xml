@@ -92,6 +92,22 @@
             </manifestEntries>
           </archive>
         </configuration>
+        <executions>
+          <execution>
+            <!-- What the tests of all modules share. The others depend on this jar even if no test is compiled. -->
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <skip>false</skip>
+              <archive combine.self="override"/>
+              <includes>
+                <include>dev/suil/testing/**</include>
+                <include>META-INF/services/**</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -131,7 +147,7 @@
       </build>
     </profile>
     <profile>
-      <!-- mvn -pl suil-core -Pmutation,-checks test-compile: counts the faults in merging, lookups and phases that the
+      <!-- mvn -pl suil-core -Pmutation test-compile: counts the faults in merging, lookups and phases that the
            properties catch. The report is in target/pit-reports. -->
       <id>mutation</id>
       <build>
@@ -164,6 +180,7 @@
                 <arg>-XX:TieredStopAtLevel=1</arg>
                 <arg>-XX:+UseSerialGC</arg>
                 <arg>-Xmx512m</arg>
+                <arg>-Djqwik.reporting.onlyfailures=true</arg>
                 <arg>-Djqwik.shrinking.default=OFF</arg>
                 <!-- No record of failures, so that every mutant gets the same cases. -->
                 <arg>-Djqwik.database=</arg>

@@ -17,6 +17,11 @@
       <artifactId>suil-core</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.suil</groupId>
+      <artifactId>suil-core</artifactId>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
       <groupId>org.apache.sshd</groupId>
       <artifactId>sshd-core</artifactId>
     </dependency>

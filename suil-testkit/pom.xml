@@ -17,6 +17,11 @@
       <artifactId>suil-ssh</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.suil</groupId>
+      <artifactId>suil-core</artifactId>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>provided</scope>
@@ -50,6 +55,15 @@
 
   <build>
     <plugins>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <!-- Generated layers have too many edge cases to try them all before anything random. -->
+            <jqwik.edgecases.default>NONE</jqwik.edgecases.default>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>

@@ -2,6 +2,7 @@ package dev.suil;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.testing.Tier;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The first program in {@code docs/embedding.md} works with only suil-core and its dependencies. */
-@Tag("slow")
+@Tag(Tier.VERIFY)
 class EmbeddingTest {
 
     private static final Path ROOT = Path.of("..");

@@ -2,15 +2,15 @@ package dev.suil;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.suil.internal.host.LinuxTools;
 import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.secret.Recipients;
 import dev.suil.plan.NodePlan;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Plans a host using only a shell. */
-@Tag("slow")
+@Tag(Tier.VERIFY)
+@Needs(linux = true)
 final class ShellPlanTest {
 
     @TempDir
@@ -34,7 +35,6 @@ final class ShellPlanTest {
 
     @BeforeEach
     void oneHost() throws IOException {
-        assumeTrue(LinuxTools.canApply(), "needs Linux with flock");
         root = Files.createDirectory(folder.resolve("root"));
         workspace = new WorkspaceFolder(folder.resolve("workspace"))
                 .file("data/common.yaml", "")

@@ -11,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
@@ -22,7 +21,7 @@ import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /** Checks which packages may depend on each other. {@code docs/architecture.md} explains why. */
-@AnalyzeClasses(packages = "dev.suil", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "dev.suil", importOptions = MainClasses.class)
 final class ArchitectureTest {
 
     private static final String NIXOS = "dev\\.suil\\.internal\\..*\\.(Nixos|BuiltSystem).*";

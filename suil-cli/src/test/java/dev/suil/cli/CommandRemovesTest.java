@@ -2,13 +2,16 @@ package dev.suil.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A command with {@code removes} runs only while that path exists. */
+@Tag(Tier.VERIFY)
 final class CommandRemovesTest extends PruningHost {
 
     private static String cleaning(String more) {

@@ -6,6 +6,7 @@ import dev.suil.cli.process.ExitCode;
 import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.secret.Recipients;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag(Tier.VERIFY)
 final class EditCommandTest {
 
     private static final FileTime LONG_AGO = FileTime.fromMillis(1_000_000_000_000L);
@@ -138,7 +140,7 @@ final class EditCommandTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag(Tier.VERIFY)
     void nextEditAndSecretsCheckReportPlainTextLeftByAKilledEdit() throws Exception {
         Path opened = scratch.resolve("home/path");
         Files.createDirectories(scratch.resolve("home"));

@@ -2,6 +2,8 @@ package dev.suil.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import dev.suil.testkit.TestWorkspace;
 import java.io.File;
 import java.io.IOException;
@@ -20,8 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the start script with a real Java, while every folder that suil uses has a space in its path. */
-@Tag("slow")
-@Tag("lengthy")
+@Tag(Tier.SUBJECT)
+@Tag(Subject.DOCUMENTS)
 final class FoldersWithSpacesTest {
 
     @Test

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.secret.Recipients;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import dev.suil.testkit.ssh.EmbeddedNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Text that a host reports is always shown as plain text: on a terminal, in a CI log, on a page and in a file. */
-@Tag("slow")
+@Tag(Tier.CI)
+@Tag(Subject.SECURITY)
 final class HostileTextTest {
 
     private static final String PASSWORD = "correct-horse-battery";

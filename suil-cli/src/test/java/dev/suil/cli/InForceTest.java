@@ -3,6 +3,8 @@ package dev.suil.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import dev.suil.testkit.ssh.EmbeddedNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,8 +21,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Assertions, risks and originals, on a host that is a folder. Its service runs with the file {@code running}: a copy of
  * {@code override} if that exists, or else of {@code conf}.
  */
-@Tag("slow")
-@Tag("lengthy")
+@Tag(Tier.SUBJECT)
+@Tag(Subject.FAILURES)
 final class InForceTest {
 
     private static final String SERVICE = """

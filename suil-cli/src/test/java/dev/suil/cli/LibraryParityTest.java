@@ -20,12 +20,14 @@ import dev.suil.ssh.GitModules;
 import dev.suil.ssh.HostImport;
 import dev.suil.ssh.RenderedTemplate;
 import dev.suil.ssh.RunSettings;
+import dev.suil.testing.Tier;
 import dev.suil.testkit.TestWorkspace;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -109,6 +111,7 @@ final class LibraryParityTest {
     }
 
     @Test
+    @Tag(Tier.VERIFY)
     void programUpdatesAndInstallsItsGitModules() {
         Repository repository = Repository.in(scratch.resolve("repository"));
         for (int version = 1; version <= 2; version++) {

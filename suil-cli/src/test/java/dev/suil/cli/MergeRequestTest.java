@@ -1,7 +1,6 @@
 package dev.suil.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -12,6 +11,9 @@ import dev.suil.cli.documents.FollowedPage;
 import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.secret.Recipients;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import dev.suil.testkit.ssh.EmbeddedNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +29,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the review workflow: saving, printing and applying plans, and showing problems at their source lines. */
-@Tag("slow")
+@Tag(Tier.CI)
+@Tag(Subject.DOCUMENTS)
 final class MergeRequestTest {
 
     private static final Path SCHEMA = Path.of("../docs/schemas/plan.schema.json");
@@ -113,8 +116,8 @@ final class MergeRequestTest {
     }
 
     @Test
+    @Needs(programs = "git")
     void driftScriptCanPullWhenFactsAreAlreadySavedLocally() throws IOException {
-        assumeTrue(suil().shell("git --version").exit() == 0, "git is not installed");
         FollowedPage recipe = FollowedPage.of(Path.of("../docs/cookbook.md")).section("Report drift at night");
         write("drift.sh", recipe.code("sh"));
         write(".gitignore", "/.runs/\n/facts/*/*\n!/facts/*/suil.yaml\n");

@@ -1,9 +1,11 @@
 package dev.suil.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.internal.secret.Age;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import dev.suil.testkit.TestWorkspace;
 import dev.suil.testkit.ssh.EmbeddedNode;
 import java.io.IOException;
@@ -30,8 +32,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Makes typical mistakes. Each message must say what is wrong, where, and what to do, and the next run must work after
  * the test has followed that advice. {@code mistakes.txt} lists the mistakes in commands and files.
  */
-@Tag("slow")
-@Tag("lengthy")
+@Tag(Tier.SUBJECT)
+@Tag(Subject.DOCUMENTS)
 final class MistakesTest {
     private static final String NODE = "web-01.example.com";
     private static final String APPLY = "suil apply --all --confirm";
@@ -188,8 +190,8 @@ final class MistakesTest {
     }
 
     @Test
+    @Needs(programs = "ssh-agent")
     void expiredAgentKeysGetAnSshAddHint() throws Exception {
-        assumeTrue(Files.isExecutable(Path.of("/usr/bin/ssh-agent")), "ssh-agent is not installed");
         String socket = folder.resolve("agent").toString();
         Process agent = new ProcessBuilder("ssh-agent", "-D", "-a", socket).start();
         try {

@@ -1,9 +1,9 @@
 package dev.suil.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.suil.internal.host.LinuxTools;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,14 +13,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** In each of these, a file is missing from the declarations, and pruning must leave it. */
-@Tag("slow")
+@Tag(Tier.VERIFY)
 final class PruningDoubtsTest extends PruningHost {
 
     private static final String FILE = "{file: HOST/a, content: a}";
 
     @AfterEach
+    @Needs(linux = true, programs = "git")
     void fileIsStillThere() {
-        assumeTrue(LinuxTools.canApply(), "needs Linux with flock");
         assertThat(host.resolve("a")).hasContent("a");
     }
 
@@ -128,7 +128,7 @@ final class PruningDoubtsTest extends PruningHost {
 
     @Test
     void checkoutWithoutTheCommit() throws Exception {
-        assumeTrue(git("init -q"));
+        assertThat(git("init -q")).isTrue();
         resources();
         git("add data modules; git commit -qm one");
         resources(FILE);

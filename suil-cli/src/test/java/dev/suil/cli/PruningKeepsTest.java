@@ -2,6 +2,7 @@ package dev.suil.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What pruning leaves in place, because data or a limit of access depends on it. */
-@Tag("slow")
+@Tag(Tier.VERIFY)
 final class PruningKeepsTest extends PruningHost {
 
     @Test

@@ -3,13 +3,16 @@ package dev.suil.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.secret.Age;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A secret that suil wrote goes with its declaration, or the plan says that it stays. */
+@Tag(Tier.VERIFY)
 final class PruningSecretsTest extends PruningHost {
 
     private static final String CONF = "{file: HOST/conf, content: '{{ secret }}'}";

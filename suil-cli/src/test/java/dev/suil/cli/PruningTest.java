@@ -2,6 +2,7 @@ package dev.suil.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What becomes of things that leave the data. */
-@Tag("slow")
+@Tag(Tier.VERIFY)
 final class PruningTest extends PruningHost {
 
     @Test

@@ -9,9 +9,9 @@ import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaMember;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaType;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
+import dev.suil.testing.Expected;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Checks the API for programs that embed suil. */
-@AnalyzeClasses(packages = "dev.suil", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "dev.suil", importOptions = MainClasses.class)
 final class PublicApiTest {
 
     private static final Path DUMP = Path.of("src/test/resources/public-api.txt");
@@ -58,16 +58,16 @@ final class PublicApiTest {
 
     /**
      * Compares the API with a file, so that every change is visible in a diff. After an intended change, regenerate the
-     * file with {@code -Dtest=PublicApiTest -Dsuil.api=write}.
+     * file with {@code -Dtest=PublicApiTest -Dsuil.rewrite}.
      */
     @ArchTest
     static void apiMatchesTheRecordedFile(JavaClasses classes) throws IOException {
         String now = api(classes).map(PublicApiTest::describe).collect(Collectors.joining("\n"));
-        if ("write".equals(System.getProperty("suil.api"))) {
+        if (Expected.REWRITE) {
             Files.writeString(DUMP, now);
         }
         assertThat(now)
-                .as("the public API; if the change is meant, write %s with -Dtest=PublicApiTest -Dsuil.api=write", DUMP)
+                .as("the public API; if the change is meant, write %s with -Dtest=PublicApiTest -Dsuil.rewrite", DUMP)
                 .isEqualTo(Files.readString(DUMP));
     }
 

@@ -8,6 +8,8 @@ import dev.suil.internal.secret.Identities;
 import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.secret.files.SecretFile;
 import dev.suil.internal.secret.files.SecretFiles;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,8 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code suil rekey} on 500 secrets in 100 files and kills it at random moments. */
-@Tag("slow")
-@Tag("lengthy")
+@Tag(Tier.SUBJECT)
+@Tag(Subject.SECURITY)
 final class RekeyKilledTest {
 
     private static final int FILES = 100;

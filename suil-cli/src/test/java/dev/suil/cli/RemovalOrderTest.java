@@ -2,6 +2,7 @@ package dev.suil.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** When pruning removes a thing, and what comes back if the apply fails. */
-@Tag("slow")
+@Tag(Tier.VERIFY)
 final class RemovalOrderTest extends PruningHost {
 
     private static final String FAILS = "{command: 'false', creates: HOST/never}";

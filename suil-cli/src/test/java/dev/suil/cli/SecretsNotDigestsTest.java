@@ -3,11 +3,14 @@ package dev.suil.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.secret.Age;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A host never gets the digest of a secret in place of its plain text. */
+@Tag(Tier.VERIFY)
 final class SecretsNotDigestsTest extends PruningHost {
 
     private String encrypted;

@@ -2,6 +2,8 @@ package dev.suil.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import dev.suil.testkit.TestWorkspace;
 import dev.suil.testkit.ssh.EmbeddedNode;
 import java.io.IOException;
@@ -20,7 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three processes share a run. Each has its own checkout. Then their records are merged. */
-@Tag("slow")
+@Tag(Tier.CI)
+@Tag(Subject.APPLY)
 final class ShardsTest {
 
     private static final int NODES = 10;

@@ -2,12 +2,15 @@ package dev.suil.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.testing.Tier;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What Git leaves in a {@code source} folder does not reach a host. */
+@Tag(Tier.VERIFY)
 final class SourceFolderTest extends PruningHost {
 
     @Test

@@ -3,6 +3,7 @@ package dev.suil.cli;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the start script with a fake Java that only reports how it was started. */
-@Tag("slow")
+@Tag(Tier.VERIFY)
 final class StartScriptTest {
 
     @TempDir

@@ -3,15 +3,18 @@ package dev.suil.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.secret.Age;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The title of an item is shown beside its resource, and has no other effect. */
+@Tag(Tier.VERIFY)
 final class TitlesTest extends PruningHost {
 
     private static final String GREETING = "{file: HOST/motd, content: hi, title: 'Greet {{ node.name }}'}";

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.internal.host.LinuxTools;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import dev.suil.testkit.TestWorkspace;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,7 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a machine that cannot be a host. It is simulated: Java reports another OS, or {@code flock} is hidden. */
-@Tag("slow")
+@Tag(Tier.CI)
+@Tag(Subject.DOCUMENTS)
 final class WithoutLinuxTest {
 
     private static final String MAC = "JAVA_TOOL_OPTIONS='-Dos.name=\"Mac OS X\"' ";

@@ -2,6 +2,7 @@ package dev.suil.problem;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.testing.Expected;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/reference/problems.md} has the comments of {@link ProblemCode}. {@code -Dsuil.reference=write} writes it. */
+/** {@code docs/reference/problems.md} has the comments of {@link ProblemCode}. {@code -Dsuil.rewrite} writes it. */
 final class ProblemsPageTest {
 
     private static final Path SOURCE = Path.of("src/main/java/dev/suil/problem/ProblemCode.java");
@@ -39,10 +40,10 @@ final class ProblemsPageTest {
             text.append("| `" + code.id() + "` | " + comment.replaceFirst("\\. ", ". | ") + " |\n");
         }
 
-        if ("write".equals(System.getProperty("suil.reference"))) {
+        if (Expected.REWRITE) {
             Files.writeString(PAGE, text);
         }
-        assertThat(PAGE).as("-Dsuil.reference=write updates it").hasContent(text.toString());
+        assertThat(PAGE).as(Expected.HINT).hasContent(text.toString());
     }
 
     /** The comment as one line of Markdown; empty if there is none. */

@@ -3,6 +3,7 @@ package dev.suil.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.suil.testing.Tier;
 import dev.suil.testkit.ssh.EmbeddedNode;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,6 +15,7 @@ import java.util.Objects;
 import java.util.jar.JarOutputStream;
 import java.util.zip.ZipEntry;
 import org.example.Greeting;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,6 +53,7 @@ class ModuleTestTest {
     }
 
     @Test
+    @Tag(Tier.VERIFY)
     void aModuleOnTheClassPathNeedsNoJar(@TempDir Path folder) throws IOException {
         Path module = greeting(folder);
 
@@ -95,6 +98,7 @@ class ModuleTestTest {
     }
 
     @Test
+    @Tag(Tier.VERIFY)
     void moduleMustBeIdempotentOnANode() throws IOException {
         try (EmbeddedNode node = EmbeddedNode.start()) {
             String root = "  root: " + node.root();

@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
  * @param env settings for the command
  * @param arguments the arguments of the command, without {@code suil}
  * @param exit the expected exit code
+ * @param startsProcess whether the command runs another program, such as ssh
  * @param files the workspace, by path
  * @param wants the expected results, by kind: {@code json}, {@code problems}, {@code text}, {@code files}
  */
@@ -27,6 +28,7 @@ record Case(
         Map<String, String> env,
         List<String> arguments,
         int exit,
+        boolean startsProcess,
         Map<String, byte[]> files,
         Map<String, String> wants) {
 
@@ -38,6 +40,7 @@ record Case(
         Map<String, String> env = new LinkedHashMap<>();
         List<String> arguments = List.of();
         int exit = 0;
+        boolean startsProcess = false;
         int at = 1;
         for (; at < lines.size() && !SECTION.matcher(lines.get(at)).matches(); at++) {
             String line = lines.get(at);
@@ -46,6 +49,8 @@ record Case(
                 env.put(line.substring(4, equals), line.substring(equals + 1));
             } else if (line.startsWith("$ suil")) {
                 arguments = words(line.substring(6));
+            } else if (line.equals("starts a process")) {
+                startsProcess = true;
             } else if (line.startsWith("exit ")) {
                 exit = Integer.parseInt(line.substring(5));
             } else {
@@ -69,7 +74,7 @@ record Case(
                 files.put(section.group(2), text.toString().getBytes(StandardCharsets.UTF_8));
             }
         }
-        return new Case(lines.get(0), env, arguments, exit, files, wants);
+        return new Case(lines.get(0), env, arguments, exit, startsProcess, files, wants);
     }
 
     /** Splits a line at spaces. Text in single quotes is not split; the quotes can be a part of a word. */

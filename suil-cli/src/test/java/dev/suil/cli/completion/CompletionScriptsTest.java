@@ -1,16 +1,16 @@
 package dev.suil.cli.completion;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.cli.SuilCommand;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the completion scripts in their shells. A fake suil returns canned responses and records the queries. */
-@Tag("slow")
+@Tag(Tier.VERIFY)
 final class CompletionScriptsTest {
 
     @TempDir
@@ -82,8 +82,8 @@ final class CompletionScriptsTest {
     }
 
     @Test
+    @Needs(programs = "zsh")
     void completionWorksInZsh() throws Exception {
-        assumeTrue(isInstalled("zsh"), "zsh is not installed");
         answers("apply\tShow it.\nlabel.");
         String driver =
                 "compdef() { :; }; source ./script.zsh; compadd() { print -r -- compadd \"$@\" : ${(P)@[-1]} }; "
@@ -96,8 +96,8 @@ final class CompletionScriptsTest {
     }
 
     @Test
+    @Needs(programs = "fish")
     void completionWorksInFish() throws Exception {
-        assumeTrue(isInstalled("fish"), "fish is not installed");
         answers("apply\tShow it.\nautoupdate\tMove versions.");
         assertThat(shell("fish", "-N", "-c", "source ./script.fish; complete -C 'suil -C x a'"))
                 .isEqualTo("apply\tShow it.\nautoupdate\tMove versions.\n");
@@ -122,10 +122,5 @@ final class CompletionScriptsTest {
         String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(printed).isZero();
         return printed;
-    }
-
-    private static boolean isInstalled(String program) {
-        return Stream.of(System.getenv("PATH").split(":"))
-                .anyMatch(place -> Files.isExecutable(Path.of(place, program)));
     }
 }

@@ -1,11 +1,11 @@
 package dev.suil.cli.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.cli.SuilCommand;
 import dev.suil.cli.process.ExitCode;
-import dev.suil.internal.host.LinuxTools;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -17,9 +17,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag(Tier.VERIFY)
 final class DemoTest {
 
     /** Folders outside the demo where a host, or suil on a host, stores files. */
@@ -30,8 +32,8 @@ final class DemoTest {
     private Path folder = Path.of("");
 
     @Test
+    @Needs(linux = true)
     void demoAppliesThenConvergesThenAppliesAChangeAndCleansUp() throws IOException {
-        assumeTrue(LinuxTools.canApply(), "needs Linux with flock");
         Map<Path, String> before = outside();
 
         SuilCommand.Result result = SuilCommand.in(folder, folder).run("demo");

@@ -2,6 +2,10 @@ package dev.suil.cli.documents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.testing.HostNetwork;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,13 +18,16 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the documented commands that build, test or measure suil, in a copy of the project. */
-@EnabledIfSystemProperty(named = "suil.builds", matches = ".+", disabledReason = "'.ci/run long documents' runs it")
+@Tag(Tier.LONG)
+@Tag(Subject.DOCUMENTS)
+@Needs(
+        root = true,
+        programs = {"ansible", "gpg", "hiera", "jq", "mvn", "octocatalog-diff", "puppet", "/usr/bin/time"})
 final class BuildCommandsTest {
 
     private static final Pattern COMMAND =
@@ -38,9 +45,11 @@ final class BuildCommandsTest {
         Files.createDirectories(scratch.resolve("suil/.mvn"));
         Files.write(
                 scratch.resolve("suil/.mvn/maven.config"),
-                List.of("-B", "-Dmaven.repo.local=" + System.getProperty("suil.builds"), "-Dsuil.fuzz.count=200"));
+                List.of("-B", "-Dmaven.repo.local=" + scratch.resolve("m2"), "-Dsuil.fuzz.count=200"));
         run("""
                 tar -C '%s' --exclude=.git --exclude=target -cf - . | tar -xf -
+                cp -al ~/.m2/repository ../m2 2>/dev/null || cp -aT ~/.m2/repository ../m2
+                rm -rf ../m2/dev/suil
                 mkdir -m 700 "$GNUPGHOME"
                 gpg --batch --passphrase '' --quick-generate-key release@example.com ed25519
                 """.formatted(Path.of("..").toAbsolutePath()));
@@ -48,7 +57,7 @@ final class BuildCommandsTest {
 
     @AfterAll
     static void stopAgent() throws IOException {
-        run("gpgconf --kill gpg-agent");
+        run("gpgconf --kill gpg-agent; suil-testkit/nodes/nodes down");
     }
 
     @TestFactory
@@ -61,21 +70,11 @@ final class BuildCommandsTest {
         return Stream.concat(builds, Stream.of(DynamicTest.dynamicTest("benchmarks", BuildCommandsTest::measure)));
     }
 
-    @Test
-    void ciSectionsExist() throws IOException {
-        String script = Pages.text(Path.of("../.ci/run"));
-
-        assertThat(commands().filter(command -> command.startsWith(".ci/run long ")))
-                .map(command -> command.replaceAll("\\.ci/run long |'", ""))
-                .isNotEmpty()
-                .allSatisfy(name -> assertThat(script).containsPattern("\n  section '[^']*" + name));
-    }
-
     private static void build(String command) throws IOException {
         String printed = run(command.replace("CORPORA", "'" + System.getProperty("suil.corpora", "") + "'")
                 .replace("FILE", "suil-cli/target/*.deb"));
 
-        if (command.matches("(?s).* (test|verify)\\b.*")) {
+        if (command.matches("(?s).* (test|verify)( .*)?")) {
             assertThat(printed).containsPattern("Tests run: [1-9]");
         }
     }
@@ -98,7 +97,7 @@ final class BuildCommandsTest {
                         script.lines().filter(line -> line.startsWith("pair ")).toList());
     }
 
-    private static Stream<String> commands() throws IOException {
+    static Stream<String> commands() throws IOException {
         return Pages.all().stream()
                 .filter(page -> !page.endsWith("performance.md"))
                 .map(Pages::text)
@@ -117,6 +116,7 @@ final class BuildCommandsTest {
                 .redirectInput(Path.of("/dev/null").toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
+        bash.environment().putAll(HostNetwork.own().environment());
         bash.environment().put("GNUPGHOME", scratch.resolve("gnupg").toString());
         int exit = bash.start().onExit().join().exitValue();
         String printed = new String(Files.readAllBytes(log), StandardCharsets.UTF_8);

@@ -1,10 +1,12 @@
 package dev.suil.cli.documents;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.cli.SuilCommand;
 import dev.suil.cli.command.Commands;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,8 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the commands in the text of the documentation, outside the examples that other tests follow. */
-@Tag("slow")
-@Tag("lengthy")
+@Tag(Tier.SUBJECT)
+@Tag(Subject.DOCUMENTS)
 final class CommandsInDocumentsTest {
 
     private static final Pattern INDENTED = Pattern.compile("(?m)^    (suil [^\\[\n][^\n]*?)(?:  [^\n]*)?$");
@@ -94,6 +96,7 @@ final class CommandsInDocumentsTest {
 
     @ParameterizedTest
     @MethodSource("inSentences")
+    @Needs(programs = "zsh")
     void inlineCommandWorks(String line) throws Exception {
         ExampleWorld.assumeCanRun(line);
         String script = line;
@@ -101,7 +104,6 @@ final class CommandsInDocumentsTest {
             script = script.replaceAll(value[0], value[1]);
         }
         if (line.contains("zsh")) {
-            assumeTrue(SuilCommand.in(scratch, scratch).shell("command -v zsh").exit() == 0, "zsh is not installed");
             script = "zsh -ec 'autoload compinit; compinit -u; " + script + "'";
         }
         try (ExampleWorld world = ExampleWorld.in(scratch)) {

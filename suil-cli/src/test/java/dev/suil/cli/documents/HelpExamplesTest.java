@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.suil.cli.SuilCommand;
 import dev.suil.cli.arguments.Definition.Example;
 import dev.suil.cli.command.Commands;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -15,8 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs every example in each command's help, in a workspace whose last runs failed. */
-@Tag("slow")
-@Tag("lengthy")
+@Tag(Tier.SUBJECT)
+@Tag(Subject.DOCUMENTS)
 final class HelpExamplesTest {
 
     @TempDir

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.suil.cli.Main;
 import dev.suil.cli.SuilCommand;
 import dev.suil.cli.process.ProcessContext;
+import dev.suil.testing.Expected;
+import dev.suil.testing.Tier;
 import dev.suil.testkit.TestWorkspace;
 import dev.suil.testkit.ssh.EmbeddedNode;
 import java.io.ByteArrayOutputStream;
@@ -21,8 +23,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Draws the README screenshot from suil's output. {@code -Dsuil.screens=write} regenerates it. */
-@Tag("slow")
+/** Draws the README screenshot from suil's output. {@code -Dsuil.rewrite} regenerates it. */
+@Tag(Tier.VERIFY)
 final class ScreenshotTest {
 
     private static final Path PICTURE = Pages.DOCS.resolve("screenshot.svg");
@@ -59,10 +61,10 @@ final class ScreenshotTest {
         String picture = svg(screen.replace(root.toString(), "/etc")
                 .replaceAll(" *(\u001B\\[2m)? *\\(?(\\d+ min )?\\d[\\d.]* m?s\\b\\)?", "$1"));
 
-        if ("write".equals(System.getProperty("suil.screens"))) {
+        if (Expected.REWRITE) {
             Files.writeString(PICTURE, picture);
         }
-        assertThat(PICTURE).as("to draw it again, add -Dsuil.screens=write").hasContent(picture);
+        assertThat(PICTURE).as(Expected.HINT).hasContent(picture);
     }
 
     private String typed(Path workspace, String... arguments) {

@@ -8,6 +8,7 @@ import dev.suil.cli.SuilCommand;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.internal.schema.EditorSchemas;
 import dev.suil.ssh.RunSettings;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,7 +26,7 @@ import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /** Tests the documented settings and scripts of other programs that start {@code suil}. */
-@Tag("slow")
+@Tag(Tier.VERIFY)
 final class SettingsInDocumentsTest {
 
     @TempDir

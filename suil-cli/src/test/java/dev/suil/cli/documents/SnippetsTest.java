@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.suil.cli.SuilCommand;
+import dev.suil.testing.Tier;
 import dev.suil.testkit.TestWorkspace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the reference snippets that show only part of a workspace, or files that suil writes. */
-@Tag("slow")
+@Tag(Tier.VERIFY)
 final class SnippetsTest {
 
     @TempDir

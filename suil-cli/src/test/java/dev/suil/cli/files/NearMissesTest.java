@@ -6,12 +6,14 @@ import dev.suil.OpenWorkspace;
 import dev.suil.Run;
 import dev.suil.Suil;
 import dev.suil.problem.Problem;
+import dev.suil.testing.Tier;
 import dev.suil.testkit.ssh.EmbeddedNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -163,6 +165,7 @@ final class NearMissesTest {
     }
 
     @Test
+    @Tag(Tier.VERIFY)
     void dryRunNamesWhatItIgnoresAndWhatADiffHides() throws IOException {
         Path script = Files.writeString(folder.resolve("run"), "#!/bin/sh\ntrue\n");
         site.with("modules/m/files/run", "#!/bin/sh\r\ntrue\r\n")

@@ -3,11 +3,13 @@ package dev.suil.cli.files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.git.Repository;
+import dev.suil.testing.Tier;
 import dev.suil.testkit.ssh.EmbeddedNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +41,7 @@ final class PythonSuilTest {
     }
 
     @Test
+    @Tag(Tier.VERIFY)
     void repositoryEntryIsInstalledPinnedAndUpdatedWithItsPrefix() throws IOException {
         Repository repository = Repository.in(folder.resolve("shared"))
                 .file("modules/web-cache/module.yml", "resources: []\n")
@@ -95,6 +98,7 @@ final class PythonSuilTest {
     }
 
     @Test
+    @Tag(Tier.VERIFY)
     void pythonModuleResolvesButCannotBeApplied() throws IOException {
         site.with("data/roles/web.yaml", "modules: [m, accounts]\n")
                 .with("modules/accounts/code/main.py", "pass\n")

@@ -9,6 +9,7 @@ import dev.suil.cli.SuilCommand;
 import dev.suil.cli.SuilCommand.Result;
 import dev.suil.internal.text.YamlFiles;
 import dev.suil.ssh.internal.record.FactsFolder;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -200,6 +202,7 @@ final class SavedFilesTest {
     }
 
     @Test
+    @Tag(Tier.VERIFY)
     void markThatAnEditorAddsDoesNotReachTheFile() throws IOException {
         site.with("editor.sh", "t=$(cat \"$1\"); printf '\\357\\273\\277%s\\n  port: 1\\n' \"$t\" >\"$1\"\n");
 

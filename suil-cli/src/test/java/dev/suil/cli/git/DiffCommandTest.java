@@ -1,27 +1,25 @@
 package dev.suil.cli.git;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.cli.SuilCommand;
 import dev.suil.cli.demo.ExampleWorkspace;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Needs(programs = "git")
+@Tag(Tier.VERIFY)
 class DiffCommandTest {
 
     @TempDir
     Path scratch;
-
-    @BeforeAll
-    static void needsGit(@TempDir Path folder) throws IOException {
-        assumeTrue(SuilCommand.in(folder, folder).shell("git --version").exit() == 0, "git is not installed");
-    }
 
     private Repository site() {
         Repository site = Repository.in(scratch.resolve("repository"))

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.suil.cli.ForeignJar;
 import dev.suil.cli.SuilCommand;
 import dev.suil.cli.SuilCommand.Result;
+import dev.suil.testing.Tier;
 import dev.suil.testkit.TestWorkspace;
 import dev.suil.testkit.ssh.EmbeddedNode;
 import java.io.IOException;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A module from a repository with a jar. The jar contains a new resource type and a Java module. */
-@Tag("slow")
+@Tag(Tier.VERIFY)
 class ForeignJarTest {
 
     private static final String TYPE = """

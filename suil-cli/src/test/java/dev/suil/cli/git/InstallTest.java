@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
 import dev.suil.cli.SuilCommand.Result;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Tier;
 import dev.suil.testkit.TestWorkspace;
 import dev.suil.testkit.ssh.OpenSshServer;
 import java.io.IOException;
@@ -14,14 +16,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code suil install} with real repositories. */
-@Tag("slow")
+@Tag(Tier.VERIFY)
 class InstallTest {
 
     @TempDir
@@ -343,8 +344,8 @@ class InstallTest {
     }
 
     @Test
+    @Needs(linux = true, programs = "sshd")
     void privateRepositoryIsReadOverSshWithTheUserKeyAndNoPrompt() throws IOException {
-        Assumptions.assumeTrue(OpenSshServer.isAvailable(), "sshd is not installed");
         repository.release("v1");
         try (OpenSshServer server = OpenSshServer.start()) {
             modules("git: 'ssh://" + System.getProperty("user.name") + "@127.0.0.1:" + server.port()

@@ -1,10 +1,11 @@
 package dev.suil.cli.git;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.cli.SuilCommand;
 import dev.suil.internal.workspace.FileTrees;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Incomplete checkouts, as git and git-lfs make them. */
-@Tag("slow")
+@Tag(Tier.VERIFY)
+@Needs(programs = {"git", "git-lfs"})
 class LfsAndSubmodulesTest {
 
     private static final String MODULE = "resources: [{directory: /srv/www, source: www}]\n";
@@ -28,7 +30,6 @@ class LfsAndSubmodulesTest {
 
     @BeforeEach
     void layOut() throws IOException {
-        assumeTrue(SuilCommand.in(scratch, scratch).shell("git lfs version").exit() == 0, "git-lfs is not installed");
         origin = withLfs("origin")
                 .file("site/data/common.yaml", "")
                 .file("site/data/roles/web.yaml", "modules: [m]\n")

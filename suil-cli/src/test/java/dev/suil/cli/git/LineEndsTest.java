@@ -2,6 +2,7 @@ package dev.suil.cli.git;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the project's {@code .gitattributes} with the setting that Git has on Windows. */
-@Tag("slow")
+@Tag(Tier.VERIFY)
 final class LineEndsTest {
 
     private static final List<String> FILES = List.of(

@@ -13,6 +13,7 @@ import dev.suil.cli.process.ExitCode;
 import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.secret.Recipients;
+import dev.suil.testing.Tier;
 import dev.suil.testkit.ssh.EmbeddedNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks that the output of {@code --json} matches the schemas in {@code docs/schemas/output}. */
-@Tag("slow")
+@Tag(Tier.VERIFY)
 final class OutputSchemasTest {
 
     private static final Path FOLDER = Path.of("../docs/schemas/output");

@@ -1,18 +1,18 @@
 package dev.suil.cli.laws;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.suil.cli.SuilCommand;
 import dev.suil.cli.laws.InitWorkspace.Pruning;
 import dev.suil.cli.laws.Team.Checkout;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,8 +23,9 @@ import org.junit.jupiter.params.provider.EnumSource;
  * However a team uses Git, the apply ends the access of a deleted person, or fails with a command that ends it. A checkout
  * that never had a person does not remove that person.
  */
-@Tag("slow")
-@Tag("lengthy")
+@Tag(Tier.SUBJECT)
+@Tag(Subject.PRUNING)
+@Needs(programs = "git")
 final class GitHabitsTest {
 
     @TempDir
@@ -32,11 +33,6 @@ final class GitHabitsTest {
 
     private @Nullable Team team;
     private Pruning pruning = Pruning.YES;
-
-    @BeforeAll
-    static void needsGit(@TempDir Path folder) throws IOException {
-        assumeTrue(SuilCommand.in(folder, folder).shell("git --version").exit() == 0, "git is not installed");
-    }
 
     @AfterEach
     void stop() throws IOException {

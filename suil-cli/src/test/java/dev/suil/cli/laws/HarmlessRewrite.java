@@ -1,5 +1,6 @@
 package dev.suil.cli.laws;
 
+import dev.suil.testing.Sample;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -32,7 +33,7 @@ public record HarmlessRewrite(String what, WorkspaceText result) {
                         .forEach(item -> splits.add(split(workspace, module.group(1), item.start())));
             }
         }
-        Collections.shuffle(splits, new Random(Integer.getInteger("suil.seed", 0)));
+        Collections.shuffle(splits, new Random(Sample.seed()));
         all.addAll(splits.subList(1, splits.size()));
         all.add(0, splits.get(0));
         return List.copyOf(all.subList(0, Math.min(count, all.size())));

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.suil.cli.laws.InitWorkspace.Pruning;
+import dev.suil.testing.Sample;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import dev.suil.testkit.ssh.EmbeddedNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,12 +26,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A mistake in the data does not take away what works. The host is a folder, and the modules declare only files in it.
- * {@code -Dsuil.mistakes=500} tries that many mistakes, and {@code -Dsuil.seed=N} other ones.
+ * {@code -Dsuil.seed=N} tries other mistakes.
  */
-@Tag("slow")
+@Tag(Tier.CI)
+@Tag(Subject.PRUNING)
 final class MistakeLawTest {
 
-    private static final int MISTAKES = Integer.getInteger("suil.mistakes", 12);
+    private static final int MISTAKES = Sample.size(12, 60, 500);
     private static final Path READY = Path.of("../suil-core/src/main/resources/dev/suil/modules");
     private static final List<String> NAMES = List.of("ann", "bob", "blog", "wiki", "audit", "limits", "current");
 

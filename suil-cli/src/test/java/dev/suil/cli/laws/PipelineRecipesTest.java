@@ -1,7 +1,6 @@
 package dev.suil.cli.laws;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -9,6 +8,9 @@ import dev.suil.cli.SuilCommand;
 import dev.suil.cli.documents.FollowedPage;
 import dev.suil.cli.laws.InitWorkspace.Pruning;
 import dev.suil.cli.laws.Team.Checkout;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,9 @@ import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /** Runs the pipelines of the cookbook with the settings of {@code init}. Each job gets the clone that its service makes. */
-@Tag("slow")
+@Tag(Tier.CI)
+@Tag(Subject.DOCUMENTS)
+@Needs(programs = "git")
 final class PipelineRecipesTest {
 
     /** How many commits the services fetch unless the pipeline says otherwise. */
@@ -40,11 +43,6 @@ final class PipelineRecipesTest {
 
     /** @param depth the commits that its clone has; 0 for all */
     private record Job(int depth, Map<String, String> variables, List<String> steps) {}
-
-    @BeforeAll
-    static void needsGit(@TempDir Path folder) throws IOException {
-        assumeTrue(SuilCommand.in(folder, folder).shell("git --version").exit() == 0, "git is not installed");
-    }
 
     @BeforeEach
     void start() throws IOException {

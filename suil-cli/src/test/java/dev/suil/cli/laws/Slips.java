@@ -1,6 +1,7 @@
 package dev.suil.cli.laws;
 
 import dev.suil.cli.laws.Slip.Kind;
+import dev.suil.testing.Sample;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,7 +24,7 @@ public final class Slips {
 
     private final WorkspaceText correct;
     private final List<String> names;
-    private final Random random = new Random(Integer.getInteger("suil.seed", 0));
+    private final Random random = new Random(Sample.seed());
     private final Set<WorkspaceText> seen = new HashSet<>();
     private final List<Slip> all = new ArrayList<>();
 

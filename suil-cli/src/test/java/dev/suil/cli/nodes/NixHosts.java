@@ -24,7 +24,7 @@ abstract class NixHosts {
 
     @BeforeAll
     void hosts() throws IOException {
-        nodes = RealNodes.orSkip(ONE, TWO);
+        nodes = RealNodes.of(ONE, TWO);
         NixSite.assumeNix();
         install(ONE);
         install(TWO);

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.cli.SuilCommand;
 import dev.suil.cli.demo.Folders;
-import dev.suil.internal.host.LinuxTools;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -36,7 +35,6 @@ final class NixSite {
     }
 
     static void assumeNix() {
-        assumeTrue(LinuxTools.canApply(), "needs Linux with flock");
         assumeTrue(
                 local("command -v nix >/dev/null && { [ -w /nix/store ] || [ -w / ]; } && echo yes || true")
                         .equals("yes"),

@@ -4,6 +4,9 @@ import static dev.suil.cli.nodes.NixSite.ONE;
 import static dev.suil.cli.nodes.NixSite.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +19,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what a flake can see, with a real Nix. The flake shows a value in the name of a failing test. */
-@Tag("slow")
+@Tag(Tier.CI)
+@Tag(Subject.NIXOS)
+@Needs(linux = true, programs = "nix")
 class NixosFlakesTest {
 
     private static final String WARNING = "the flake needs impure evaluation";

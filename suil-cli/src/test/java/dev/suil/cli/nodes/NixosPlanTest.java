@@ -4,6 +4,9 @@ import static dev.suil.cli.nodes.NixSite.ONE;
 import static dev.suil.cli.nodes.NixSite.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -18,7 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a deploy plan with a real Nix. The hosts point to a port that is reserved, and refuses connections. */
-@Tag("slow")
+@Tag(Tier.CI)
+@Tag(Subject.NIXOS)
+@Needs(linux = true, programs = "nix")
 class NixosPlanTest {
 
     private final Socket port = new Socket();

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -22,7 +25,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests what suil does with a real Nix before it connects. The hosts point to a port that must get no connection. */
-@Tag("slow")
+@Tag(Tier.CI)
+@Tag(Subject.NIXOS)
+@Needs(linux = true, programs = "nix")
 class NixosTest {
 
     private NixSite site;

@@ -5,34 +5,28 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.suil.testing.HostNetwork;
+import dev.suil.testing.Hosts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** The hosts that the {@code nodes} script started, and actions on them. */
+/** The hosts that the test class declares, and actions on them. */
 final class RealNodes {
 
-    private static final Path SCRIPT = Path.of("../suil-testkit/nodes/nodes");
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-    private final Path state;
-    private final Map<String, Host> hosts;
+    private final Hosts hosts = Hosts.current();
 
-    private RealNodes(Path state, Map<String, Host> hosts) {
-        this.state = state;
-        this.hosts = hosts;
-    }
+    private RealNodes() {}
 
     /**
      * A host.
@@ -44,15 +38,19 @@ final class RealNodes {
      */
     record Host(String name, String address, String password, String identityFile, String knownHosts) {}
 
-    /** The hosts. Skips the test if there are none. */
-    static RealNodes orSkip(String... names) {
-        String file = Objects.requireNonNullElse(System.getProperty("suil.nodes"), "");
-        assumeTrue(!file.isEmpty(), "needs real hosts: -Dsuil.nodes=<hosts.json of suil-testkit/nodes/nodes>");
+    /** The hosts of the test class. Fails if it does not declare one of these. */
+    static RealNodes of(String... names) {
+        Hosts.current().require(names);
+        return new RealNodes();
+    }
+
+    private Map<String, Host> started() {
         try {
-            Map<String, Host> hosts = new LinkedHashMap<>();
-            for (JsonNode host : new ObjectMapper().readTree(Path.of(file).toFile())) {
+            Map<String, Host> started = new LinkedHashMap<>();
+            for (JsonNode host :
+                    new ObjectMapper().readTree(hosts.file("hosts.json").toFile())) {
                 String name = host.path("name").asText();
-                hosts.put(
+                started.put(
                         name,
                         new Host(
                                 name,
@@ -61,57 +59,27 @@ final class RealNodes {
                                 host.path("identityFile").asText(),
                                 host.path("knownHosts").asText()));
             }
-            for (String name : names) {
-                assumeTrue(hosts.containsKey(name), "needs the host " + name + ", and there are " + hosts.keySet());
-            }
-            return new RealNodes(
-                    Objects.requireNonNull(Path.of(file).toAbsolutePath().getParent()), hosts);
+            return started;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     Host host(String name) {
-        return Objects.requireNonNull(hosts.get(name), name);
+        hosts.require(name);
+        return Objects.requireNonNull(started().get(name), name);
     }
 
     /** The hosts whose names begin with {@code prefix}, in order. */
     List<Host> named(String prefix) {
-        return hosts.values().stream()
+        return started().values().stream()
                 .filter(host -> host.name().startsWith(prefix))
                 .toList();
     }
 
     /** Runs the {@code nodes} script, which must succeed, and returns its output. */
     String script(String... words) {
-        return script(null, words);
-    }
-
-    private String script(@Nullable Path input, String... words) {
-        List<String> command =
-                new ArrayList<>(List.of(SCRIPT.toAbsolutePath().normalize().toString()));
-        command.addAll(List.of(words));
-        return run(command, input);
-    }
-
-    private String run(List<String> command, @Nullable Path input) {
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-        builder.environment().put("SUIL_NODES_STATE", state.toString());
-        try {
-            if (input != null) {
-                builder.redirectInput(input.toFile());
-            }
-            Process process = builder.start();
-            process.getOutputStream().close();
-            String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(process.waitFor()).as("%s: %s", command, printed).isZero();
-            return printed;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(e);
-        }
+        return HostNetwork.run(hosts.script(words));
     }
 
     /** Runs a shell command as root on a host and returns its output. Does not use the network. */
@@ -125,11 +93,11 @@ final class RealNodes {
                 "env",
                 "NODE=" + host,
                 "ADDRESS=" + host(host).address(),
-                "SSH_CONFIG=" + state.resolve("ssh_config"),
+                "SSH_CONFIG=" + hosts.file("ssh_config"),
                 "sh",
                 "-c",
                 line);
-        return run(command, null).strip();
+        return HostNetwork.run(hosts.script().command(command)).strip();
     }
 
     /** Shuts a host down, boots it, and waits until its services have started. */
@@ -139,7 +107,8 @@ final class RealNodes {
 
     /** Copies a file to a host. Only root can read it there. */
     void copy(String host, Path file, String target) {
-        String unused = script(file, "exec", host, "--", "sh", "-c", "umask 077 && cat >'" + target + "'");
+        HostNetwork.run(hosts.script("exec", host, "--", "sh", "-c", "umask 077 && cat >'" + target + "'")
+                .redirectInput(file.toFile()));
     }
 
     /** Unpacks the archive that bundles Java to {@code /opt/suil}, and puts {@code suil} on the search path. */
@@ -165,9 +134,7 @@ final class RealNodes {
 
     /** Resets hosts to a clean disk. */
     void reset(String... names) {
-        List<String> words = new ArrayList<>(List.of("reset"));
-        words.addAll(List.of(names));
-        script(words.toArray(String[]::new));
+        hosts.reset(names);
     }
 
     /** Makes sshd log every command that it starts, in addition to every login. */

@@ -2,17 +2,24 @@ package dev.suil.cli.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that accounts and keys that leave the data no longer work. An SSH client is the judge. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.ACCESS)
+@Needs(hosts = "web-01")
 final class RealNodesAccountsEndTest {
 
-    private static final String HOST = System.getProperty("suil.host", "web-01.example.com");
+    private static final String HOST = "web-01.example.com";
 
-    private final RealNodes nodes = RealNodes.orSkip(HOST);
+    private final RealNodes nodes = RealNodes.of(HOST);
 
     @TempDir
     private Path scratch;

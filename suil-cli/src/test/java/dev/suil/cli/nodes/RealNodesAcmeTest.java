@@ -2,16 +2,23 @@ package dev.suil.cli.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.snakeyaml.engine.v2.nodes.Node;
 
 /** A certificate from an authority, whose renewal has failed for a long time. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.MODULES)
+@Needs(hosts = "web-03@trixie", packages = Debs.READY)
 final class RealNodesAcmeTest {
 
     private static final String HOST = "web-03.example.com";
@@ -19,7 +26,7 @@ final class RealNodesAcmeTest {
     private static final String SERVED_IS_VALID = "openssl s_client -connect localhost:443 -servername www.example.com"
             + " </dev/null 2>/dev/null | openssl x509 -noout -checkend 2000000 >/dev/null && echo yes || echo no";
 
-    private final RealNodes nodes = RealNodes.orSkip(HOST);
+    private final RealNodes nodes = RealNodes.of(HOST);
 
     @TempDir
     private Path scratch;

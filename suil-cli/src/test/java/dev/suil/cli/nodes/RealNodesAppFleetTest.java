@@ -6,19 +6,28 @@ import static dev.suil.cli.nodes.CookbookFleet.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Releases an application on two hosts behind haproxy, while a client keeps asking. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.DOCUMENTS)
+@Needs(
+        hosts = {"lb-01", "web-01", "web-02"},
+        programs = "curl")
 final class RealNodesAppFleetTest {
 
     private static final Path FILES = Path.of("src/test/resources/nodes/release");
 
-    private final RealNodes nodes = RealNodes.orSkip(LB, ONE, TWO);
+    private final RealNodes nodes = RealNodes.of(LB, ONE, TWO);
 
     @TempDir
     private Path scratch;

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
 import dev.suil.cli.nodes.RealNodes.Traffic;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -11,18 +14,22 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two bookworm hosts to which the example's role {@code web} was applied once. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag(Tier.SUBJECT)
+@Tag(Subject.APPLY)
+@Needs(hosts = {"web-01", "web-02"})
 final class RealNodesApplyTest {
 
     private static final String ONE = "web-01.example.com";
     private static final String TWO = "web-02.example.com";
 
-    private final RealNodes nodes = RealNodes.orSkip(ONE, TWO);
+    private final RealNodes nodes = RealNodes.of(ONE, TWO);
     private final ExampleSite site;
     private final SuilCommand.Result first;
 

@@ -3,19 +3,26 @@ package dev.suil.cli.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the use of apt, on a host that counts how often the package index is updated. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.PACKAGES)
+@Needs(hosts = "web-01")
 final class RealNodesAptTest {
 
     private static final String HOST = "web-01.example.com";
 
-    private final RealNodes nodes = RealNodes.orSkip(HOST);
+    private final RealNodes nodes = RealNodes.of(HOST);
 
     @TempDir
     private Path scratch;

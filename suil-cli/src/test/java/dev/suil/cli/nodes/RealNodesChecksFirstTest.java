@@ -3,20 +3,27 @@ package dev.suil.cli.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A mistake in the workspace is reported before the first connection, although the OS of the host is unknown. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.APPLY)
+@Needs(hosts = "web-01")
 final class RealNodesChecksFirstTest {
 
     private static final String HOST = "web-01.example.com";
     private static final String ROLE = "data/roles/note.yaml";
     private static final String MODULE = "modules/note/module.yaml";
 
-    private final RealNodes nodes = RealNodes.orSkip(HOST);
+    private final RealNodes nodes = RealNodes.of(HOST);
     private final ExampleSite site;
 
     RealNodesChecksFirstTest(@TempDir Path scratch) {

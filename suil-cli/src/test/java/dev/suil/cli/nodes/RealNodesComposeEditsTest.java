@@ -1,9 +1,12 @@
 package dev.suil.cli.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.cli.SuilCommand;
+import dev.suil.testing.Needs;
+import dev.suil.testing.SampleSource;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -11,19 +14,24 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * After each kind of edit to an application, a client of its container sees the new behaviour, or the apply fails.
- * {@code -Dsuil.compose} is a pattern for names such as {@code web-03 podman-compose}.
  */
 @ParameterizedClass(name = "{0} {1}")
-@MethodSource("programs")
+@SampleSource(value = "programs", more = 1)
+@Tag(Tier.SUBJECT)
+@Tag(Subject.CONTAINERS)
+@Needs(
+        hosts = {"web-01", "web-03@trixie", "vm-01@trixie vm=plain"},
+        packages = {Debs.PODMAN, "docker-compose"},
+        programs = "curl")
 final class RealNodesComposeEditsTest {
 
     private static final String FOLDER = "/opt/compose/edits/";
@@ -50,7 +58,7 @@ final class RealNodesComposeEditsTest {
             mkdir -p /srv/edits /opt/compose/edits/app
             """;
 
-    private final RealNodes nodes = RealNodes.orSkip();
+    private final RealNodes nodes = RealNodes.of();
     private final Map<String, String> files = new LinkedHashMap<>();
 
     @TempDir
@@ -68,21 +76,19 @@ final class RealNodesComposeEditsTest {
 
     static Stream<Arguments> programs() {
         return Stream.of(
-                Arguments.of("web-03", "docker-compose"),
-                Arguments.of("web-03", "podman-compose"),
-                Arguments.of("web-01", "docker-compose"),
-                Arguments.of("web-01", "podman-compose"),
-                Arguments.of("vm-01", "docker-compose"));
+                        Arguments.of("web-03", "docker-compose"),
+                        Arguments.of("web-03", "podman-compose"),
+                        Arguments.of("web-01", "docker-compose"),
+                        Arguments.of("web-01", "podman-compose"),
+                        Arguments.of("vm-01", "docker-compose"))
+                .filter(RealNodesComposeTest::isQuickOrWanted);
     }
 
     @BeforeEach
     void prepareHost() {
-        assumeTrue((node + " " + program).matches(System.getProperty("suil.compose", ".*")));
         host = node + ".example.com";
         engine = node.startsWith("vm-") ? "docker" : "podman";
-        if (!RealNodes.orSkip(host)
-                .shell(host, "cat /srv/program 2>/dev/null || :")
-                .equals(program)) {
+        if (!RealNodes.of(host).shell(host, "cat /srv/program 2>/dev/null || :").equals(program)) {
             nodes.reset(host);
             String packages =
                     engine.equals("docker") ? "docker.io" : "podman crun netavark aardvark-dns iptables nftables";

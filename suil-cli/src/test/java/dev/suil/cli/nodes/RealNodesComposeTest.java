@@ -1,20 +1,28 @@
 package dev.suil.cli.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.suil.testing.Needs;
+import dev.suil.testing.Sample;
+import dev.suil.testing.SampleSource;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Applications of containers, with each engine and compose program of Debian. Docker needs a host with its own kernel.
- * {@code -Dsuil.compose} is a pattern for names such as {@code web-03 podman-compose}.
  */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.CONTAINERS)
+@Needs(
+        hosts = {"web-01", "web-03@trixie", "vm-01@trixie vm=plain"},
+        packages = {Debs.READY, Debs.PODMAN, "docker-compose", "docker-registry"},
+        programs = "curl")
 final class RealNodesComposeTest {
 
     private static final String SHOP = """
@@ -33,16 +41,15 @@ final class RealNodesComposeTest {
             systemctl restart docker-registry
             curl -fs --retry 20 --retry-all-errors http://localhost:5000/v2/""";
 
-    private final RealNodes nodes = RealNodes.orSkip();
+    private final RealNodes nodes = RealNodes.of();
 
     @TempDir
     private Path scratch;
 
     private ComposeShop shop(String node, String engine, String program) {
-        assumeTrue((node + " " + program).matches(System.getProperty("suil.compose", ".*")));
         String host = node + ".example.com";
         // A boot under emulation takes minutes, so an unused host is taken as it is.
-        String used = RealNodes.orSkip(host).shell(host, "ls -d /var/lib/suil /srv/images 2>/dev/null || :");
+        String used = RealNodes.of(host).shell(host, "ls -d /var/lib/suil /srv/images 2>/dev/null || :");
         if (!used.isEmpty() || !node.startsWith("vm-")) {
             nodes.reset(host);
         }
@@ -53,15 +60,28 @@ final class RealNodesComposeTest {
 
     static Stream<Arguments> engines() {
         return Stream.of(
-                Arguments.of("web-03", "podman", "podman-compose"),
-                Arguments.of("web-03", "podman", "docker-compose"),
-                Arguments.of("web-01", "podman", "podman-compose"),
-                Arguments.of("web-01", "podman", "docker-compose"),
-                Arguments.of("vm-01", "docker", "docker-compose"));
+                        Arguments.of("web-03", "podman", "podman-compose"),
+                        Arguments.of("web-03", "podman", "docker-compose"),
+                        Arguments.of("web-01", "podman", "podman-compose"),
+                        Arguments.of("web-01", "podman", "docker-compose"),
+                        Arguments.of("vm-01", "docker", "docker-compose"))
+                .filter(RealNodesComposeTest::isQuickOrWanted);
+    }
+
+    static Stream<Arguments> newestEngines() {
+        return Stream.of(
+                        Arguments.of("web-03", "podman", "podman-compose"),
+                        Arguments.of("vm-01", "docker", "docker-compose"))
+                .filter(RealNodesComposeTest::isQuickOrWanted);
+    }
+
+    /** The emulated host takes hours, so no sample draws it. */
+    static boolean isQuickOrWanted(Arguments row) {
+        return Sample.isAll() || !row.get()[0].equals("vm-01");
     }
 
     @ParameterizedTest
-    @MethodSource("engines")
+    @SampleSource(value = "engines", more = 1)
     void applicationFollowsItsFileAndKeepsItsData(String node, String engine, String program) {
         ComposeShop shop = shop(node, engine, program);
 
@@ -78,7 +98,7 @@ final class RealNodesComposeTest {
     }
 
     @ParameterizedTest
-    @MethodSource("engines")
+    @SampleSource(value = "engines", more = 1)
     void prunedApplicationComesBackFromARegistryWithItsData(String node, String engine, String program) {
         ComposeShop shop = shop(node, engine, program);
         shop.applyShop(0, "");
@@ -144,7 +164,7 @@ final class RealNodesComposeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"web-03, podman, podman-compose", "vm-01, docker, docker-compose"})
+    @SampleSource("newestEngines")
     void applicationServesBesideBaseAndNginx(String node, String engine, String program) {
         ComposeShop shop = shop(node, engine, program);
         String host = node + ".example.com";

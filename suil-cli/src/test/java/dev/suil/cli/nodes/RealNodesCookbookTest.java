@@ -9,34 +9,37 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.suil.cli.SuilCommand;
 import dev.suil.cli.documents.FollowedPage;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /** Follows each recipe in {@code docs/cookbook.md} in a new workspace, and checks the result on the hosts. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.DOCUMENTS)
+@Needs(
+        hosts = {"web-01", "web-02", "web-03", "lb-01"},
+        programs = {"ansible", "curl", "git", "jq", "openssl"})
 final class RealNodesCookbookTest {
 
     private static final String SPARE = "web-03.example.com";
 
-    private final RealNodes nodes = RealNodes.orSkip(LB, ONE, TWO, SPARE);
+    private final RealNodes nodes = RealNodes.of(LB, ONE, TWO, SPARE);
 
     @TempDir
     Path home;
 
     private CookbookFleet fleet;
-
-    @BeforeAll
-    static void resetHosts() {
-        RealNodes.orSkip(LB, ONE, TWO, SPARE).reset(LB, ONE, TWO, SPARE);
-    }
 
     @BeforeEach
     void applyTheFleet() throws IOException {

@@ -3,16 +3,23 @@ package dev.suil.cli.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Lets cron run jobs with awkward values, and compares what the jobs receive. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.TYPES)
+@Needs(hosts = {"web-01", "web-03@trixie"})
 final class RealNodesCronTest {
 
     private static final List<String> VALUES = List.of(
@@ -22,7 +29,7 @@ final class RealNodesCronTest {
     @ParameterizedTest
     @ValueSource(strings = {"web-01.example.com", "web-03.example.com"})
     void jobsGetTheirValuesAsWritten(String host, @TempDir Path scratch) throws IOException {
-        RealNodes nodes = RealNodes.orSkip(host);
+        RealNodes nodes = RealNodes.of(host);
         List<Map<String, Object>> jobs = new ArrayList<>();
         VALUES.forEach(value -> jobs.add(job(jobs.size(), "\"$(printenv V || echo unset)\"", value)));
         WORDS.forEach(word -> jobs.add(job(jobs.size(), "'" + word + "'", "v")));

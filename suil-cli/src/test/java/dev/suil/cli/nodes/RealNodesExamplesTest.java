@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
 import dev.suil.resource.Sh;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Sample;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +19,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +31,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * itself.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag(Tier.SUBJECT)
+@Tag(Subject.TYPES)
+@Needs(hosts = "web-01", packages = Debs.PODMAN)
 final class RealNodesExamplesTest {
 
     private static final String HOST = "web-01.example.com";
@@ -35,7 +43,7 @@ final class RealNodesExamplesTest {
             + " GIT_AUTHOR_NAME=a GIT_AUTHOR_EMAIL=a@b GIT_COMMITTER_NAME=a GIT_COMMITTER_EMAIL=a@b";
 
     private final Map<String, TypeSteps> types = TypeSteps.all();
-    private final RealNodes nodes = RealNodes.orSkip(HOST);
+    private final RealNodes nodes = RealNodes.of(HOST);
     private final ExampleSite site;
     private final Map<String, String> instead = new LinkedHashMap<>();
 
@@ -98,7 +106,7 @@ final class RealNodesExamplesTest {
         return sections.results()
                 .filter(section -> !section.group(1).equals("nixos"))
                 // Installing podman takes long.
-                .filter(section -> !section.group(1).equals("compose") || System.getProperty("suil.compose") != null)
+                .filter(section -> !section.group(1).equals("compose") || Sample.isAll())
                 .map(section -> List.of(section.group(1), section.group(2)));
     }
 

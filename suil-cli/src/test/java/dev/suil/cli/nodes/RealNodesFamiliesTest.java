@@ -3,12 +3,15 @@ package dev.suil.cli.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,39 +23,28 @@ import org.junit.jupiter.params.provider.ValueSource;
  * install another OS on it, but manage packages and repositories of their own as they would elsewhere.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag(Tier.SUBJECT)
+@Tag(Subject.PACKAGES)
+@Needs(hosts = "web-02", packages = RealNodesFamiliesTest.TOOLS)
 final class RealNodesFamiliesTest {
 
     private static final String HOST = "web-02.example.com";
-    private static final String[] TOOLS = {
-        "dnf", "rpm", "createrepo-c", "gpg", "gpg-agent", "zypper", "pacman-package-manager"
-    };
+    static final String TOOLS = "dnf rpm createrepo-c gpg gpg-agent zypper pacman-package-manager";
     private static final String CONF = "/etc/dnf/dnf.conf";
     private static final Path SCRIPTS = Path.of("src/test/resources/nodes/families");
 
-    private final RealNodes nodes = RealNodes.orSkip(HOST);
+    private final RealNodes nodes = RealNodes.of(HOST);
 
     @TempDir
     private Path scratch;
 
     @BeforeAll
     void tools() {
-        String[] fetch = new String[TOOLS.length + 3];
-        fetch[0] = "fetch";
-        fetch[1] = "-s";
-        fetch[2] = "bookworm";
-        System.arraycopy(TOOLS, 0, fetch, 3, TOOLS.length);
-        nodes.script(fetch);
-        nodes.reset(HOST);
         nodes.shell(
                 HOST,
                 "apt-get -q update && DEBIAN_FRONTEND=noninteractive apt-get -q -y install --no-install-recommends "
-                        + String.join(" ", TOOLS));
+                        + TOOLS);
         run("rpm.sh", "");
-    }
-
-    @AfterAll
-    void debianAgain() {
-        nodes.reset(HOST);
     }
 
     @Test

@@ -1,11 +1,14 @@
 package dev.suil.cli.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.cli.nodes.FaultTable.Cell;
 import dev.suil.cli.nodes.FaultTable.Step;
 import dev.suil.cli.nodes.RealNodes.Host;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Sample;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,16 +25,34 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests every step of a node with every fault, in parallel on the hosts called {@code fault-*}. {@code -Dsuil.faults}
- * is {@code all} or a pattern that selects cells. Without it, only a few cells run, and the others are listed.
+ * Tests every step of a node with every fault, in parallel on the hosts called {@code fault-*}.
+ * The rows have names such as {@code killed at operation 3}.
  */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.CONNECTIONS)
+@Needs(
+        hosts = {
+            "fault-01 tmpfs=150m",
+            "fault-02 tmpfs=150m",
+            "fault-03 tmpfs=150m",
+            "fault-04 tmpfs=150m",
+            "fault-05 tmpfs=150m",
+            "fault-06 tmpfs=150m",
+            "fault-07 tmpfs=150m",
+            "fault-08 tmpfs=150m",
+            "fault-09 tmpfs=150m",
+            "fault-10 tmpfs=150m",
+            "fault-11 tmpfs=150m",
+            "fault-12 tmpfs=150m"
+        })
 final class RealNodesFaultTableTest {
 
-    private static final String REPORT = System.getProperty("suil.faults.report", "target/fault-table.md");
+    private static final String REPORT = "target/fault-table.md";
 
     /** A cell to run. */
     private record Place(Step step, Fault fault) {
@@ -43,16 +64,9 @@ final class RealNodesFaultTableTest {
 
     @TestFactory
     Stream<DynamicTest> everyFaultIsHandledAtEveryStep(@TempDir Path scratch) throws Exception {
-        RealNodes nodes = RealNodes.orSkip();
+        RealNodes nodes = RealNodes.of();
         List<Host> hosts = nodes.named("fault-");
-        assumeTrue(!hosts.isEmpty(), "needs hosts called fault-*, with small disks");
-        List<Place> all = all();
-        List<Place> chosen = chosen(all);
-        if (chosen.size() < all.size()) {
-            List<Place> left = new ArrayList<>(all);
-            left.removeAll(chosen);
-            System.out.println("Left out, since -Dsuil.faults=all was not given: " + left);
-        }
+        List<Place> chosen = Sample.of("faults", all(), 6, 12);
         BlockingQueue<Host> free = new ArrayBlockingQueue<>(hosts.size(), false, hosts);
         Map<String, Object> results = Collections.synchronizedMap(new TreeMap<>());
         ExecutorService pool = Executors.newFixedThreadPool(hosts.size());
@@ -95,14 +109,6 @@ final class RealNodesFaultTableTest {
             }
         }
         return all;
-    }
-
-    /** The cells that match the pattern in {@code suil.faults}; by default, a few fast ones. */
-    private static List<Place> chosen(List<Place> all) {
-        String wanted = System.getProperty("suil.faults", "(reset|sshd|disk|sudo|killed|interrupted) at operation 3");
-        return wanted.equals("all")
-                ? all
-                : all.stream().filter(place -> place.toString().matches(wanted)).toList();
     }
 
     private static void report(Map<String, Object> results) throws IOException {

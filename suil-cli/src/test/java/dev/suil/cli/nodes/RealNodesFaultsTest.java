@@ -1,24 +1,30 @@
 package dev.suil.cli.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.cli.SuilCommand;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests faults on a host, and between this machine and a host. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.CONNECTIONS)
+@Needs(hosts = {"web-02", "disk-01 tmpfs=120m"})
 final class RealNodesFaultsTest {
 
     private static final String HOST = "web-02.example.com";
     private static final String SMALL = "disk-01.example.com";
     private static final String DONE = "/var/lib/slow-done";
 
-    private final RealNodes nodes = RealNodes.orSkip(HOST, SMALL);
+    private final RealNodes nodes = RealNodes.of(HOST, SMALL);
 
     @TempDir
     private Path scratch;
@@ -165,7 +171,7 @@ final class RealNodesFaultsTest {
         nodes.reset(SMALL);
         int size = Integer.parseInt(
                 nodes.shell(SMALL, "df --output=size -m / | tail -n 1").strip());
-        assumeTrue(size <= 500, "fills the disk of " + SMALL + ", so it must be a small one: SUIL_NODES_TMPFS=120m");
+        assertThat(size).as("the test fills this disk").isLessThan(500);
         ExampleSite site = ExampleSite.in(scratch, nodes.host(SMALL))
                 .file("data/roles/big.yaml", "modules: [big]\n")
                 .file("modules/big/module.yaml", "resources:\n  - file: /srv/big\n    template: big\n")

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.suil.cli.SuilCommand;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,12 +16,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests several hosts at once: commands on all of them, phases, and retries of failed hosts. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag(Tier.SUBJECT)
+@Tag(Subject.APPLY)
+@Needs(hosts = {"web-01", "web-02", "web-03@trixie"})
 final class RealNodesFleetTest {
 
     private static final String ONE = "web-01.example.com";
@@ -27,7 +34,7 @@ final class RealNodesFleetTest {
     private static final List<String> ALL = List.of(ONE, TWO, THREE);
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final RealNodes nodes = RealNodes.orSkip(ONE, TWO, THREE);
+    private final RealNodes nodes = RealNodes.of(ONE, TWO, THREE);
 
     @TempDir
     private Path scratch;

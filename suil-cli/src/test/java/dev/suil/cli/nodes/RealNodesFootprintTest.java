@@ -4,16 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.ForeignJar;
 import dev.suil.cli.SuilCommand;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Purge keeps what a resource claims, and the undo restores it, for built-in types and for types in a jar. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.TYPES)
+@Needs(hosts = "web-01")
 final class RealNodesFootprintTest {
     private static final String ONE = "web-01.example.com";
     private static final String KEY =
@@ -69,7 +76,7 @@ final class RealNodesFootprintTest {
             }
             """;
 
-    private final RealNodes nodes = RealNodes.orSkip(ONE);
+    private final RealNodes nodes = RealNodes.of(ONE);
 
     @TempDir
     private Path scratch;

@@ -3,14 +3,21 @@ package dev.suil.cli.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A service that rejects a change runs on with its old files. The service publishes the file that it started with. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.FAILURES)
+@Needs(hosts = "web-01")
 final class RealNodesGoingBackTest {
 
     private static final String HOST = "web-01.example.com";
@@ -43,7 +50,7 @@ final class RealNodesGoingBackTest {
               other: {command: "cat /etc/other.conf >/run/other"}
             """;
 
-    private final RealNodes nodes = RealNodes.orSkip(HOST);
+    private final RealNodes nodes = RealNodes.of(HOST);
 
     @TempDir
     private Path scratch;

@@ -4,20 +4,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
 import dev.suil.cli.git.Repository;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Ann and Bob each have a clone of the same workspace. For both, a run behaves the same and shows the same history. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.APPLY)
+@Needs(hosts = "web-01", programs = "git")
 final class RealNodesHistoryTest {
 
     private static final String HOST = "web-01.example.com";
     private static final String STATE = "cd /var/lib/suil && ls -l --time-style=full-iso && cat *";
 
-    private final RealNodes nodes = RealNodes.orSkip(HOST);
+    private final RealNodes nodes = RealNodes.of(HOST);
 
     @TempDir
     Path scratch;

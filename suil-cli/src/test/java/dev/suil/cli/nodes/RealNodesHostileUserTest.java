@@ -3,10 +3,13 @@ package dev.suil.cli.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -18,6 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag(Tier.SUBJECT)
+@Tag(Subject.SECURITY)
+@Needs(hosts = "web-01")
 final class RealNodesHostileUserTest {
 
     private static final String HOST = "web-01.example.com";
@@ -83,7 +89,7 @@ final class RealNodesHostileUserTest {
                 recurse: true
             """;
 
-    private final RealNodes nodes = RealNodes.orSkip(HOST);
+    private final RealNodes nodes = RealNodes.of(HOST);
     private final ExampleSite site;
 
     RealNodesHostileUserTest(@TempDir Path scratch) {
@@ -93,11 +99,6 @@ final class RealNodesHostileUserTest {
                 .file("data/common.yaml", "# every layer is where it is by default\n")
                 .file("data/roles/www.yaml", "modules: [www]\n")
                 .node(nodes.host(HOST), "www", "deploy");
-    }
-
-    @AfterAll
-    void otherTestsHaveNoHostileUser() {
-        nodes.reset(HOST);
     }
 
     private String etc() {

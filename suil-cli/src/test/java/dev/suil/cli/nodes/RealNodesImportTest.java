@@ -9,6 +9,9 @@ import dev.suil.cli.documents.FollowedPage;
 import dev.suil.internal.secret.Age;
 import dev.suil.ssh.HostImport;
 import dev.suil.ssh.RunSettings;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,10 +21,16 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A manually configured web server becomes a module. A fresh host with this module serves the same content. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.MODULES)
+@Needs(
+        hosts = {"web-01", "web-02"},
+        packages = Debs.READY)
 final class RealNodesImportTest {
 
     private static final String OLD = "web-01.example.com";
@@ -36,7 +45,7 @@ final class RealNodesImportTest {
             "etc/(machine-id|ld.so.cache|ssh/ssh_host_.*|.*-|shop/large.bin|passwd|group|shadow|gshadow|subuid|subgid"
                     + "|default/locale|hosts|fstab|sysctl.d/.*)";
 
-    private final RealNodes nodes = RealNodes.orSkip(OLD, FRESH);
+    private final RealNodes nodes = RealNodes.of(OLD, FRESH);
     private final Age.NewKey key = Age.newKey();
 
     @TempDir

@@ -3,22 +3,28 @@ package dev.suil.cli.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** On hosts that are in service, an apply has no side effects, and a failure stops only what it must. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.APPLY)
+@Needs(hosts = {"web-01", "web-02"})
 final class RealNodesInServiceTest {
 
     private static final String ONE = "web-01.example.com";
     private static final String TWO = "web-02.example.com";
     private static final String MODULE = "modules/shop/module.yaml";
 
-    private final RealNodes nodes = RealNodes.orSkip(ONE, TWO);
+    private final RealNodes nodes = RealNodes.of(ONE, TWO);
     private final ExampleSite site;
 
     RealNodesInServiceTest(@TempDir Path scratch) {
@@ -32,11 +38,6 @@ final class RealNodesInServiceTest {
                 .file(MODULE, "resources: [{file: /srv/shop/page, content: '{{ page }}'}]\n")
                 .node(nodes.host(ONE), "shop", "deploy")
                 .node(nodes.host(TWO), "shop", "deploy");
-    }
-
-    @BeforeAll
-    static void cleanHosts() {
-        RealNodes.orSkip(ONE, TWO).reset(ONE, TWO);
     }
 
     @Test

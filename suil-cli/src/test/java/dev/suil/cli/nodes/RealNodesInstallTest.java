@@ -2,12 +2,20 @@ package dev.suil.cli.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Installs the Debian package and the tar.gz on a fresh host, and uses them there to apply to another host. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.DOCUMENTS)
+@Needs(
+        hosts = {"web-01", "web-02"},
+        packages = {"man-db", "openjdk-17-jre-headless"})
 final class RealNodesInstallTest {
 
     private static final String HERE = "web-01.example.com";
@@ -15,14 +23,13 @@ final class RealNodesInstallTest {
     private static final String AS_DEPLOY = "cd /home/deploy/site && runuser -u deploy -- ";
     private static final String APPLY = " apply --all --confirm 2>&1";
 
-    private final RealNodes nodes = RealNodes.orSkip(HERE, THERE);
+    private final RealNodes nodes = RealNodes.of(HERE, THERE);
 
     @Test
     void installedSuilAppliesToAnotherHost() throws IOException {
         Path deb = RealNodes.built("suil_", ".deb");
         Path tar = RealNodes.built("suil-", ".tar.gz");
         nodes.reset(HERE, THERE);
-        nodes.script("fetch", "openjdk-17-jre-headless");
         nodes.copy(HERE, deb, "/root/suil.deb");
         nodes.copy(HERE, tar, "/root/suil.tar.gz");
         nodes.shell(
@@ -78,14 +85,8 @@ final class RealNodesInstallTest {
                 bash -c '. /opt/suil/share/bash-completion/completions/suil
                 COMP_LINE="suil apply --role ma"; COMP_POINT=${#COMP_LINE} COMP_WORDS=($COMP_LINE) COMP_CWORD=3
                 _suil; echo "${COMPREPLY[@]}"'""")).isEqualTo("marked");
-        nodes.script("fetch", "man-db");
         nodes.shell(HERE, "DEBIAN_FRONTEND=noninteractive apt-get install -y -qq man-db");
         assertThat(nodes.shell(HERE, "PATH=/opt/suil/bin:$PATH man suil-apply")).contains("--dry-run");
-    }
-
-    @AfterEach
-    void leaveNothing() {
-        nodes.reset(HERE, THERE);
     }
 
     private void site() throws IOException {

@@ -3,6 +3,9 @@ package dev.suil.cli.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,12 +13,16 @@ import java.nio.file.StandardOpenOption;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sends a file of several MiB to a real host, while something goes wrong. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.CONNECTIONS)
+@Needs(hosts = "web-01")
 final class RealNodesLargeFileTest {
 
     private static final String HOST = "web-01.example.com";
@@ -27,7 +34,7 @@ final class RealNodesLargeFileTest {
 
     @BeforeEach
     void site(@TempDir Path scratch) throws IOException {
-        nodes = RealNodes.orSkip(HOST);
+        nodes = RealNodes.of(HOST);
         site = ExampleSite.in(scratch, nodes.host(HOST))
                 .file("data/roles/large.yaml", "modules: [large]\n")
                 .file("modules/large/module.yaml", "resources: [{file: /srv/disk/large, source: large}]\n")

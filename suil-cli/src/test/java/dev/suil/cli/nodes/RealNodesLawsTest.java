@@ -1,21 +1,25 @@
 package dev.suil.cli.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.cli.SuilCommand;
 import dev.suil.cli.nodes.LawCase.Probe;
+import dev.suil.testing.Needs;
+import dev.suil.testing.SampleSource;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Holds each {@link LawCase} to three laws, with real clients as the judge:
@@ -26,34 +30,42 @@ import org.junit.jupiter.params.provider.MethodSource;
  *   <li>Nothing else stops working unless the dry run said so.
  * </ol>
  *
- * <p>{@code -Dsuil.laws} is a pattern for names such as {@code sshd-socket@trixie}.
+ * <p>The rows have names such as {@code sshd-socket trixie}.
  */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.PASTS)
+@Needs(
+        hosts = {"web-01", "web-03@trixie"},
+        packages = {Debs.READY, Debs.PASTS, Debs.PODMAN},
+        programs = "curl")
 final class RealNodesLawsTest {
 
     private static final Path MODULES = Path.of("../suil-core/src/main/resources/dev/suil/modules");
     private static final Map<String, String> HOSTS =
             Map.of("bookworm", "web-01.example.com", "trixie", "web-03.example.com");
 
-    private final RealNodes nodes = RealNodes.orSkip();
+    private final RealNodes nodes = RealNodes.of();
 
     @TempDir
     private Path scratch;
 
-    static Stream<Arguments> cases() throws IOException {
-        String chosen = System.getProperty("suil.laws", ".*");
-        return names(LawCase.FILES).stream()
-                .map(file -> file.replace(".yaml", ""))
-                .flatMap(name -> HOSTS.keySet().stream()
-                        .sorted()
-                        .filter(release -> (name + "@" + release).matches(chosen))
-                        .map(release -> Arguments.of(name, release)));
+    static List<Arguments> cases() throws IOException {
+        List<Arguments> cases = new ArrayList<>();
+        for (String file : names(LawCase.FILES)) {
+            String name = file.replace(".yaml", "");
+            List<String> releases = LawCase.read(name).releases();
+            HOSTS.keySet().stream()
+                    .sorted()
+                    .filter(release -> releases.isEmpty() || releases.contains(release))
+                    .forEach(release -> cases.add(Arguments.of(name, release)));
+        }
+        return cases;
     }
 
-    @ParameterizedTest(name = "{0}@{1}")
-    @MethodSource("cases")
+    @ParameterizedTest(name = "{0} {1}")
+    @SampleSource(value = "cases", more = 8)
     void lawsHold(String name, String release) throws IOException {
         LawCase law = LawCase.read(name);
-        assumeTrue(law.releases().isEmpty() || law.releases().contains(release), "concerns another release");
         String host = HOSTS.getOrDefault(release, "");
         ExampleSite site = prepare(law, host);
         Probe works = law.works();
@@ -76,7 +88,7 @@ final class RealNodesLawsTest {
     }
 
     private ExampleSite prepare(LawCase law, String host) throws IOException {
-        RealNodes.orSkip(host).reset(host);
+        RealNodes.of(host).reset(host);
         if (!law.packages().isEmpty()) {
             nodes.shell(host, "apt-get -q -y --no-install-recommends install " + String.join(" ", law.packages()));
         }

@@ -1,7 +1,6 @@
 package dev.suil.cli.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.cli.SuilCommand;
 import dev.suil.cli.leaks.Findings;
@@ -11,6 +10,10 @@ import dev.suil.cli.leaks.ProcessWatch;
 import dev.suil.cli.leaks.ProgramTrace;
 import dev.suil.cli.leaks.Shapes;
 import dev.suil.cli.leaks.TraceLog;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Sample;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -24,29 +27,31 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Searches for leaks of secrets. Secrets of many forms and the node's password go through every command on a real host.
  * The commands succeed, or fail at every step. Then every place that the secrets could reach is searched. With
- * {@code -Dsuil.leaks=all}, every run is repeated at every verbosity, and the memory of each run is searched.
+ * {@code -Dsuil.sample=all}, every run is repeated at every verbosity, and the memory of each run is searched.
  */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.SECURITY)
+@Needs(hosts = "web-01", programs = "strace")
 final class RealNodesLeaksTest {
 
     private static final String HOST = "web-01.example.com";
     private static final String NODE_FILE = "data/nodes/" + HOST + ".yaml";
     private static final Path JAVA_HOME = Path.of(System.getProperty("java.home"));
-    private static final boolean ALL =
-            Objects.requireNonNullElse(System.getProperty("suil.leaks"), "").equals("all");
+    private static final boolean ALL = Sample.isAll();
     private static final List<String> VERBOSITIES = List.of("-q", "", "-v");
     private static final String MAIN = "dev.suil.cli.Main";
     private static final String OUTPUTS = "outputs of suil";
     private static final String DUMPS = "dumps of the live objects of suil";
     private static final String FAIL = "vault.fail.";
 
-    private final RealNodes nodes = RealNodes.orSkip(HOST);
+    private final RealNodes nodes = RealNodes.of(HOST);
     private final Shapes shapes = new Shapes();
 
     @TempDir
@@ -54,7 +59,6 @@ final class RealNodesLeaksTest {
 
     @Test
     void secretsAppearOnlyInTheirTargetFiles() throws Exception {
-        assumeTrue(isInstalled("strace"), "needs strace");
         nodes.reset(HOST);
         String password = nodes.host(HOST).password();
         shapes.add("password", password, password);
@@ -424,10 +428,5 @@ final class RealNodesLeaksTest {
             }
         }
         assertThat(nodes.shell(HOST, "getent shadow vault | cut -d: -f2")).isEqualTo(shapes.text("hash"));
-    }
-
-    private static boolean isInstalled(String program) {
-        return Stream.of(System.getenv("PATH").split(":"))
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
     }
 }

@@ -3,16 +3,23 @@ package dev.suil.cli.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a run tells the truth about a host that was changed by hand. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.APPLY)
+@Needs(hosts = "web-01")
 final class RealNodesLivedInTest {
 
     private static final String HOST = "web-01.example.com";
 
-    private final RealNodes nodes = RealNodes.orSkip(HOST);
+    private final RealNodes nodes = RealNodes.of(HOST);
 
     @TempDir
     private Path scratch;

@@ -4,19 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
 import dev.suil.cli.nodes.RealNodes.Traffic;
+import dev.suil.testing.Needs;
+import dev.suil.testing.SampleSource;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Changes that lock suil out. The host undoes them, and the next host is not changed. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.ACCESS)
+@Needs(hosts = {"web-01", "web-02"})
 final class RealNodesLockOutTest {
 
     private static final String ONE = "web-01.example.com";
@@ -47,18 +53,12 @@ final class RealNodesLockOutTest {
             systemctl enable -q --now uplink
             """;
 
-    private final RealNodes nodes = RealNodes.orSkip(ONE, TWO);
+    private final RealNodes nodes = RealNodes.of(ONE, TWO);
 
     @TempDir
     private Path scratch;
 
     private ExampleSite site;
-
-    /** The tests only read the second host, but an earlier class may have left it in any state. */
-    @BeforeAll
-    static void cleanSecondHost() {
-        RealNodes.orSkip(ONE, TWO).reset(TWO);
-    }
 
     @BeforeEach
     void cleanHost() {
@@ -166,7 +166,7 @@ final class RealNodesLockOutTest {
     }
 
     @ParameterizedTest
-    @MethodSource("lockOuts")
+    @SampleSource(value = "lockOuts", few = 2)
     void changeWithoutConfirmationLocksTheUserOut(LockOut change) {
         module(change.module());
 
@@ -179,7 +179,7 @@ final class RealNodesLockOutTest {
     }
 
     @ParameterizedTest
-    @MethodSource("lockOuts")
+    @SampleSource(value = "lockOuts", few = 2)
     void hostIsRestoredAndTheNextHostIsNotTouched(LockOut change) {
         String before = nodes.shell(ONE, STATE);
         Traffic two = nodes.traffic(TWO);

@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.suil.cli.SuilCommand;
 import dev.suil.cli.nodes.RealNodes.Traffic;
 import dev.suil.internal.secret.Age;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,6 +17,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Hosts that refuse a login with a reason, or record the session. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.CONNECTIONS)
+@Needs(hosts = {"web-01", "web-03@trixie"})
 final class RealNodesLoginsTest {
 
     private static final String OLDER = "web-01.example.com";
@@ -20,7 +27,7 @@ final class RealNodesLoginsTest {
     /** Its sshd blocks an address after several failed logins. */
     private static final String NEWER = "web-03.example.com";
 
-    private final RealNodes nodes = RealNodes.orSkip(OLDER, NEWER);
+    private final RealNodes nodes = RealNodes.of(OLDER, NEWER);
 
     @TempDir
     private Path scratch;

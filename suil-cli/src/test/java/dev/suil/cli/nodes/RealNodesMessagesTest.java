@@ -3,16 +3,25 @@ package dev.suil.cli.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Messages tell the facts of this run, also about servers that suil has no module for. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.FAILURES)
+@Needs(
+        hosts = "web-02",
+        packages = {"apache2", "bind9"})
 final class RealNodesMessagesTest {
     private static final String HOST = "web-02.example.com";
 
-    private final RealNodes nodes = RealNodes.orSkip(HOST);
+    private final RealNodes nodes = RealNodes.of(HOST);
     private ExampleSite site;
 
     @BeforeEach

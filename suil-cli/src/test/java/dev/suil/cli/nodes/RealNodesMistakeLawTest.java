@@ -13,6 +13,10 @@ import dev.suil.cli.laws.Slip;
 import dev.suil.cli.laws.Slips;
 import dev.suil.cli.laws.WorkspaceText;
 import dev.suil.cli.nodes.RealNodes.Host;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Sample;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,18 +26,25 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A mistake in the data does not take a service down. The host has nginx, a small service and a user with a cron job;
- * curl and ssh judge it. {@code -Dsuil.mistakes=60} tries that many mistakes, and {@code -Dsuil.seed=N} other ones.
+ * curl and ssh judge it. {@code -Dsuil.seed=N} tries other mistakes.
  */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.PRUNING)
+@Needs(
+        hosts = "web-02",
+        packages = Debs.READY,
+        programs = {"curl", "git"})
 final class RealNodesMistakeLawTest {
 
     private static final String HOST = "web-02.example.com";
-    private static final int MISTAKES = Integer.getInteger("suil.mistakes", 6);
+    private static final int MISTAKES = Sample.size(4, 6, 60);
     private static final List<String> NAMES =
             List.of("nginx-light", "nginx", "shop", "shopper", "ann", "blog", "report");
 
@@ -51,7 +62,7 @@ final class RealNodesMistakeLawTest {
             systemctl show -p InvocationID -p ActiveState nginx shop
             journalctl --sync; journalctl -q -t systemd | grep -cE 'Reload(ed|ing) nginx' || true""";
 
-    private final RealNodes nodes = RealNodes.orSkip(HOST);
+    private final RealNodes nodes = RealNodes.of(HOST);
     private final Host host = nodes.host(HOST);
 
     @TempDir

@@ -3,18 +3,25 @@ package dev.suil.cli.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The mistakes that need real users, sudo or apt. As in {@code MistakesTest}, the advice must fix each one. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.CONNECTIONS)
+@Needs(hosts = "web-01")
 final class RealNodesMistakesTest {
     private static final String HOST = "web-01.example.com";
     private static final String APPLY = "suil apply --all --confirm";
     private static final String MODULE = "modules/note/module.yaml";
 
-    private final RealNodes nodes = RealNodes.orSkip(HOST);
+    private final RealNodes nodes = RealNodes.of(HOST);
     private final ExampleSite site;
 
     RealNodesMistakesTest(@TempDir Path scratch) {

@@ -3,22 +3,31 @@ package dev.suil.cli.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Applies all ten example modules to three hosts with different roles. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-final class RealNodesModulesTest {
+@Tag(Tier.SUBJECT)
+@Tag(Subject.MODULES)
+@Needs(
+        hosts = {"web-01", "web-02", "web-03"},
+        packages = Debs.ROLES)
+class RealNodesModulesTest {
 
     private static final String WEB = "web-01.example.com";
     private static final String RESOLVER = "web-02.example.com";
     private static final String APP = "web-03.example.com";
     private static final String[] RUN = {"--all", "--parallel", "3"};
 
-    private final RealNodes nodes = RealNodes.orSkip(WEB, RESOLVER, APP);
+    private final RealNodes nodes = RealNodes.of(WEB, RESOLVER, APP);
     private final ExampleSite site;
     private final SuilCommand.Result first;
 

@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
 import dev.suil.cli.nodes.RealNodes.Traffic;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,13 +20,16 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Two hosts with different roles. Their module writes a file with the addresses of both. If an apply searches only one
  * of them, it must not write the file without the other, no matter where the apply is started.
  */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.APPLY)
+@Needs(hosts = {"web-01", "web-02"})
 final class RealNodesNarrowedTest {
 
     private static final String WEB = "web-01.example.com";
     private static final String DB = "web-02.example.com";
     private static final String FILE = "/etc/peers";
 
-    private final RealNodes nodes = RealNodes.orSkip(WEB, DB);
+    private final RealNodes nodes = RealNodes.of(WEB, DB);
 
     @TempDir
     Path scratch;

@@ -4,12 +4,22 @@ import static dev.suil.cli.nodes.NixSite.ONE;
 import static dev.suil.cli.nodes.NixSite.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag(Tier.SUBJECT)
+@Tag(Subject.NIXOS)
+@Needs(
+        hosts = {"web-01", "web-02", "disk-01 tmpfs=250m"},
+        packages = "nix-bin",
+        programs = "nix")
 class RealNodesNixosFaultsTest extends NixHosts {
 
     @Test
@@ -173,7 +183,7 @@ class RealNodesNixosFaultsTest extends NixHosts {
     @Test
     void systemThatIsLargerThanTheDiskIsRefusedBeforeAByteIsSent() throws IOException {
         String small = "disk-01.example.com";
-        RealNodes.orSkip(small);
+        RealNodes.of(small);
         install(small);
         node(small, "ballast: 300");
         assertThat(site.run(1, APPLY))

@@ -6,15 +6,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
 import dev.suil.cli.documents.FollowedPage;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag(Tier.SUBJECT)
+@Tag(Subject.NIXOS)
+@Needs(
+        hosts = {"web-01", "web-02"},
+        packages = "nix-bin",
+        programs = "nix")
 class RealNodesNixosTest extends NixHosts {
 
     @Test

@@ -3,13 +3,19 @@ package dev.suil.cli.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests services with the real OpenRC, on a Debian host that reports that OpenRC started it. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.TYPES)
+@Needs(hosts = "web-02", packages = "openrc")
 final class RealNodesOpenRcTest {
 
     private static final String HOST = "web-02.example.com";
@@ -31,12 +37,11 @@ final class RealNodesOpenRcTest {
     private static final String STATE =
             "rc-service demo status 2>&1 | sed 's/.*: //'; rc-update show | grep demo | tr -d ' '";
 
-    private final RealNodes nodes = RealNodes.orSkip(HOST);
+    private final RealNodes nodes = RealNodes.of(HOST);
     private ExampleSite site;
 
     @BeforeEach
     void openRc(@TempDir Path scratch) {
-        nodes.script("fetch", "openrc");
         nodes.reset(HOST);
         nodes.shell(
                 HOST,
@@ -44,11 +49,6 @@ final class RealNodesOpenRcTest {
         site = ExampleSite.in(scratch, nodes.host(HOST))
                 .file("data/roles/services.yaml", "modules: [services]\n")
                 .node(nodes.host(HOST), "services", "deploy");
-    }
-
-    @AfterEach
-    void systemdAgain() {
-        nodes.reset(HOST);
     }
 
     @Test

@@ -4,21 +4,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
 import dev.suil.cli.nodes.RealNodes.Traffic;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Applies through {@code connector: openssh}, to a host whose sshd penalises failed logins. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.CONNECTIONS)
+@Needs(hosts = "web-03@trixie")
 final class RealNodesOpenSshTest {
 
     private static final String HOST = "web-03.example.com";
 
-    private final RealNodes nodes = RealNodes.orSkip(HOST);
+    private final RealNodes nodes = RealNodes.of(HOST);
 
     @TempDir
     private Path scratch;

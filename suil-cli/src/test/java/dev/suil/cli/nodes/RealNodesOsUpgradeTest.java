@@ -2,20 +2,30 @@ package dev.suil.cli.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Upgrades a host from Debian 12 to 13, and applies the same data again. The mirror needs {@code nodes fetch-upgrade}. */
+/** Upgrades a host from Debian 12 to 13, and applies the same data again. */
+@Tag(Tier.LONG)
+@Tag(Subject.PACKAGES)
+@Needs(hosts = "lb-01", packages = RealNodesOsUpgradeTest.PACKAGES, programs = "curl")
 final class RealNodesOsUpgradeTest {
 
+    static final String PACKAGES =
+            "chrony fail2ban libpam-pwquality logrotate nftables nginx postgresql python3-systemd unattended-upgrades";
     private static final String HOST = "lb-01.example.com";
 
-    private final RealNodes nodes = RealNodes.orSkip(HOST);
+    private final RealNodes nodes = RealNodes.of(HOST);
 
     @Test
     void databaseAndSiteKeepWorking(@TempDir Path scratch) {
-        nodes.reset(HOST);
+        nodes.script("base", "trixie");
+        nodes.script(("fetch-upgrade bookworm trixie " + PACKAGES).split(" "));
         ExampleSite site = ExampleSite.copy(Path.of("src/test/resources/nodes/ready/empty"), scratch, nodes.host(HOST))
                 .file(
                         "modules.yaml",

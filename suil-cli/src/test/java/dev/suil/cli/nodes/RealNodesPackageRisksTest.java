@@ -3,12 +3,21 @@ package dev.suil.cli.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Changes that would take away what works: a wrong or conflicting package, another database version, another home. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.PACKAGES)
+@Needs(
+        hosts = {"lb-01", "web-03@trixie"},
+        packages = {Debs.READY, "systemd-timesyncd@trixie"})
 final class RealNodesPackageRisksTest {
 
     private static final String DEBIAN_12 = "lb-01.example.com";
@@ -16,7 +25,7 @@ final class RealNodesPackageRisksTest {
     private static final String MODULE = "modules/own/module.yaml";
     private static final String ROLE = "data/roles/server.yaml";
 
-    private final RealNodes nodes = RealNodes.orSkip(DEBIAN_12, DEBIAN_13);
+    private final RealNodes nodes = RealNodes.of(DEBIAN_12, DEBIAN_13);
 
     @TempDir
     private Path scratch;

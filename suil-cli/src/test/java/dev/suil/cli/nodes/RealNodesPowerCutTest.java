@@ -3,6 +3,10 @@ package dev.suil.cli.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
+import dev.suil.testing.Needs;
+import dev.suil.testing.SampleSource;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -10,17 +14,19 @@ import java.nio.file.Path;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Cuts the power of a host whose disk loses what was not synced. Each cut is tried in two ways: as it is, and after the
- * file system has written its journal, so that names are on the disk but their content is not. {@code -Dsuil.cuts=all}
- * tries every step.
+ * file system has written its journal, so that names are on the disk but their content is not.
  */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.FAILURES)
+@Needs(hosts = "power-01 disk=512M")
 final class RealNodesPowerCutTest {
 
     private static final String HOST = "power-01.example.com";
@@ -43,7 +49,7 @@ final class RealNodesPowerCutTest {
               - {file: /srv/shop/once, content: "once\\n", force: no}
             """;
 
-    private final RealNodes nodes = RealNodes.orSkip(HOST);
+    private final RealNodes nodes = RealNodes.of(HOST);
 
     @TempDir
     private Path scratch;
@@ -61,13 +67,12 @@ final class RealNodesPowerCutTest {
     }
 
     static Stream<Arguments> steps() {
-        Stream<Arguments> all = Stream.concat(
+        return Stream.concat(
                 IntStream.range(0, OPERATIONS)
                         .boxed()
                         .flatMap(n -> Stream.of(both("operation_started", n), both("operation_ended", n)))
                         .flatMap(cuts -> cuts),
                 Stream.of("facts_again", "check").flatMap(step -> both(step, 0)));
-        return "all".equals(System.getProperty("suil.cuts")) ? all : both("check", 0);
     }
 
     private static Stream<Arguments> both(String event, int passing) {
@@ -75,7 +80,7 @@ final class RealNodesPowerCutTest {
     }
 
     @ParameterizedTest
-    @MethodSource("steps")
+    @SampleSource(value = "steps", more = 6)
     void unconfirmedApplyIsUndoneWhole(String event, int passing, boolean journal) throws Exception {
         cutAt(event, passing, journal);
 

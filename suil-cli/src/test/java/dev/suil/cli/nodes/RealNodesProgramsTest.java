@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
 import dev.suil.cli.nodes.TypeSteps.Step;
+import dev.suil.testing.Needs;
+import dev.suil.testing.SampleSource;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,19 +18,20 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs the steps of each type on a host that has only the programs of "What a host needs". {@code -Dsuil.types=file,link}
- * tests only the named types.
+ * Runs the steps of each type on a host that has only the programs of "What a host needs".
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag(Tier.SUBJECT)
+@Tag(Subject.TYPES)
+@Needs(hosts = "web-01")
 final class RealNodesProgramsTest {
 
     private static final String HOST = "web-01.example.com";
@@ -46,7 +51,7 @@ final class RealNodesProgramsTest {
             "postgresql_database",
             List.of("perl"));
 
-    private final RealNodes nodes = RealNodes.orSkip(HOST);
+    private final RealNodes nodes = RealNodes.of(HOST);
 
     @TempDir
     private Path scratch;
@@ -60,18 +65,12 @@ final class RealNodesProgramsTest {
         nodes.copy(HOST, Path.of("src/test/resources/nodes/bare/only.sh"), "/root/only.sh");
     }
 
-    @AfterAll
-    void hostIsWholeAgain() {
-        nodes.reset(HOST);
-    }
-
     static Stream<String> types() {
-        String chosen = System.getProperty("suil.types", "(?!compose).*").replace(',', '|');
-        return TypeSteps.all().keySet().stream().filter(type -> type.matches(chosen));
+        return TypeSteps.all().keySet().stream().filter(type -> !type.equals("compose"));
     }
 
     @ParameterizedTest
-    @MethodSource("types")
+    @SampleSource(value = "types", few = 2, more = 6)
     void typeNeedsOnlyTheListedPrograms(String type) throws Exception {
         TypeSteps test = Objects.requireNonNull(TypeSteps.all().get(type));
         ExampleSite site = site(type);

@@ -7,6 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.suil.cli.SuilCommand;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Sample;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,15 +22,20 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * History does not matter: one host gets a random sequence of data with pruning, another only the last data, and then both
- * are alike. What suil did not write is looked for after every run. {@code -Dsuil.seed=1 -Dsuil.sequences=N} runs N
- * sequences with ready modules.
+ * are alike. What suil did not write is looked for after every run. {@code -Dsuil.seed=N} tries other histories.
  */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.PRUNING)
+@Needs(
+        hosts = {"web-01", "web-02"},
+        packages = Debs.READY)
 final class RealNodesPruningTest {
 
     private static final String USED = "web-01.example.com";
@@ -46,7 +55,7 @@ final class RealNodesPruningTest {
     private static final String TABLE = "create table mine as select 'written by hand' as v";
     private static final String PSQL = "runuser -u postgres -- env -C / psql -qAt shop -c";
 
-    private final RealNodes nodes = RealNodes.orSkip(USED, FRESH);
+    private final RealNodes nodes = RealNodes.of(USED, FRESH);
     private final Set<String> touched = new TreeSet<>();
     private final Set<String> listed = new TreeSet<>();
     private final List<String> story = new ArrayList<>();
@@ -61,8 +70,8 @@ final class RealNodesPruningTest {
     private ExampleSite site;
 
     static IntStream seeds() {
-        int first = Integer.getInteger("suil.seed", 0);
-        return IntStream.range(first, first + Integer.getInteger("suil.sequences", 1));
+        int first = Sample.seed();
+        return IntStream.range(first, first + Sample.size(1, 1, 11));
     }
 
     @ParameterizedTest

@@ -3,7 +3,11 @@ package dev.suil.cli.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -12,6 +16,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An apply does only what is necessary: it does not restart a running service unless a dependency has changed. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag(Tier.SUBJECT)
+@Tag(Subject.APPLY)
+@Needs(hosts = {"web-01", "web-02"})
 final class RealNodesQuietApplyTest {
 
     private static final String FIRST = "web-01.example.com";
@@ -41,7 +48,7 @@ final class RealNodesQuietApplyTest {
                 enabled: yes
             """;
 
-    private final RealNodes nodes = RealNodes.orSkip(FIRST, SECOND);
+    private final RealNodes nodes = RealNodes.of(FIRST, SECOND);
     private final ExampleSite site;
 
     RealNodesQuietApplyTest(@TempDir Path scratch) {

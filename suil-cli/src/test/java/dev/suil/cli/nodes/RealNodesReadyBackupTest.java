@@ -3,15 +3,24 @@ package dev.suil.cli.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests backups of paths with links, and changes of the password and of the repository. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.PASTS)
+@Needs(
+        hosts = {"web-01", "web-03@trixie"},
+        packages = "restic")
 final class RealNodesReadyBackupTest {
 
     private static final String ROLE = "data/roles/server.yaml";
@@ -20,7 +29,7 @@ final class RealNodesReadyBackupTest {
     @ParameterizedTest
     @ValueSource(strings = {"web-01.example.com", "web-03.example.com"})
     void backupHasTheDataBehindLinksOrFails(String host, @TempDir Path scratch) {
-        RealNodes nodes = RealNodes.orSkip(host);
+        RealNodes nodes = RealNodes.of(host);
         nodes.reset(host);
         nodes.shell(host, """
                 set -e
@@ -58,7 +67,7 @@ final class RealNodesReadyBackupTest {
     @ValueSource(strings = {"web-01.example.com", "web-03.example.com"})
     void backupsSurviveNewPasswordsAndAnEmptyRepositoryIsAnnounced(String host, @TempDir Path scratch)
             throws IOException {
-        RealNodes nodes = RealNodes.orSkip(host);
+        RealNodes nodes = RealNodes.of(host);
         nodes.reset(host);
         String role = "{modules: [restic, own], restic: {repository: '/srv/{node}', paths: !replace [/opt], %s}}\n";
         ExampleSite site = ExampleSite.copy(Path.of("src/test/resources/nodes/ready/empty"), scratch, nodes.host(host))

@@ -4,13 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand.Result;
 import dev.suil.cli.nodes.RealNodes.Host;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Takes a fresh server from root on port 22 to an administrator on another port. {@code ssh} judges who gets in. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.ACCESS)
+@Needs(
+        hosts = {"web-01", "web-03@trixie"},
+        packages = Debs.READY)
 final class RealNodesReadyBootstrapTest {
 
     private static final String BOOKWORM = "web-01.example.com";
@@ -19,7 +28,7 @@ final class RealNodesReadyBootstrapTest {
             "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIMXrQTb4zjlL4NnbE3hLaXwq1mOvBkDq8Yy8mN6nWQ0B";
     private static final String FRESH = "  bootstrap: {ssh_user: root, ssh_port: 22}";
 
-    private final RealNodes nodes = RealNodes.orSkip(BOOKWORM, TRIXIE);
+    private final RealNodes nodes = RealNodes.of(BOOKWORM, TRIXIE);
 
     @TempDir
     private Path scratch;

@@ -3,19 +3,28 @@ package dev.suil.cli.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests hosts with two database servers, whose clients use the wrong one by default. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.PASTS)
+@Needs(
+        hosts = {"web-01", "web-03@trixie"},
+        packages = "restic")
 final class RealNodesReadyDatabasesTest {
 
     private static final String BOOKWORM = "web-01.example.com";
     private static final String TRIXIE = "web-03.example.com";
     private static final String BACKUP = "restic: {repository: /srv/backup, password: test, paths: !replace [/opt]}\n";
 
-    private final RealNodes nodes = RealNodes.orSkip(BOOKWORM, TRIXIE);
+    private final RealNodes nodes = RealNodes.of(BOOKWORM, TRIXIE);
 
     @TempDir
     private Path scratch;

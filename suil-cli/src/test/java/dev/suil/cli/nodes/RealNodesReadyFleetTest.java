@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
 import dev.suil.cli.nodes.RealNodes.Host;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,11 +15,17 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.snakeyaml.engine.v2.nodes.Node;
 
 /** Tests the built-in modules together: the example workspace on five hosts, and the web server from the tour. */
+@Tag(Tier.LONG)
+@Tag(Subject.MODULES)
+@Needs(
+        hosts = {"lb-01", "web-01@trixie", "web-02", "db-01", "ops-01@trixie"},
+        packages = Debs.READY)
 final class RealNodesReadyFleetTest {
 
     private static final Path EXAMPLE = Path.of("../docs/example");
@@ -28,7 +37,7 @@ final class RealNodesReadyFleetTest {
     private static final String DATABASE = "db-01.example.com";
     private static final String OPERATIONS = "ops-01.example.com";
 
-    private final RealNodes nodes = RealNodes.orSkip(PROXY, CANARY, WEB, DATABASE, OPERATIONS);
+    private final RealNodes nodes = RealNodes.of(PROXY, CANARY, WEB, DATABASE, OPERATIONS);
 
     /** The TCP ports that are reachable from another host in the fleet. */
     private static final Map<String, List<Integer>> OPEN = new TreeMap<>(Map.of(

@@ -5,21 +5,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.suil.cli.SuilCommand;
 import dev.suil.cli.documents.FollowedPage;
 import dev.suil.cli.nodes.RealNodes.Host;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the recipes of {@code docs/cookbook.md} that need fresh hosts and ready modules. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.DOCUMENTS)
+@Needs(
+        hosts = {"web-01", "web-03@trixie"},
+        packages = {Debs.READY, Debs.PODMAN})
 final class RealNodesReadyRecipesTest {
 
     private static final String SERVER = "web-01.example.com";
     private static final String VAULT = "web-03.example.com";
 
-    private final RealNodes nodes = RealNodes.orSkip(SERVER, VAULT);
+    private final RealNodes nodes = RealNodes.of(SERVER, VAULT);
     private final Host server = nodes.host(SERVER);
 
     @TempDir

@@ -2,12 +2,21 @@ package dev.suil.cli.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Takes the modules sshd, firewall and restic out of a role, with pruning. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.PRUNING)
+@Needs(
+        hosts = {"web-01", "web-03@trixie"},
+        packages = Debs.READY)
 final class RealNodesReadyRemovalTest {
 
     private static final String ROLE = "data/roles/server.yaml";
@@ -17,7 +26,7 @@ final class RealNodesReadyRemovalTest {
     @ParameterizedTest
     @ValueSource(strings = {"web-01.example.com", "web-03.example.com"})
     void accessStaysAsNarrowAndBackupsStayReadable(String host, @TempDir Path scratch) {
-        RealNodes nodes = RealNodes.orSkip(host);
+        RealNodes nodes = RealNodes.of(host);
         nodes.reset(host);
         nodes.shell(host, """
                 set -e

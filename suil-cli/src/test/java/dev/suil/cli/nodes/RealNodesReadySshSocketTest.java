@@ -3,14 +3,23 @@ package dev.suil.cli.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
+import dev.suil.testing.Needs;
+import dev.suil.testing.SampleSource;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests hosts on which {@code ssh.socket} starts the SSH server. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.ACCESS)
+@Needs(
+        hosts = {"web-01", "web-03@trixie"},
+        packages = Debs.READY)
 final class RealNodesReadySshSocketTest {
 
     private static final String BOOKWORM = "web-01.example.com";
@@ -25,7 +34,7 @@ final class RealNodesReadySshSocketTest {
     private static final String BY_SERVICE = "inactive disabled active enabled";
     private static final String NO_LOGIN = "{file: /etc/ssh/sshd_config.d/users.conf, content: AllowUsers nobody}";
 
-    private final RealNodes nodes = RealNodes.orSkip(BOOKWORM, TRIXIE);
+    private final RealNodes nodes = RealNodes.of(BOOKWORM, TRIXIE);
 
     @TempDir
     private Path scratch;
@@ -43,7 +52,7 @@ final class RealNodesReadySshSocketTest {
     }
 
     @ParameterizedTest
-    @MethodSource("hosts")
+    @SampleSource(value = "hosts", more = 1)
     void moduleReplacesTheSocketWithTheService(SocketHost host) {
         ExampleSite site = site(host, "sshd", "");
 
@@ -63,7 +72,7 @@ final class RealNodesReadySshSocketTest {
     }
 
     @ParameterizedTest
-    @MethodSource("hosts")
+    @SampleSource(value = "hosts", more = 1)
     void reloadPutsTheSettingInForce(SocketHost host) {
         String item = "{file: /etc/ssh/sshd_config.d/env.conf, content: SetEnv COLOUR=blue, notify: reload ssh}";
 
@@ -74,7 +83,7 @@ final class RealNodesReadySshSocketTest {
     }
 
     @ParameterizedTest
-    @MethodSource("hosts")
+    @SampleSource(value = "hosts", more = 1)
     void enabledServiceKeepsRunning(SocketHost host) {
         site(host, "own", "{service: ssh, enabled: yes}").apply("--all");
 
@@ -82,7 +91,7 @@ final class RealNodesReadySshSocketTest {
     }
 
     @ParameterizedTest
-    @MethodSource("hosts")
+    @SampleSource(value = "hosts", more = 1)
     void undoReturnsToTheSocket(SocketHost host) {
         assertUndone(host, site(host, "own, sshd", NO_LOGIN));
 
@@ -91,7 +100,7 @@ final class RealNodesReadySshSocketTest {
     }
 
     @ParameterizedTest
-    @MethodSource("hosts")
+    @SampleSource(value = "hosts", more = 1)
     void undoStartsASocketThatFailedWithItsService(SocketHost host) {
         String item = "{line: /etc/ssh/sshd_config, text: Prot 22, validate: 'true %s', notify: restart ssh}";
         ExampleSite site = site(host, "own", item);
@@ -102,7 +111,7 @@ final class RealNodesReadySshSocketTest {
     }
 
     @ParameterizedTest
-    @MethodSource("hosts")
+    @SampleSource(value = "hosts", more = 1)
     void goingBackStartsASocketThatFailedWithItsService(SocketHost host) {
         // Without a pause between its starts, the service has reached its limit before suil goes back.
         String item = "{line: /etc/ssh/sshd_config, text: Prot 22, validate: 'true %s', notify: restart ssh}";

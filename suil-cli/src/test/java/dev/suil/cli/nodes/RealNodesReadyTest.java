@@ -3,6 +3,10 @@ package dev.suil.cli.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
+import dev.suil.testing.Needs;
+import dev.suil.testing.SampleSource;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,9 +15,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.snakeyaml.engine.v2.api.DumpSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Present;
 import org.snakeyaml.engine.v2.api.lowlevel.Serialize;
@@ -22,8 +26,13 @@ import org.snakeyaml.engine.v2.nodes.Node;
 
 /**
  * Applies each built-in module on its own to new hosts running two OS releases, as specified in {@code nodes/ready}.
- * {@code -Dsuil.ready=nginx,redis} tests only the named modules.
+ * {@code -Dsuil.rows='nginx|redis'} tests only the named modules.
  */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.MODULES)
+@Needs(
+        hosts = {"web-01", "web-03@trixie"},
+        packages = Debs.READY)
 final class RealNodesReadyTest {
 
     private static final Path FILES = Path.of("src/test/resources/nodes/ready");
@@ -35,19 +44,17 @@ final class RealNodesReadyTest {
     private static final Map<String, String> HOSTS =
             Map.of("bookworm", "web-01.example.com", "trixie", "web-03.example.com");
 
-    private final RealNodes nodes = RealNodes.orSkip(HOSTS.values().toArray(String[]::new));
+    private final RealNodes nodes = RealNodes.of(HOSTS.values().toArray(String[]::new));
 
     @TempDir
     Path scratch;
 
     static Stream<String> modules() throws IOException {
-        List<String> chosen = List.of(System.getProperty("suil.ready", "").split(","));
         try (Stream<Path> files = Files.list(FILES)) {
             return files
                     .map(file -> file.getFileName().toString())
                     .filter(name -> name.endsWith(".yaml"))
                     .map(name -> name.substring(0, name.length() - ".yaml".length()))
-                    .filter(name -> chosen.contains(name) || chosen.contains(""))
                     .sorted()
                     .toList()
                     .stream();
@@ -55,7 +62,7 @@ final class RealNodesReadyTest {
     }
 
     @ParameterizedTest
-    @MethodSource("modules")
+    @SampleSource(value = "modules", more = 4)
     void moduleWorksAndFollowsDataChangesAndIsUninstalledByPruning(String module) throws IOException {
         Map<String, Node> test = TypeSteps.read(Files.readString(FILES.resolve(module + ".yaml")));
         assertThat(KEYS).containsAll(test.keySet());

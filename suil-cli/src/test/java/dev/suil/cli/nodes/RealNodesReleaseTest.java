@@ -3,18 +3,25 @@ package dev.suil.cli.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A host with a different release, whose OS is not known before the first run. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.APPLY)
+@Needs(hosts = "web-03@trixie")
 final class RealNodesReleaseTest {
 
     private static final String TRIXIE = "web-03.example.com";
 
     @Test
     void releaseLayerIsMergedAfterTheProbe(@TempDir Path scratch) {
-        RealNodes nodes = RealNodes.orSkip(TRIXIE);
+        RealNodes nodes = RealNodes.of(TRIXIE);
         nodes.reset(TRIXIE);
         ExampleSite site = ExampleSite.in(scratch, nodes.host(TRIXIE)).web(nodes.host(TRIXIE));
         assertThat(site.suil()

@@ -4,12 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
 import dev.suil.internal.secret.Age;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Pruning beside services that must go on working. A client asks them after each apply. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.PRUNING)
+@Needs(
+        hosts = "web-01",
+        packages = {Debs.READY, "bind9", "bind9-dnsutils"})
 final class RealNodesRemovalTest {
 
     private static final String HOST = "web-01.example.com";
@@ -30,7 +39,7 @@ final class RealNodesRemovalTest {
              {service: named, running: yes, enabled: yes}""";
 
     private final Age.NewKey key = Age.newKey();
-    private final RealNodes nodes = RealNodes.orSkip(HOST);
+    private final RealNodes nodes = RealNodes.of(HOST);
 
     @TempDir
     private Path scratch;
@@ -78,7 +87,6 @@ final class RealNodesRemovalTest {
     }
 
     private void prepareForBind() {
-        nodes.script("fetch", "bind9", "bind9-dnsutils");
         nodes.shell(HOST, "apt-get update && apt-get install -y --no-install-recommends bind9-dnsutils");
         site.file(
                 "data/roles/server.yaml",

@@ -2,17 +2,24 @@ package dev.suil.cli.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that database users and rights that leave the data no longer work. Clients on another host are the judges. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.ACCESS)
+@Needs(hosts = {"web-01", "web-02"})
 final class RealNodesRightsEndTest {
 
-    private static final String SERVER = System.getProperty("suil.host", "web-01.example.com");
-    private static final String CLIENT = System.getProperty("suil.client", "web-02.example.com");
+    private static final String SERVER = "web-01.example.com";
+    private static final String CLIENT = "web-02.example.com";
 
-    private final RealNodes nodes = RealNodes.orSkip(SERVER, CLIENT);
+    private final RealNodes nodes = RealNodes.of(SERVER, CLIENT);
 
     @TempDir
     private Path scratch;

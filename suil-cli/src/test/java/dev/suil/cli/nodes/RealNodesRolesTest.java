@@ -3,15 +3,21 @@ package dev.suil.cli.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Applies modules that do what well-known Ansible roles do, all to one host. */
-final class RealNodesRolesTest {
+@Tag(Tier.SUBJECT)
+@Tag(Subject.MODULES)
+@Needs(hosts = "web-01", packages = Debs.ROLES)
+class RealNodesRolesTest {
 
     private static final String HOST = "web-01.example.com";
     private static final Path ROLES = Path.of("src/test/resources/nodes/roles");
@@ -19,16 +25,10 @@ final class RealNodesRolesTest {
         "os-hardening", "ssh-hardening", "security", "nginx", "nginx-hardening", "postgresql", "mysql"
     };
 
-    private final RealNodes nodes = RealNodes.orSkip(HOST);
+    private final RealNodes nodes = RealNodes.of(HOST);
 
     @TempDir
     private Path scratch;
-
-    /** A hardened host would interfere with later tests. */
-    @AfterEach
-    void withoutTheHardening() {
-        nodes.reset(HOST);
-    }
 
     @Test
     void hostEndsInTheStateThatTheRolesWouldProduce() throws IOException {

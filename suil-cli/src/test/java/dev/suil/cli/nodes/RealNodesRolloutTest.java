@@ -6,6 +6,9 @@ import static dev.suil.cli.nodes.CookbookFleet.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -23,15 +26,19 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two web servers behind a load balancer, as in the cookbook. They change while a client uses them. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag(Tier.SUBJECT)
+@Tag(Subject.APPLY)
+@Needs(hosts = {"lb-01", "web-01", "web-02"})
 final class RealNodesRolloutTest {
 
-    private final RealNodes nodes = RealNodes.orSkip(LB, ONE, TWO);
+    private final RealNodes nodes = RealNodes.of(LB, ONE, TWO);
 
     private CookbookFleet fleet;
 

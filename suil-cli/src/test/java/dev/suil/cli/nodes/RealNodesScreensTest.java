@@ -2,19 +2,28 @@ package dev.suil.cli.nodes;
 
 import dev.suil.cli.screens.Screens;
 import dev.suil.cli.screens.Site;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 
 /** Runs the screen tests with real hosts. The screens must be the same as with folders as hosts. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.DOCUMENTS)
+@Needs(
+        hosts = {"web-01", "web-02", "web-03@trixie"},
+        programs = "tmux")
 final class RealNodesScreensTest extends Screens {
 
     @Override
     protected Site site(Path folder) throws IOException {
         String[] names = Site.NAMES.stream().map(name -> name + ".example.com").toArray(String[]::new);
-        RealNodes nodes = RealNodes.orSkip(names);
+        RealNodes nodes = RealNodes.of(names);
         nodes.reset(names);
         Map<String, Site.Host> hosts = new LinkedHashMap<>();
         for (String name : Site.NAMES) {

@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
 import dev.suil.cli.nodes.RealNodes.Host;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +23,9 @@ import org.junit.jupiter.api.io.TempDir;
  * host, and each builds on the one before.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag(Tier.LONG)
+@Tag(Subject.TYPES)
+@Needs(hosts = "selinux-01@trixie vm=selinux")
 final class RealNodesSelinuxTest {
 
     private static final String HOST = "selinux-01.example.com";
@@ -49,7 +56,7 @@ final class RealNodesSelinuxTest {
             fcontext -a -f a -t httpd_sys_content_t '/srv/shop(/.*)?'
             httpd_sys_content_t""";
 
-    private final RealNodes nodes = RealNodes.orSkip(HOST);
+    private final RealNodes nodes = RealNodes.of(HOST);
     private ExampleSite site;
 
     @BeforeEach

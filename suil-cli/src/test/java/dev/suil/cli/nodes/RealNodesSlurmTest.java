@@ -2,6 +2,9 @@ package dev.suil.cli.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,9 +12,15 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the scripts in {@code docs/sharding.md} on three Slurm workers. They apply the web nodes, then the database. */
+@Tag(Tier.LONG)
+@Tag(Subject.DOCUMENTS)
+@Needs(
+        hosts = {"worker-01", "worker-02", "worker-03", "db-01", "web-01", "web-02", "web-03"},
+        packages = {"jq", "slurm-wlm", "sshfs"})
 final class RealNodesSlurmTest {
 
     private static final Path PAGE = Path.of("../docs/sharding.md");
@@ -24,7 +33,7 @@ final class RealNodesSlurmTest {
     private static final String[] ALL =
             Stream.of(WORKERS, WEB, List.of(DB)).flatMap(List::stream).toArray(String[]::new);
 
-    private final RealNodes nodes = RealNodes.orSkip(ALL);
+    private final RealNodes nodes = RealNodes.of(ALL);
 
     /** This is a single test, because it also checks that the history keeps the two rollouts apart. */
     @Test
@@ -72,7 +81,6 @@ final class RealNodesSlurmTest {
 
     private void startCluster() throws IOException {
         nodes.reset(ALL);
-        nodes.script("fetch", "slurm-wlm", "sshfs", "jq");
         for (String worker : WORKERS) {
             nodes.installSuil(worker);
             nodes.copy(worker, Path.of(nodes.host(worker).identityFile()), "/root/.ssh/id_ed25519");

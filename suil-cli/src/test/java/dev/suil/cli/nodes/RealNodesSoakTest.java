@@ -1,12 +1,15 @@
 package dev.suil.cli.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.suil.cli.SuilCommand;
 import dev.suil.cli.nodes.RealNodes.Host;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Sample;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,13 +23,20 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Many runs on many hosts. Each run has something new to do, and random faults affect it. Set the number of runs with
- * {@code -Dsuil.soak}. Every run must end with a complete record. After the last run, all hosts must be correct.
+ * Many runs on many hosts. Each run has something new to do, and random faults affect it.
+ * Every run must end with a complete record. After the last run, all hosts must be correct.
  */
+@Tag(Tier.LONG)
+@Tag(Subject.CONNECTIONS)
+@Needs(
+        hosts = {
+            "soak-01", "soak-02", "soak-03", "soak-04", "soak-05", "soak-06", "soak-07", "soak-08", "soak-09", "soak-10"
+        })
 final class RealNodesSoakTest {
 
     private static final List<Fault> FAULTS = List.of(
@@ -46,16 +56,14 @@ final class RealNodesSoakTest {
     private static final long LIMIT_SECONDS = 180;
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final RealNodes nodes = RealNodes.orSkip();
+    private final RealNodes nodes = RealNodes.of();
     private final List<Host> hosts = nodes.named("soak-");
     private final Map<Fault, Integer> struck = new EnumMap<>(Fault.class);
 
     @Test
     void everyRunUnderFaultsEndsAndIsRecordedAndTheHostsConverge(@TempDir Path scratch) throws Exception {
-        int runs = Integer.getInteger("suil.soak", 0);
-        assumeTrue(runs > 0, "takes long: -Dsuil.soak=200");
-        assumeTrue(!hosts.isEmpty(), "needs hosts called soak-*");
-        long seed = Long.getLong("suil.soak.seed", 1L);
+        int runs = Sample.size(10, 10, 40);
+        long seed = Sample.seed() + 1L;
         Random random = new Random(seed);
         ExampleSite site = site(scratch);
         Map<Integer, Integer> exits = new HashMap<>();

@@ -6,10 +6,14 @@ import dev.suil.cli.SuilCommand;
 import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.secret.Recipients;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -21,6 +25,9 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag(Tier.SUBJECT)
+@Tag(Subject.SECURITY)
+@Needs(hosts = "web-01")
 final class RealNodesTriggersTest {
 
     private static final String HOST = "web-01.example.com";
@@ -40,13 +47,12 @@ final class RealNodesTriggersTest {
                 ALTER ROLE shop PASSWORD :'password';
             """;
 
-    private final RealNodes nodes = RealNodes.orSkip(HOST);
+    private final RealNodes nodes = RealNodes.of(HOST);
     private final ExampleSite site;
     private Age.NewKey key = Age.newKey();
 
     RealNodesTriggersTest(@TempDir Path scratch) throws Exception {
         nodes.reset(HOST);
-        nodes.script("fetch", "postgresql");
         site = ExampleSite.in(scratch, nodes.host(HOST))
                 .file("data/common.yaml", "# every layer is where it is by default\n")
                 .file("modules/shop/module.yaml", "resources:\n  - package: postgresql\n" + RECIPE.indent(2))

@@ -6,6 +6,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.suil.cli.SuilCommand;
 import dev.suil.cli.nodes.TypeSteps.Step;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Sample;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -14,22 +18,27 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests every type on two releases, as specified in {@code nodes/types}. Each type is a module, and all of them are
- * applied together. {@code -Dsuil.types=file,link} tests only the named types.
+ * applied together. {@code -Dsuil.rows='file|link'} tests only the named types.
  */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.TYPES)
+@Needs(
+        hosts = {"web-01", "web-03@trixie"},
+        packages = Debs.PODMAN)
 final class RealNodesTypesTest {
 
     private static final List<String> HOSTS = List.of("web-01.example.com", "web-03.example.com");
 
-    private final RealNodes nodes = RealNodes.orSkip(HOSTS.toArray(String[]::new));
+    private final RealNodes nodes = RealNodes.of(HOSTS.toArray(String[]::new));
     private final Map<String, TypeSteps> types = new TreeMap<>(TypeSteps.all());
 
     @TempDir
@@ -39,10 +48,7 @@ final class RealNodesTypesTest {
 
     @BeforeEach
     void hostsAreNew() throws Exception {
-        String chosen = System.getProperty("suil.types", "");
-        if (!chosen.isEmpty()) {
-            types.keySet().retainAll(Set.of(chosen.split(",")));
-        }
+        types.keySet().retainAll(Sample.of("types", List.copyOf(types.keySet()), Sample.ALL, Sample.ALL));
         nodes.reset(HOSTS.toArray(String[]::new));
         site = ExampleSite.in(scratch, nodes.host(HOSTS.get(0)))
                 .file("data/common.yaml", "# every layer is where it is by default\n");

@@ -4,6 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Sample;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,15 +18,21 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sends awkward strings through each quoting filter, and reads them back from the real program. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.TYPES)
+@Needs(
+        hosts = {"web-01", "web-03@trixie"},
+        packages = Debs.READY)
 final class RealNodesValuesTest {
 
     private static final Path FILES = Path.of("src/test/resources/nodes/values");
-    private static final long SEED = Long.getLong("suil.seed", 1);
+    private static final long SEED = Sample.seed() + 1L;
     private static final int RANDOM_VALUES = 60;
 
     private static final List<String> PIECES = List.of(
@@ -43,7 +53,7 @@ final class RealNodesValuesTest {
     @ParameterizedTest
     @ValueSource(strings = {"web-01.example.com", "web-03.example.com"})
     void programsReadValuesAsWritten(String host, @TempDir Path scratch) throws IOException {
-        RealNodes nodes = RealNodes.orSkip(host);
+        RealNodes nodes = RealNodes.of(host);
         Map<String, List<String>> programs = new TreeMap<>();
         LEFT_OUT.forEach((program, leftOut) -> programs.put(
                 program,

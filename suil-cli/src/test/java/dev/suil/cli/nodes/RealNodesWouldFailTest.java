@@ -3,14 +3,21 @@ package dev.suil.cli.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Missing prerequisites are detected early. A dry run reports all mistakes, and an apply changes nothing. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag(Tier.SUBJECT)
+@Tag(Subject.APPLY)
+@Needs(hosts = "web-01")
 final class RealNodesWouldFailTest {
 
     private static final String HOST = "web-01.example.com";
@@ -84,7 +91,7 @@ final class RealNodesWouldFailTest {
                 creates: /srv/app2/built
             """;
 
-    private final RealNodes nodes = RealNodes.orSkip(HOST);
+    private final RealNodes nodes = RealNodes.of(HOST);
     private final ExampleSite site;
 
     RealNodesWouldFailTest(@TempDir Path scratch) {

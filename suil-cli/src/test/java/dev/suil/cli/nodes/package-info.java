@@ -1,7 +1,4 @@
-/**
- * Tests the whole program with real Debian hosts. Start them with {@code suil-testkit/nodes/nodes up}, and pass them to
- * the tests with {@code -Dsuil.nodes=<its hosts.json>}. Without that, the tests are skipped.
- */
+/** Tests the whole program with real Debian hosts. Each class declares its hosts in {@code @Needs}. */
 @NullMarked
 package dev.suil.cli.nodes;
 

@@ -2,14 +2,17 @@ package dev.suil.cli.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag(Tier.VERIFY)
 final class EditorTest {
 
     @TempDir

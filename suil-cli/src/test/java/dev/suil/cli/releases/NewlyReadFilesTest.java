@@ -8,11 +8,13 @@ import dev.suil.Suil;
 import dev.suil.cli.SuilCommand.Result;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.SkippedInput;
+import dev.suil.testing.Tier;
 import dev.suil.testkit.TestWorkspace;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A file that the releases skipped changes their hosts only with a reviewed plan. */
+@Tag(Tier.VERIFY)
 final class NewlyReadFilesTest {
 
     @TempDir

@@ -10,6 +10,7 @@ import dev.suil.internal.json.RecordJson;
 import dev.suil.ssh.PastRun;
 import dev.suil.ssh.PastRuns;
 import dev.suil.ssh.internal.record.FactsFolder;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -21,11 +22,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Today's suil continues with the files that each release wrote. */
+@Tag(Tier.VERIFY)
 final class ReleasedFilesTest {
 
     private static final ObjectMapper JSON = new ObjectMapper();

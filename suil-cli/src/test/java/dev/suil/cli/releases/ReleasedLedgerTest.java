@@ -1,19 +1,21 @@
 package dev.suil.cli.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.Shell;
 import dev.suil.Suil;
-import dev.suil.internal.host.LinuxTools;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Today's suil continues with the ledger, the originals and the compose state of a release. */
+@Tag(Tier.VERIFY)
 final class ReleasedLedgerTest {
     private static final String APPLY = "apply --node kept --confirm --set deployment.workspace=released";
 
@@ -46,8 +48,8 @@ final class ReleasedLedgerTest {
 
     @ParameterizedTest
     @EnumSource(from = "THIRD")
+    @Needs(linux = true)
     void composeApplicationHasNothingToDo(Release release) throws IOException {
-        assumeTrue(LinuxTools.canApply(), "needs Linux with flock");
         Path stored = release.file("ledger").toAbsolutePath();
         Path engine = Path.of("src/test/releases/source/engine").toAbsolutePath();
         // The paths of the release lead to its files here. The stored settings name their folder themselves.

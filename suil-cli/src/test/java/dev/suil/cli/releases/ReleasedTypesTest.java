@@ -6,9 +6,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.suil.internal.host.LinuxTools;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.SavedPlan;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Tier;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +33,10 @@ import org.junit.jupiter.params.provider.EnumSource;
  * What a release stored for an item of any type stays valid: with today's suil, and with one whose messages and scripts
  * are all reworded.
  */
-@Tag("slow")
+@Tag(Tier.VERIFY)
+@Needs(
+        linux = true,
+        programs = {"bash", "hostname", "mount", "unshare"})
 final class ReleasedTypesTest {
     private static final String MODULE = "modules/types/module.yaml";
     private static final String HTTP = "http http://localhost/health";
@@ -49,7 +53,7 @@ final class ReleasedTypesTest {
     @BeforeAll
     static void planAllCases() throws IOException {
         assumeTrue(
-                LinuxTools.canApply() && onBareHost(folder, List.of("test", "-d", absolute(""))) == 0,
+                onBareHost(folder, List.of("test", "-d", absolute(""))) == 0,
                 "needs Linux with user namespaces, and a checkout outside /srv and /var/lib");
         for (Build build : Build.values()) {
             for (Release release : RELEASES) {

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.secret.Recipients;
-import java.io.File;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -14,14 +16,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests {@code suil edit} with real editors. Their configuration keeps as many copies as possible. */
-@Tag("slow")
+@Tag(Tier.CI)
+@Tag(Subject.SECURITY)
 final class EditorsTest {
 
     private static final String WORD = "swordfish";
@@ -57,7 +59,8 @@ final class EditorsTest {
                       auto-save-file-name-transforms '((".*" "~/kept/" t))
                       savehist-additional-variables '(kill-ring search-ring)
                       desktop-save t desktop-path '("~/kept") desktop-dirname "~/kept/"
-                      desktop-globals-to-save '(kill-ring) inhibit-startup-screen t)
+                      desktop-globals-to-save '(kill-ring) inhibit-startup-screen t
+                      suggest-key-bindings nil native-comp-deferred-compilation nil)
                 (savehist-mode 1)
                 (desktop-save-mode 1)
                 """,
@@ -83,18 +86,12 @@ final class EditorsTest {
             this.change = change;
             this.leave = leave;
         }
-
-        private boolean isInstalled() {
-            return Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                    .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
-        }
     }
 
     @ParameterizedTest
     @EnumSource
+    @Needs(programs = {"tmux", "emacs", "nano", "nvim", "vim"})
     void noEditorKeepsPlainText(Editor editor) throws IOException {
-        Assumptions.assumeTrue(Screen.isAvailable(), "tmux is not installed");
-        Assumptions.assumeTrue(editor.isInstalled(), editor.program + " is not installed");
         Age.NewKey key = Age.newKey();
         Path site = scratch.resolve("site");
         Path file = write(

@@ -1,9 +1,11 @@
 package dev.suil.cli.screens;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.cli.SuilCommand;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,15 +20,16 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Renders the HTML page of a run in a real browser, wide and narrow side by side. {@code screens/measure.html} lists
  * the layout defects. The screenshots are kept in {@code target/}.
  */
-@Tag("slow")
+@Tag(Tier.CI)
+@Tag(Subject.DOCUMENTS)
 final class ReportInBrowserTest {
     private static final String BROWSER = "chromium";
 
     @ParameterizedTest
     @CsvSource({"dark, 0", "light, 1"})
+    @Needs(programs = "chromium")
     void pageHasNoOverflowNoBrokenWordAndEnoughContrast(String scheme, int number, @TempDir Path scratch)
             throws Exception {
-        assumeTrue(Screen.installed(BROWSER), BROWSER + " is not installed");
         String report = report(scratch).replace("&", "&amp;").replace("\"", "&quot;");
         Path page = Files.writeString(
                 scratch.resolve("page.html"),

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** A terminal in tmux that runs {@code suil}. Tests send keys to it and read its screen. */
 final class Screen implements AutoCloseable {
@@ -28,16 +27,6 @@ final class Screen implements AutoCloseable {
     private Screen(Path folder) {
         this.folder = folder;
         this.socket = folder.resolve("tmux");
-    }
-
-    /** Whether tmux is installed. */
-    static boolean isAvailable() {
-        return installed("tmux");
-    }
-
-    static boolean installed(String program) {
-        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
     }
 
     /**

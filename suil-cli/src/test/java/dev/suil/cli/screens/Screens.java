@@ -1,9 +1,11 @@
 package dev.suil.cli.screens;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.internal.workspace.FileTrees;
+import dev.suil.testing.Expected;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,10 +22,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Compares what a user sees at a terminal with the files in {@code screens/}. Times, ports and folders are replaced.
- * {@code -Dsuil.screens=write} regenerates the files.
+ * {@code -Dsuil.rewrite} regenerates the files.
  */
-@Tag("slow")
+@Tag(Tier.VERIFY)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Needs(programs = "tmux")
 public abstract class Screens {
 
     static final Path GOLDEN = Path.of("src/test/resources/screens");
@@ -40,16 +43,13 @@ public abstract class Screens {
 
     @BeforeEach
     void make() throws IOException {
-        assumeTrue(Screen.isAvailable(), "there is no tmux");
         folder = Path.of("/tmp/suil-" + ThreadLocalRandom.current().nextInt(10_000_000, 99_999_999));
         Files.createDirectory(folder);
     }
 
     @AfterEach
     void delete() throws IOException {
-        if (Screen.isAvailable()) {
-            FileTrees.delete(folder);
-        }
+        FileTrees.delete(folder);
     }
 
     @ParameterizedTest
@@ -167,7 +167,7 @@ public abstract class Screens {
                 .replaceAll("\\d{8}T\\d{6}Z", "WHEN")
                 .replaceAll(" +\n", "\n");
         Path golden = GOLDEN.resolve(name + "-" + screen.columns() + ".txt");
-        if ("write".equals(System.getProperty("suil.screens"))) {
+        if (Expected.REWRITE) {
             Files.writeString(golden, shown);
         }
         assertThat(shown).isEqualTo(Files.readString(golden));

@@ -2,12 +2,15 @@ package dev.suil.cli.screens;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,6 +18,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the screen tests with folders as hosts. */
+@Tag(Tier.CI)
+@Tag(Subject.DOCUMENTS)
 final class ScreensTest extends Screens {
 
     private static final String BROKEN = "\\b(u|un|unb|unbr|unbro|unbrok|unbroke)\\b";

@@ -12,7 +12,7 @@ import dev.suil.data.Written;
 import dev.suil.internal.data.Contents;
 import dev.suil.internal.json.PublicTree;
 import dev.suil.internal.problem.Problems;
-import dev.suil.internal.yaml.Corpora;
+import dev.suil.testing.Corpora;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -19,6 +19,7 @@ import dev.suil.internal.plan.Declarations;
 import dev.suil.internal.text.TemporaryFiles;
 import dev.suil.internal.yaml.YamlReader;
 import dev.suil.resource.NodeContext;
+import dev.suil.testing.Expected;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -38,9 +39,6 @@ class ReadyModulesTest {
     private static final Path MODULES = Path.of("src/main/resources/dev/suil/modules");
 
     /** Whether to write the list of files and the golden files. */
-    private static final boolean WRITE =
-            System.getProperty("suil.reference", "").equals("write");
-
     @TempDir
     Path folder;
 
@@ -82,12 +80,12 @@ class ReadyModulesTest {
     @MethodSource("modules")
     void modulePassesItsTests(String module) throws IOException {
         write("data/common.yaml", "");
-        if (WRITE) { // suil only writes to the workspace's own modules
+        if (Expected.REWRITE) { // suil only writes to the workspace's own modules
             Files.createSymbolicLink(folder.resolve("modules"), MODULES.toAbsolutePath());
         } else {
             write("modules.yaml", "modules: {" + module + ": {builtin: true}}\n");
         }
-        List<TestResult> results = ModuleTests.run(folder, folder.resolve("cache"), module, WRITE);
+        List<TestResult> results = ModuleTests.run(folder, folder.resolve("cache"), module, Expected.REWRITE);
         assertThat(results).isNotEmpty().allMatch(result -> result.failures().isEmpty());
     }
 
@@ -100,12 +98,10 @@ class ReadyModulesTest {
                     .map(file -> MODULES.relativize(file).toString())
                     .sorted()
                     .toList();
-            if (WRITE) {
+            if (Expected.REWRITE) {
                 Files.write(index, all);
             }
-            assertThat(Files.readAllLines(index))
-                    .as("-Dsuil.reference=write updates it")
-                    .isEqualTo(all);
+            assertThat(Files.readAllLines(index)).as(Expected.HINT).isEqualTo(all);
         }
     }
 

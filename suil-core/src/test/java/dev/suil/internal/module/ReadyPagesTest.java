@@ -11,6 +11,7 @@ import dev.suil.data.Sequence;
 import dev.suil.data.Written;
 import dev.suil.internal.data.Contents;
 import dev.suil.internal.yaml.YamlReader;
+import dev.suil.testing.Expected;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /**
- * The pages in {@code docs/reference/ready} and their index match the ready modules. {@code -Dsuil.reference=write}
+ * The pages in {@code docs/reference/ready} and their index match the ready modules. {@code -Dsuil.rewrite}
  * writes them.
  */
 final class ReadyPagesTest {
@@ -70,10 +71,10 @@ final class ReadyPagesTest {
     }
 
     private static void assertPage(Path page, String text) throws IOException {
-        if ("write".equals(System.getProperty("suil.reference"))) {
+        if (Expected.REWRITE) {
             Files.writeString(page, text);
         }
-        assertThat(page).as("-Dsuil.reference=write updates it").hasContent(text);
+        assertThat(page).as(Expected.HINT).hasContent(text);
     }
 
     private static String description(String module) throws IOException {

@@ -19,10 +19,12 @@ import dev.suil.internal.secret.Redactor;
 import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.template.RandomTemplates;
 import dev.suil.resource.NodeContext;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,13 +36,14 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** From YAML text and a module to the bytes of a file, with Ansible as the judge. */
-@Tag("slow")
+@Tag(Tier.CI)
+@Tag(Subject.MODULES)
+@Needs(programs = "/usr/lib/python3/dist-packages/ansible")
 class SameAsAnsibleTest {
 
     private static final String PYTHON = "/usr/bin/python3";
@@ -101,17 +104,6 @@ class SameAsAnsibleTest {
     private final List<String> wrong = new ArrayList<>();
     private final Map<String, Integer> counts = new TreeMap<>();
 
-    @BeforeAll
-    static void needsAnsible() throws IOException, InterruptedException {
-        assumeTrue(
-                Files.isExecutable(Path.of(PYTHON))
-                        && new ProcessBuilder(PYTHON, "-c", "import ansible")
-                                        .start()
-                                        .waitFor()
-                                == 0,
-                "needs ansible-core");
-    }
-
     @Test
     void defaultRouteOfThisMachineIsTheOneThatAnsibleFinds() throws IOException {
         Process setup = new ProcessBuilder(
@@ -147,9 +139,7 @@ class SameAsAnsibleTest {
     @Test
     void everyCaseIsEqualWarnedAboutOrRefused() throws IOException {
         RandomTemplates random = new RandomTemplates(FORMS);
-        List<String> sources = Stream.generate(random::next)
-                .limit(Integer.getInteger("suil.cases", 400))
-                .toList();
+        List<String> sources = Stream.generate(random::next).limit(400).toList();
         String yaml = yaml(text -> TextNode.valueOf(text).toString());
         String encrypted = yaml(text -> EncryptedValue.write(
                 Age.encrypt(text.getBytes(StandardCharsets.UTF_8), Recipients.parse(key.recipient()))));

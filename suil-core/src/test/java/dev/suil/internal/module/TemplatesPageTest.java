@@ -3,6 +3,7 @@ package dev.suil.internal.module;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.template.Templates;
+import dev.suil.testing.Expected;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The templates page lists every name, filter, test and function, with the descriptions from the code.
- * {@code -Dsuil.templates=write} regenerates it.
+ * {@code -Dsuil.rewrite} regenerates it.
  */
 class TemplatesPageTest {
 
@@ -31,7 +32,7 @@ class TemplatesPageTest {
                     .matcher(wanted)
                     .replaceFirst(Matcher.quoteReplacement("\n" + table(table.getValue())));
         }
-        if ("write".equals(System.getProperty("suil.templates"))) {
+        if (Expected.REWRITE) {
             Files.writeString(PAGE, wanted);
         } else {
             assertThat(page).isEqualTo(wanted);

@@ -12,6 +12,8 @@ import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.secret.Redactor;
 import dev.suil.internal.secret.Revealer;
 import dev.suil.problem.Problem;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -290,7 +292,8 @@ class ValuesInTemplatesTest {
     }
 
     @Test
-    @Tag("lengthy")
+    @Tag(Tier.CI)
+    @Tag(Subject.SECURITY)
     void comparisonEndsAtTheTimeLimit() {
         LoadedModule module = template(
                 JINJA,

@@ -14,6 +14,7 @@ import dev.suil.resource.Command;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Resource;
+import dev.suil.testing.Expected;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.Test;
 final class PlanDigestsTest {
     private static final Path STORED = Path.of("src/test/resources/plan-digests.txt");
 
-    /** {@code -Dsuil.reference=write} adds the digests of new cases. A digest that disappears invalidates saved plans. */
+    /** {@code -Dsuil.rewrite} adds the digests of new cases. A digest that disappears invalidates saved plans. */
     @Test
     void digestsOfAllTypesStayTheSame() throws IOException {
         Set<String> now = TypeCases.collect(TypeCases::good).stream()
@@ -36,7 +37,7 @@ final class PlanDigestsTest {
                 .filter(resource -> !(resource instanceof PreparedResource))
                 .map(resource -> resource.id().type() + " " + digest(resource).substring(0, 23))
                 .collect(Collectors.toCollection(TreeSet::new));
-        if ("write".equals(System.getProperty("suil.reference"))) {
+        if (Expected.REWRITE) {
             Files.write(STORED, now);
         }
 

@@ -1,36 +1,28 @@
 package dev.suil.internal.secret;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.suil.testing.Needs;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** suil and the {@code age} program can decrypt each other's secrets. */
-@Tag("slow")
+@Tag(Tier.VERIFY)
+@Needs(programs = {"age", "age-keygen"})
 class AgeProgramTest {
 
     private final Age.NewKey key = Age.newKey();
 
     @TempDir
     Path folder;
-
-    @BeforeAll
-    static void needsTheProgram() {
-        boolean there = false;
-        for (String dir : System.getenv().getOrDefault("PATH", "").split(":")) {
-            there |= Files.isExecutable(Path.of(dir, "age"));
-        }
-        assumeTrue(there, "the program 'age' is not installed");
-    }
 
     @Test
     void ageDecryptsWhatSuilEncrypts() throws Exception {

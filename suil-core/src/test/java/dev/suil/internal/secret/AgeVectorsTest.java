@@ -1,11 +1,11 @@
 package dev.suil.internal.secret;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.suil.internal.secret.SecretException.Kind;
+import dev.suil.testing.Corpora;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,9 +30,7 @@ class AgeVectorsTest {
 
     @TestFactory
     Stream<DynamicTest> everyBinaryX25519VectorHasTheExpectedResult() throws IOException {
-        String corpora = System.getProperty("suil.corpora", "");
-        assumeFalse(corpora.isEmpty(), "no corpora: set -Dsuil.corpora to their folder");
-        Path folder = Path.of(corpora, "age-vectors");
+        Path folder = Corpora.folder("age-vectors");
         List<DynamicTest> tests = new ArrayList<>();
         for (JsonNode entry :
                 new JsonMapper().readTree(folder.resolve("manifest.json").toFile())) {

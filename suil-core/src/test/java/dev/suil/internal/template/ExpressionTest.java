@@ -8,6 +8,8 @@ import dev.suil.data.Origin;
 import dev.suil.data.Secret;
 import dev.suil.internal.yaml.YamlReader;
 import dev.suil.problem.Problem;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -253,12 +255,14 @@ class ExpressionTest {
 
     /** These templates would run for years. */
     @ParameterizedTest
-    @Tag("slow")
+    @Tag(Tier.VERIFY)
     @ValueSource(
             strings = {
                 "{% macro f(n) %}{% if n > 0 %}{{ f(n - 1) }}{{ f(n - 1) }}{% endif %}{% endmacro %}{{ f(60) }}",
                 "{% for a in 1..99999 %}{% for b in 1..30 %}{% if 'x' in 1..99999 %}{% endif %}{% endfor %}{% endfor %}"
             })
+    @Tag(Tier.CI)
+    @Tag(Subject.SECURITY)
     void slowTemplatesTimeOut(String template) {
         assertStopped(template);
     }

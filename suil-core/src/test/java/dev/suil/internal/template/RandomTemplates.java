@@ -1,5 +1,6 @@
 package dev.suil.internal.template;
 
+import dev.suil.testing.Sample;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -68,7 +69,7 @@ public final class RandomTemplates {
                     {% set _ = xs.append($S ~ '') %}{{ xs }}; {% with n = $N %}{{ n }}{% endwith %}; {% filter trim %}$T{% endfilter %}
                     {% macro q() %}[{{ caller(1) }}]{% endmacro %}{% call(v) q() %}{{ v }}{{ w }}{% endcall %}"""));
 
-    private final Random random = new Random(Long.getLong("suil.seed", 30));
+    private final Random random = new Random(Sample.seed() + 30L);
 
     private static List<String> forms(String text) {
         return List.of(text.split("; |\n", -1));

@@ -1,15 +1,14 @@
 package dev.suil.internal.template;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.suil.data.Secret;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,9 +16,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Generated templates give the same text in suil and in Jinja2, or suil refuses them and names the place. */
+@Needs(programs = "/usr/lib/python3/dist-packages/jinja2")
+@Tag(Tier.VERIFY)
 class SameAsJinjaTest {
 
     private static final String PYTHON = "/usr/bin/python3";
@@ -28,10 +30,8 @@ class SameAsJinjaTest {
 
     @Test
     void resultIsEqualOrRefusedWithItsPlace() throws IOException, InterruptedException {
-        assumeTrue(Files.isExecutable(Path.of(PYTHON))
-                && new ProcessBuilder(PYTHON, "-c", "import jinja2").start().waitFor() == 0);
         List<String> sources = new ArrayList<>();
-        for (int i = 0; i < Integer.getInteger("suil.cases", 1200); i++) {
+        for (int i = 0; i < 1200; i++) {
             sources.add(templates.next());
         }
         JsonNode expected = jinja(sources);

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.suil.internal.yaml.Corpora;
+import dev.suil.testing.Corpora;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Compares the facts parsed from real hosts with the results of two other parsers. The counts are listed in
  * docs/development/facts-corpora.md.
  */
-@Tag("slow")
+@Tag(Tier.VERIFY)
 public abstract class FactsCorpora {
 
     public static final ObjectMapper JSON = new ObjectMapper();

@@ -2,7 +2,6 @@ package dev.suil.internal.types;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import acme.NoteType;
 import dev.suil.internal.host.FactBatch;
@@ -26,7 +25,6 @@ import dev.suil.internal.types.edit.LineResource;
 import dev.suil.internal.types.edit.ReplaceEdit;
 import dev.suil.internal.types.edit.ReplaceResource;
 import dev.suil.internal.types.file.DirectoryResource;
-import dev.suil.internal.types.file.FileOnNodeTest;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.file.GivenContent;
 import dev.suil.internal.types.file.LinkResource;
@@ -51,6 +49,12 @@ import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
 import dev.suil.resource.Resource;
 import dev.suil.resource.Sh;
+import dev.suil.testing.Expected;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Sample;
+import dev.suil.testing.SampleSource;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,16 +82,18 @@ import org.junit.jupiter.params.provider.MethodSource;
  * command, so the result does not depend on timing. For types that write under /etc, a folder owned by the user takes
  * the place of /etc.
  */
-@Tag("slow")
+@Tag(Tier.VERIFY)
+@Tag(Subject.SECURITY)
+@Needs(root = true, programs = "/bin/bash")
 class HostileUserTest {
 
     private static final String USER = "4711";
 
     /**
-     * By default, every ninth command in a script is attacked. {@code -Dsuil.attacks=all} attacks them all, which is
+     * By default, every ninth command in a script is attacked. {@code -Dsuil.sample=all} attacks them all, which is
      * slow.
      */
-    private static final int STEP = System.getProperty("suil.attacks", "").equals("all") ? 1 : 9;
+    private static final int STEP = Sample.size(9, 3, 1);
 
     /** These types do not access files directly. They only run programs from the host or the module. */
     private static final Map<String, String> NO_FILES = new TreeMap<>(Map.of(
@@ -399,8 +405,6 @@ class HostileUserTest {
 
     @BeforeEach
     void rootHasABash() throws IOException {
-        assumeTrue(FileOnNodeTest.isRoot(), "only root can be attacked");
-        assumeTrue(Files.isExecutable(Path.of("/bin/bash")), "stops in a bash");
         Path real = folder.toRealPath();
         home = real.resolve("home");
         etc = real.resolve("etc");
@@ -437,7 +441,7 @@ class HostileUserTest {
         int start = page.indexOf("| resource type |");
         assertThat(start).isPositive();
         String old = page.substring(start, page.indexOf("\n\n", start) + 1);
-        if (System.getProperty("suil.reference", "").equals("write")) {
+        if (Expected.REWRITE) {
             Files.writeString(PAGE, page.replace(old, table));
         } else {
             assertThat(old).isEqualTo(table.toString());
@@ -445,7 +449,8 @@ class HostileUserTest {
     }
 
     @ParameterizedTest
-    @MethodSource("works")
+    @SampleSource(value = "works", few = 8)
+    @Tag(Tier.CI)
     void userCannotRedirectRootToAnotherFolder(Work work) throws IOException {
         prepare(work, "home");
         String before = state();
@@ -470,9 +475,9 @@ class HostileUserTest {
      */
     @ParameterizedTest
     @MethodSource("works")
+    @Tag(Tier.SUBJECT)
     void raceCannotRedirectRootToAnotherFolder(Work work) throws Exception {
-        int triesOfType = Integer.getInteger("suil.tries", 0);
-        assumeTrue(triesOfType > 0, "runs with -Dsuil.tries=200");
+        int triesOfType = Sample.size(10, 10, 200);
         long works = works().filter(other -> other.type().equals(work.type())).count();
         long tries = (triesOfType + works - 1) / works;
         Path race = Files.writeString(folder.resolve("race"), """

@@ -21,6 +21,11 @@ public final class Nodes {
         return ALL.stream();
     }
 
+    /** For scripts that need more than BusyBox has, such as git, su or setfacl. */
+    public static Stream<LocalNode> withAllPrograms() {
+        return nodes().filter(node -> !node.name().equals("busybox"));
+    }
+
     private static Path toolFolder() {
         try {
             Path folder = Files.createTempDirectory("busybox");

@@ -1,5 +1,6 @@
 package dev.suil.internal.types;
 
+import dev.suil.testing.Tier;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -12,6 +13,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 @ParameterizedTest
-@Tag("slow")
+@Tag(Tier.VERIFY)
 @MethodSource("dev.suil.internal.types.Nodes#nodes")
 public @interface OnEveryNode {}

@@ -12,6 +12,7 @@ import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
+import dev.suil.testing.Tier;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Map;
@@ -26,23 +27,23 @@ import net.jqwik.api.Tag;
 import net.jqwik.api.Tuple;
 
 /** Properties that hold for every resource, whatever its type and the node's state. */
-@Tag("slow")
+@Tag(Tier.VERIFY)
 class PlanLawsTest {
 
-    @Property(tries = 5000, edgeCases = EdgeCasesMode.NONE)
+    @Property(edgeCases = EdgeCasesMode.NONE)
     void thePredictedStateNeedsNoChange(@ForAll("cases") States.Case any) {
         Plan plan = any.resource().plan(any.facts(), false);
         Facts then = any.facts().with(plan.predicted());
         assertThat(any.resource().plan(then, false)).isEqualTo(Plan.nothing());
     }
 
-    @Property(tries = 2000, edgeCases = EdgeCasesMode.NONE)
+    @Property(edgeCases = EdgeCasesMode.NONE)
     void thePredictedStateOfAForcedRunNeedsNoChange(@ForAll("cases") States.Case any) {
         Facts then = any.facts().with(any.resource().plan(any.facts(), true).predicted());
         assertThat(any.resource().plan(then, false)).isEqualTo(Plan.nothing());
     }
 
-    @Property(tries = 2000, edgeCases = EdgeCasesMode.NONE)
+    @Property(edgeCases = EdgeCasesMode.NONE)
     void planHasOperationsIfAndOnlyIfItHasDifferences(@ForAll("cases") States.Case any) {
         Plan plan = any.resource().plan(any.facts(), false);
         assertThat(plan.operations().isEmpty()).isEqualTo(plan.changes().isEmpty());
@@ -51,7 +52,7 @@ class PlanLawsTest {
         }
     }
 
-    @Property(tries = 2000, edgeCases = EdgeCasesMode.NONE)
+    @Property(edgeCases = EdgeCasesMode.NONE)
     void forceAddsOperationsButNoDifferences(@ForAll("cases") States.Case any) {
         Facts facts = any.facts().has(DpkgInterrupted.FACT)
                 ? any.facts().with(Map.of(DpkgInterrupted.FACT, false))
@@ -67,7 +68,7 @@ class PlanLawsTest {
         }
     }
 
-    @Property(tries = 2000, edgeCases = EdgeCasesMode.NONE)
+    @Property(edgeCases = EdgeCasesMode.NONE)
     void predictedFactsBelongToSourcesThatAreReadOrShared(@ForAll("cases") States.Case any) {
         Plan plan = any.resource().plan(any.facts(), true);
         Set<String> sources = new HashSet<>(Set.of(
@@ -80,7 +81,7 @@ class PlanLawsTest {
                 .allMatch(fact -> sources.contains(fact.source().name()));
     }
 
-    @Property(tries = 2000, edgeCases = EdgeCasesMode.NONE)
+    @Property(edgeCases = EdgeCasesMode.NONE)
     void scriptsAndSummariesOmitContentAndPasswords(@ForAll("cases") States.Case any) {
         for (Operation operation : any.resource().plan(any.facts(), true).operations()) {
             assertThat(operation.script() + operation.summary()).doesNotContain("s3cret");

@@ -11,6 +11,7 @@ import dev.suil.internal.types.TypePages.TypeSection;
 import dev.suil.resource.Description;
 import dev.suil.resource.NodeContext;
 import dev.suil.resource.Resource;
+import dev.suil.testing.Expected;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
@@ -33,8 +34,6 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 /** The reference matches the resource types, and its examples are valid. */
 public class ReferenceTest {
 
-    private static final boolean WRITE = "write".equals(System.getProperty("suil.reference"));
-
     public static final NodeContext DEBIAN =
             new NodeContext("n", "r", new OsFacts("debian", "12", "debian", "bookworm", null), Map.of());
 
@@ -45,7 +44,7 @@ public class ReferenceTest {
     @ParameterizedTest
     @MethodSource("types")
     void typeSectionHasADescriptionAndFields(TypeRecord type) throws IOException {
-        if (WRITE) {
+        if (Expected.REWRITE) {
             write(type);
         }
         assertThat(section(type)).contains(type.description() + "\n\n" + table(type.fields()));
@@ -101,7 +100,7 @@ public class ReferenceTest {
         int start = index.indexOf(header);
         String text = index.substring(0, start) + table + index.substring(index.indexOf("\n\n", start) + 1);
 
-        if (WRITE) {
+        if (Expected.REWRITE) {
             Files.writeString(TypePages.INDEX, text);
         }
         assertThat(TypePages.INDEX).hasContent(text);

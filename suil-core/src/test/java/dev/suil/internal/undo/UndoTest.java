@@ -2,12 +2,12 @@ package dev.suil.internal.undo;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.suil.internal.host.LinuxTools;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Footprint;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Tier;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Saves and restores footprints in a real shell. */
-@Tag("slow")
+@Tag(Tier.VERIFY)
+@Needs(linux = true)
 class UndoTest {
 
     private static final String LOGGING = """
@@ -34,7 +35,6 @@ class UndoTest {
 
     @BeforeEach
     void protect() throws Exception {
-        assumeTrue(LinuxTools.canApply(), "needs Linux with flock");
         script = Files.createDirectory(folder.resolve("undo.abcdef")).resolve("undo.sh");
         Files.writeString(script, Undo.script());
         Path systemctl = Files.writeString(folder.resolve("systemctl"), "#!/bin/sh\n");

@@ -1,11 +1,11 @@
 package dev.suil.internal.workspace;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.suil.SuilException;
+import dev.suil.testing.Corpora;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -40,9 +40,7 @@ class OsReleaseCorpusTest {
 
     @BeforeEach
     void readManifest() throws IOException {
-        String corpora = System.getProperty("suil.corpora", "");
-        assumeFalse(corpora.isEmpty(), "suil.corpora names no folder of real files");
-        folder = Path.of(corpora, "os-release");
+        folder = Corpora.folder("os-release");
         entries = new ArrayList<>();
         for (JsonNode entry :
                 new ObjectMapper().readTree(folder.resolve("manifest.json").toFile())) {

@@ -7,6 +7,8 @@ import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
+import dev.suil.testing.Corpora;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -169,8 +171,8 @@ class BlockReaderTest {
         assertThat(read("- ".repeat(1000) + "a\n")).isNull();
     }
 
-    @Tag("slow")
-    @Property(tries = 5000)
+    @Tag(Tier.VERIFY)
+    @Property
     void matchesTheLibraryOnAnyInput(@ForAll("texts") String text) {
         @Nullable Value root = read(text);
         if (root != null) {

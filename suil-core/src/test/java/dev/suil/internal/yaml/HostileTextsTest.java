@@ -2,6 +2,8 @@ package dev.suil.internal.yaml;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -10,7 +12,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 
-@Tag("slow")
+@Tag(Tier.CI)
+@Tag(Subject.SECURITY)
 class HostileTextsTest {
 
     @Test

@@ -12,6 +12,7 @@ import dev.suil.data.Tagged;
 import dev.suil.data.Written;
 import dev.suil.data.WrittenMapping;
 import dev.suil.data.WrittenSequence;
+import dev.suil.testing.Tier;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +26,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
 
-@Tag("slow")
+@Tag(Tier.VERIFY)
 class ReadingLawsTest {
 
     private static final List<String> PIECES = List.of(
@@ -75,20 +76,20 @@ class ReadingLawsTest {
             "field: ",
             "\uD800");
 
-    @Property(tries = 3000)
+    @Property
     void anyBytesAreReadOrRefusedWithALocation(@ForAll byte[] bytes) {
         check(YamlReader.readLayer(bytes, "f"), new String(bytes, StandardCharsets.UTF_8));
         check(YamlReader.readPlain(bytes, "f"), new String(bytes, StandardCharsets.UTF_8));
     }
 
-    @Property(tries = 5000)
+    @Property
     void randomYamlFragmentsAreReadOrRefusedWithALocation(@ForAll("pieces") String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         check(YamlReader.readLayer(bytes, "f"), new String(bytes, StandardCharsets.UTF_8));
         check(YamlReader.readValue(text, "f"), text);
     }
 
-    @Property(tries = 3000)
+    @Property
     void corruptedFileIsReadOrRefusedWithALocation(
             @ForAll("data") Data data, @ForAll("pieces") String piece, @ForAll int where) {
         String text = data.text();

@@ -14,6 +14,7 @@ import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SuilRun;
+import dev.suil.testing.Tier;
 import dev.suil.testkit.TestWorkspace;
 import dev.suil.testkit.ssh.EmbeddedNode;
 import java.io.IOException;
@@ -31,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** End-to-end tests that apply a workspace over SSH and check the files on the node. */
-@Tag("slow")
+@Tag(Tier.VERIFY)
 final class ApplyTest {
 
     private static final String NODE = "web-01.example.com";

@@ -2,7 +2,6 @@ package dev.suil.testkit.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.Node;
 import dev.suil.OpenWorkspace;
@@ -19,6 +18,8 @@ import dev.suil.ssh.RunRecord;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SuilRun;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Tier;
 import dev.suil.testkit.TestWorkspace;
 import dev.suil.testkit.ssh.EmbeddedNode;
 import java.io.IOException;
@@ -32,10 +33,13 @@ import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Git switches the checkout while a program opens and applies it. A result is wholly one revision, or a refusal. */
+@Needs(programs = "git")
+@Tag(Tier.VERIFY)
 class CheckoutSwitchTest {
 
     @TempDir
@@ -50,7 +54,6 @@ class CheckoutSwitchTest {
     @BeforeEach
     void twoRevisions() throws IOException, InterruptedException {
         host = EmbeddedNode.confined();
-        assumeTrue(new ProcessBuilder("sh", "-c", "command -v git").start().waitFor() == 0, "needs git");
         git("init", "-q");
         for (String revision : List.of("A", "B")) {
             TestWorkspace files = SimulatedSite.of(host)
@@ -150,7 +153,7 @@ class CheckoutSwitchTest {
 
     @Test
     void noResultMixesTheRevisions() throws Exception {
-        int switches = Integer.getInteger("suil.switches", 40);
+        int switches = 40;
         for (int i = 0; i < switches; i++) {
             String next = i % 2 == 0 ? "B" : "A";
             FutureTask<String> checkout = new FutureTask<>(() -> git("checkout", "-q", next));

@@ -12,6 +12,9 @@ import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SuilRun;
+import dev.suil.testing.Sample;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import dev.suil.testkit.TestWorkspace;
 import dev.suil.testkit.ssh.EmbeddedNode;
 import java.io.IOException;
@@ -30,13 +33,16 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Edits a workspace at random. Whatever a real dry run then finds on hosts that had the old workspace is in the diff,
- * which has neither their facts nor the key. {@code -Dsuil.edits=N} makes N edits.
+ * which has neither their facts nor the key.
  */
+@Tag(Tier.CI)
+@Tag(Subject.APPLY)
 class DiffLawTest {
 
     private static final List<String> NODES = List.of("a", "b");
@@ -61,7 +67,7 @@ class DiffLawTest {
     Path scratch;
 
     private final WorkspaceSecrets.Key key = WorkspaceSecrets.keygen();
-    private final Random random = new Random(Integer.getInteger("suil.seed", 46));
+    private final Random random = new Random(Sample.seed() + 46L);
     private final Map<String, Map<String, String>> layers = new HashMap<>();
     private final Set<Integer> items = new TreeSet<>();
     private final Map<String, String> files =
@@ -81,7 +87,7 @@ class DiffLawTest {
             List<EmbeddedNode> hosts = List.of(a, b);
             Path before = write(hosts);
             changes(before, false);
-            for (int step = 0; step < Integer.getInteger("suil.edits", 10); step++) {
+            for (int step = 0; step < Sample.size(10, 30, 30); step++) {
                 String edits = edit(step) + (random.nextBoolean() ? ", " + edit(random.nextInt(100)) : "");
                 Path after = write(hosts);
                 Set<String> changed = changes(after, true);

@@ -14,6 +14,8 @@ import dev.suil.ssh.RunEvent.OperationStarted;
 import dev.suil.ssh.RunEvent.ResourcePlanned;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SuilRun;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import dev.suil.testkit.TestWorkspace;
 import dev.suil.testkit.ssh.EmbeddedNode;
 import java.io.IOException;
@@ -47,7 +49,8 @@ import net.jqwik.api.lifecycle.SkipExecutionHook;
  * A dry run predicts the apply on a node in any state: the same operations run, the same paths change, and nothing is
  * left to do.
  */
-@Tag("slow")
+@Tag(Tier.CI)
+@Tag(Subject.APPLY)
 @AddLifecycleHook(DryRunLawsTest.NeedsLinux.class)
 final class DryRunLawsTest {
 

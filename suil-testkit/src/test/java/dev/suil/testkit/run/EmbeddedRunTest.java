@@ -13,6 +13,7 @@ import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.SuilRun;
+import dev.suil.testing.Tier;
 import dev.suil.testkit.ModuleTest;
 import dev.suil.testkit.TestWorkspace;
 import dev.suil.testkit.ssh.EmbeddedNode;
@@ -27,10 +28,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs with what a program supplies: credentials, sources and a simulated host. */
+@Tag(Tier.VERIFY)
 class EmbeddedRunTest {
 
     private static final String FILE = "resources: [{file: '{{ root }}/done', content: x}]";

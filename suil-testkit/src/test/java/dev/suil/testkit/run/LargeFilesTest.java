@@ -13,6 +13,7 @@ import dev.suil.ssh.RunEvent.ResourcePlanned;
 import dev.suil.ssh.RunEvent.TransferProgressed;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SuilRun;
+import dev.suil.testing.Tier;
 import dev.suil.testkit.TestWorkspace;
 import dev.suil.testkit.ssh.EmbeddedNode;
 import java.io.IOException;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Applies files that are sent as streams, over SSH. */
-@Tag("slow")
+@Tag(Tier.VERIFY)
 final class LargeFilesTest {
 
     private static final int SIZE = 2 << 20;

@@ -30,6 +30,7 @@ import dev.suil.ssh.RunsDiff;
 import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.SuilRun;
 import dev.suil.ssh.TransportException;
+import dev.suil.testing.Tier;
 import dev.suil.testkit.ssh.EmbeddedNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -50,10 +51,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Everything that a program can reach from a result, an event or an exception is safe to log and to give to Jackson. */
+@Tag(Tier.VERIFY)
 class ResultsLeakTest {
 
     private static final String ENCRYPTED = "hunter2-encrypted";

@@ -2,14 +2,14 @@ package dev.suil.testkit.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.suil.internal.host.LinuxTools;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.transport.Transport;
 import dev.suil.ssh.internal.transport.mina.MinaConnector;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,7 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests agent authentication with a real ssh-agent. */
 @Timeout(60)
-@Tag("slow")
+@Tag(Tier.VERIFY)
+@Needs(linux = true, programs = "ssh-agent")
 class AgentTest {
 
     private final Transport connector = newConnector();
@@ -46,8 +47,6 @@ class AgentTest {
 
     @BeforeEach
     void start() throws IOException {
-        assumeTrue(LinuxTools.canApply(), "needs Linux with flock");
-        assumeTrue(Files.isExecutable(Path.of("/usr/bin/ssh-agent")), "there is no ssh-agent on this machine");
         node = EmbeddedNode.start();
         socket = folder.resolve("agent");
         agent = new ProcessBuilder("ssh-agent", "-D", "-a", socket.toString())
@@ -111,8 +110,8 @@ class AgentTest {
     }
 
     @Test
+    @Needs(programs = "sshd")
     void commandsCanUseTheAgentOnlyIfItIsForwarded() throws Exception {
-        assumeTrue(OpenSshServer.isAvailable(), "sshd is not installed");
         try (OpenSshServer server = OpenSshServer.start()) {
             add(server.key());
             TestSettings way = TestSettings.of(server.deployment()).config(configuration());

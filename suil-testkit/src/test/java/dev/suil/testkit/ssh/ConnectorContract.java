@@ -11,6 +11,7 @@ import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.transport.Transport;
 import dev.suil.ssh.internal.transport.mina.MinaConnector;
+import dev.suil.testing.Tier;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** How suil must behave with every SSH server. */
 @Timeout(120)
-@Tag("slow")
+@Tag(Tier.VERIFY)
 abstract class ConnectorContract {
 
     private static final int LARGE = 20 * 1024 * 1024;

@@ -2,12 +2,17 @@ package dev.suil.testkit.ssh;
 
 import dev.suil.ssh.internal.transport.Transport;
 import dev.suil.ssh.internal.transport.openssh.OpenSshConnector;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.util.Map;
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.Tag;
 
 /** Holds {@code connector: openssh} to the tests of the built-in client. */
-@EnabledIf("dev.suil.testkit.ssh.OpenSshServer#isAvailable")
+@Needs(linux = true, programs = "sshd")
+@Tag(Tier.SUBJECT)
+@Tag(Subject.CONNECTIONS)
 class OpenSshConnectorTest {
 
     /** A connector that never asks the person who runs the tests. */

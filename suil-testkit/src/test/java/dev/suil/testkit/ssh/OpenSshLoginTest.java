@@ -3,7 +3,6 @@ package dev.suil.testkit.ssh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.Connection;
@@ -14,6 +13,8 @@ import dev.suil.ssh.internal.transport.SameHost;
 import dev.suil.ssh.internal.transport.Transport;
 import dev.suil.ssh.internal.transport.mina.MinaConnector;
 import dev.suil.ssh.internal.transport.openssh.OpenSshConnector;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Tier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,7 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code connector: openssh} does beyond the contract: passwords, shared connections and bootstrap logins. */
 @Timeout(60)
-@Tag("slow")
+@Tag(Tier.VERIFY)
+@Needs(linux = true, programs = "sshd")
 class OpenSshLoginTest {
 
     private static final String PASSWORD = " it's a \\$ecret ";
@@ -43,7 +45,6 @@ class OpenSshLoginTest {
 
     @BeforeEach
     void start() {
-        assumeTrue(OpenSshServer.isAvailable(), "sshd is not installed");
         site = new SshSite(folder);
     }
 

@@ -1,10 +1,10 @@
 package dev.suil.testkit.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
+import dev.suil.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests the local sshd against the contract. */
+@Needs(linux = true, programs = "sshd")
 class OpenSshServerTest extends ConnectorContract {
 
     @SuppressWarnings("NullAway.Init")
@@ -25,7 +26,6 @@ class OpenSshServerTest extends ConnectorContract {
 
     @BeforeEach
     void start() throws IOException {
-        assumeTrue(OpenSshServer.isAvailable(), "sshd is not installed");
         server = OpenSshServer.start();
     }
 

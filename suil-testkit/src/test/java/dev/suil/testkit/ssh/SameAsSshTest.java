@@ -7,6 +7,9 @@ import dev.suil.ssh.Connection;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.transport.Transport;
 import dev.suil.ssh.internal.transport.mina.MinaConnector;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,12 +25,13 @@ import org.junit.jupiter.api.io.TempDir;
  * agrees, or says to use {@code openssh}.
  */
 @Timeout(120)
-@Tag("slow")
+@Tag(Tier.CI)
+@Tag(Subject.CONNECTIONS)
+@Needs(linux = true, programs = "sshd")
 class SameAsSshTest {
 
     /** OpenSSH's software stand-in for a FIDO device, from Debian's package {@code openssh-tests}. */
-    private static final Path SK_DUMMY =
-            Path.of(System.getProperty("suil.skDummy", "/usr/lib/openssh/regress/misc/sk-dummy/sk-dummy.so"));
+    private static final String SK_DUMMY = "/usr/lib/openssh/regress/misc/sk-dummy/sk-dummy.so";
 
     private static final String IN = "logged in";
     private static final String USE_OPENSSH = "connector: openssh";
@@ -42,7 +46,6 @@ class SameAsSshTest {
 
     @BeforeEach
     void start() {
-        assumeTrue(OpenSshServer.isAvailable(), "sshd is not installed");
         site = new SshSite(folder);
     }
 
@@ -54,13 +57,13 @@ class SameAsSshTest {
     }
 
     @Test
+    @Needs(programs = SK_DUMMY)
     void fidoKey() throws Exception {
-        assumeTrue(Files.exists(SK_DUMMY), "openssh-tests is not installed");
         OpenSshServer server = site.server("web");
         String agent = site.agent();
         for (String type : List.of("ed25519-sk", "ecdsa-sk")) {
             Path key = folder.resolve(type);
-            OpenSshServer.keygen(key, type, "", "-w", SK_DUMMY.toString());
+            OpenSshServer.keygen(key, type, "", "-w", SK_DUMMY);
             SshSite.rejectKeys(server);
             server.authorize(Files.readString(Path.of(key + ".pub")));
             site.run("ssh-add", "-S", SK_DUMMY, key);

@@ -2,13 +2,14 @@ package dev.suil.testkit.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.transport.Transport;
 import dev.suil.ssh.internal.transport.mina.MinaConnector;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the ssh configuration supplies any settings missing from the node's data. */
 @Timeout(60)
-@Tag("slow")
+@Tag(Tier.VERIFY)
 class SshConfigurationTest {
 
     private final Transport connector = newConnector();
@@ -68,8 +69,8 @@ class SshConfigurationTest {
     }
 
     @Test
+    @Needs(programs = "ssh")
     void includesAndMatchesAreReadIfThereIsAnSshClient() throws Exception {
-        assumeTrue(Files.isExecutable(Path.of("/usr/bin/ssh")), "there is no ssh client on this machine");
         Path more = Files.writeString(
                 folder.resolve("more"), "Match host web\n  Port " + node.port() + "\n  HostName 127.0.0.1\n");
         Path config = config("Include " + more + "\n");
@@ -124,12 +125,12 @@ class SshConfigurationTest {
     }
 
     @Test
+    @Needs(linux = true, programs = "sshd")
     void deadHostBehindAJumpHostIsReported() throws Exception {
         int free;
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             free = socket.getLocalPort();
         }
-        assumeTrue(OpenSshServer.isAvailable(), "sshd is not installed");
         try (OpenSshServer bastion = OpenSshServer.start()) {
             TestSettings way = TestSettings.of(bastion.deployment())
                     .jump("%s@127.0.0.1:%d".formatted(System.getProperty("user.name"), bastion.port()));
@@ -140,8 +141,8 @@ class SshConfigurationTest {
     }
 
     @Test
+    @Needs(linux = true, programs = "sshd")
     void hostIsReachedThroughAProxyCommand() throws Exception {
-        assumeTrue(OpenSshServer.isAvailable(), "sshd is not installed");
         try (OpenSshServer server = OpenSshServer.start()) {
             // runs sshd on standard input and output; the host name does not resolve
             Path config = config("Host *\n  HostKeyAlias [127.0.0.1]:%d\n  ProxyCommand %s -i -f %s/sshd_config\n"

@@ -3,7 +3,6 @@ package dev.suil.testkit.ssh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.Exec;
@@ -11,6 +10,8 @@ import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.transport.Transport;
 import dev.suil.ssh.internal.transport.mina.MinaConnector;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests hosts that disconnect, stop responding or refuse sessions. */
 @Timeout(60)
-@Tag("slow")
+@Tag(Tier.VERIFY)
 class UnreachableTest {
 
     private final Transport connector = newConnector();
@@ -68,8 +69,8 @@ class UnreachableTest {
     }
 
     @Test
+    @Needs(linux = true, programs = "sshd")
     void rejectedLoginEndsWithTheBannerAsPlainText(@TempDir Path folder) throws Exception {
-        assumeTrue(OpenSshServer.isAvailable(), "sshd is not installed");
         Path banner =
                 Files.writeString(folder.resolve("banner"), "x".repeat(2000) + "\u001b[2J\nAsk the\r\nhelp desk\n");
         try (OpenSshServer server = OpenSshServer.start("Banner " + banner, "DenyUsers *")) {
@@ -94,8 +95,8 @@ class UnreachableTest {
     }
 
     @Test
+    @Needs(linux = true, programs = "sshd")
     void runningCommandFailsIfTheHostStopsResponding() throws Exception {
-        assumeTrue(OpenSshServer.isAvailable(), "sshd is not installed");
         try (OpenSshServer server = OpenSshServer.start();
                 Connection connection =
                         connect(TestSettings.of(server.deployment()).keepalive(Duration.ofMillis(100)));
@@ -110,8 +111,8 @@ class UnreachableTest {
 
     /** With the default of 15 s, a dead host is detected within 45 s. */
     @Test
+    @Needs(linux = true, programs = "sshd")
     void silentHostIsDroppedAfterTwoUnansweredKeepAlives() throws Exception {
-        assumeTrue(OpenSshServer.isAvailable(), "sshd is not installed");
         try (OpenSshServer server = OpenSshServer.start();
                 Relay relay = new Relay(server.port())) {
             Map<String, String> deployment = server.deployment();
@@ -132,8 +133,8 @@ class UnreachableTest {
     }
 
     @Test
+    @Needs(linux = true, programs = "sshd")
     void commandOverTheSessionLimitIsRefusedAndTheConnectionStaysOpen() throws Exception {
-        assumeTrue(OpenSshServer.isAvailable(), "sshd is not installed");
         try (OpenSshServer server = OpenSshServer.start("MaxSessions 1");
                 Connection connection = connect(TestSettings.of(server.deployment()));
                 Exec first = connection.exec("cat")) {

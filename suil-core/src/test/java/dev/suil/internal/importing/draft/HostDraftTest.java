@@ -8,6 +8,7 @@ import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.workspace.NewFiles;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.FactException;
+import dev.suil.testing.Expected;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
@@ -53,7 +54,7 @@ final class HostDraftTest {
                 + "\n";
     }
 
-    /** {@code -Dsuil.draft=write} regenerates the modules. Review them before you commit them. */
+    /** {@code -Dsuil.rewrite} regenerates the modules. Review them before you commit them. */
     @ParameterizedTest
     @ValueSource(strings = {"bookworm", "trixie"})
     void aHostThatWasConfiguredByHandBecomesAModule(String release) throws IOException {
@@ -65,7 +66,7 @@ final class HostDraftTest {
                 .collect(Collectors.joining());
         String drafted = file(draft, "module.yaml") + "\n" + files;
 
-        if (System.getProperty("suil.draft", "").equals("write")) {
+        if (Expected.REWRITE) {
             Files.writeString(expected, drafted);
         }
         assertThat(drafted).isEqualTo(Files.readString(expected));

@@ -26,9 +26,6 @@ import net.jqwik.api.ShrinkingDistance;
  */
 final class Dice {
 
-    /** The seed of all properties. jqwik has no setting for a default seed. */
-    static final String SEED = "1";
-
     private final byte[] rolls;
     private int used;
     private int lines;

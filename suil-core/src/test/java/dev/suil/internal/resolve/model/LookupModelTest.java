@@ -43,13 +43,13 @@ final class LookupModelTest {
         return Dice.cases(dice -> new LookupGenerator(dice).address());
     }
 
-    @Property(seed = Dice.SEED)
+    @Property
     void lookupsOfEveryNodeExpandAsInTheModel(@ForAll("fleets") Fleet fleet) {
         Lookups shared = lookups(fleet);
         fleet.searched().forEach(peer -> assertExpansion(fleet, shared, peer.name()));
     }
 
-    @Property(seed = Dice.SEED, tries = 50)
+    @Property(tries = 50)
     void lookupsSeeTheNewVersionOfANode(@ForAll("fleets") Fleet fleet) {
         Peer probed = fleet.peers().get(0);
         List<Peer> earlier = new ArrayList<>(fleet.peers());
@@ -61,7 +61,7 @@ final class LookupModelTest {
         assertExpansion(new Fleet(fleet.peers(), false, true, fleet.config()), lookups, probed.name());
     }
 
-    @Property(seed = Dice.SEED, tries = 200)
+    @Property(tries = 200)
     void explanationSaysWhyEachValueIsLeftOut(@ForAll("fleets") Fleet fleet) {
         Tree lookup = Objects.requireNonNull(fleet.config().get("alone"));
 
@@ -86,7 +86,7 @@ final class LookupModelTest {
         }
     }
 
-    @Property(seed = Dice.SEED, tries = 200)
+    @Property(tries = 200)
     void nodeOutsideTheRunCountsIfItMayHaveAValue(@ForAll("fleets") Fleet fleet) {
         Tree lookup = Objects.requireNonNull(fleet.config().get("alone"));
         List<Peer> outside =
@@ -99,7 +99,7 @@ final class LookupModelTest {
                 lookups(fleet).workspace().mayHave(Bridge.marker(lookup), "db-1", names));
     }
 
-    @Property(seed = Dice.SEED)
+    @Property
     void addressesAreThoseOfTheGrammar(@ForAll("addresses") String text) {
         assertEquals(AddressModel.is(text, "v4"), IpLiteral.is(text, LookupMarker.Ip.V4), "v4");
         assertEquals(AddressModel.is(text, "v6"), IpLiteral.is(text, LookupMarker.Ip.V6), "v6");

@@ -27,7 +27,7 @@ final class MergeModelTest {
         return Dice.cases(dice -> new MergeGenerator(dice).layers());
     }
 
-    @Property(seed = Dice.SEED)
+    @Property
     void layersMergeAsInTheModel(@ForAll("layers") List<Tree> layers) {
         MergeModel model = new MergeModel(layers);
 
@@ -47,7 +47,7 @@ final class MergeModelTest {
                         List.of("port"), key -> dice.oneIn(2) ? dice.lookup() : dice.string("80", "ENC[abc]"))));
     }
 
-    @Property(seed = Dice.SEED, tries = 50)
+    @Property(tries = 50)
     void nodesShareAResultOnlyIfTheirLayersAreTheSame(@ForAll("pairs") List<Tree> pair) {
         SharedMerges shared = new SharedMerges();
         List<Layer> layers = convert(pair);
@@ -59,7 +59,7 @@ final class MergeModelTest {
         assertEquals(new MergeModel(pair.subList(1, 2)).data, Bridge.trees(upperOnly.data()));
     }
 
-    @Property(seed = Dice.SEED, tries = 50)
+    @Property(tries = 50)
     void problemsOfOtherStagesAreKeptWithThoseOfMerging(@ForAll("pairs") List<Tree> pair) {
         List<Problem> other = List.of(Problem.of(ProblemCode.YAML_SYNTAX, null, "unreadable"));
         List<Mistake> expected = new ArrayList<>(new MergeModel(pair).mistakes);
@@ -74,7 +74,7 @@ final class MergeModelTest {
         Bridge.assertProblems(merged.warnings(), warnings(pair));
     }
 
-    @Property(seed = Dice.SEED, tries = 50)
+    @Property(tries = 50)
     void referencesAreFoundAtAnyDepth(@ForAll("layers") List<Tree> layers) {
         List<Tree> values = new ArrayList<>();
         layers.get(0).walk("", (path, value) -> values.add(value));

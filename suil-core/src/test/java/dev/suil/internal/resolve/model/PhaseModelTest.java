@@ -44,7 +44,7 @@ final class PhaseModelTest {
         return Dice.cases(dice -> new PhaseGenerator(dice).damagedPhases());
     }
 
-    @Property(seed = Dice.SEED, tries = TRIES)
+    @Property(tries = TRIES)
     void nodeBelongsToTheFirstPhaseThatSelectsIt(@ForAll("rollouts") Rollout rollout) {
         List<PhaseRule> rules = read(rollout.phases());
 
@@ -57,7 +57,7 @@ final class PhaseModelTest {
         }
     }
 
-    @Property(seed = Dice.SEED, tries = TRIES)
+    @Property(tries = TRIES)
     void computedPhasesKeepTheirNodesAndBothOrders(@ForAll("rollouts") Rollout rollout) {
         List<PhaseRule> declared = read(rollout.phases());
         AssignedPhases computed =
@@ -86,7 +86,7 @@ final class PhaseModelTest {
         }
     }
 
-    @Property(seed = Dice.SEED, tries = 2 * TRIES)
+    @Property(tries = 2 * TRIES)
     void everyMistakeIsReportedAtItsPlace(@ForAll("damaged") Tree phases) {
         Problems problems = new Problems();
 
@@ -95,7 +95,7 @@ final class PhaseModelTest {
         Bridge.assertProblems(problems.list(), new PhaseSyntaxModel(phases).mistakes);
     }
 
-    @Property(seed = Dice.SEED, tries = 5)
+    @Property(tries = 5)
     void expressionWithAValueOfTheWrongTypeNamesTheNode(@ForAll("rollouts") Rollout rollout) {
         Tree when = Tree.single(Tree.Kind.STRING, "node.name > 4", 2);
         Tree phase = Tree.mapping(Map.of("name", Tree.single(Tree.Kind.STRING, "main", 1), "when", when), 1);

@@ -34,7 +34,7 @@ final class ReferenceModelTest {
         return Dice.cases(dice -> new ReferenceGenerator(dice).data());
     }
 
-    @Property(seed = Dice.SEED)
+    @Property
     void referencesResolveAsInTheModel(@ForAll("data") Tree data) {
         ReferenceModel model = new ReferenceModel(data);
         Tree expected = model.resolve("", data);
@@ -50,7 +50,7 @@ final class ReferenceModelTest {
         Bridge.assertProblems(problems.stream().skip(model.causes.size()).toList(), model.effects);
     }
 
-    @Property(seed = Dice.SEED, tries = 50)
+    @Property(tries = 50)
     void oneReferenceResolvesWithoutTheOthers(@ForAll("data") Tree data) {
         ReferenceModel model = new ReferenceModel(data);
         Tree expected = model.resolve("", reference("{url}"));
@@ -77,7 +77,7 @@ final class ReferenceModelTest {
         };
     }
 
-    @Property(seed = Dice.SEED, tries = 100)
+    @Property(tries = 100)
     void referencesExpandToAtMost16MiB(
             @ForAll("values") Tree value, @ForAll boolean oneMore, @ForAll boolean inString) {
         Tree last = reference(inString && value.is(STRING, SECRET) ? "/{value}" : "{value}");
@@ -89,7 +89,7 @@ final class ReferenceModelTest {
                 oneMore, Map.of("block", stringOfSize(MIB), "rest", rest, "value", value, "uses", Tree.list(uses, 0)));
     }
 
-    @Property(seed = Dice.SEED, tries = 50)
+    @Property(tries = 50)
     void referencesNestAtMost200Levels(
             @ForAll("values") Tree inner, @ForAll boolean oneMore, @ForAll @IntRange(min = 1, max = 190) int levels) {
         int room = 200 - 1 - levels - height(inner); // the data itself is a mapping
@@ -99,7 +99,7 @@ final class ReferenceModelTest {
                 Map.of("value", nested(inner, levels), "use", nested(reference("{value}"), room + (oneMore ? 1 : 0))));
     }
 
-    @Property(seed = Dice.SEED)
+    @Property
     void referenceLeadsThroughAtMost600Steps(
             @ForAll @IntRange(min = 600, max = 601) int steps, @ForAll @IntRange(max = 2) int levels) {
         Map<String, Tree> data = new LinkedHashMap<>();
@@ -113,7 +113,7 @@ final class ReferenceModelTest {
         assertLimit(steps > 600, data);
     }
 
-    @Property(seed = Dice.SEED)
+    @Property
     void cycleIsShownFromItsFirstLineWithAtMostSixReferences(
             @ForAll @IntRange(min = 1, max = 8) int length, @ForAll @IntRange(max = 2) int shift) {
         Map<String, Tree> data = new LinkedHashMap<>();

@@ -3,6 +3,7 @@ package dev.suil.internal.types.account;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.types.CorpusNode;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
+@Tag(Tier.VERIFY)
 class LocalUsersTest {
 
     private static final String PASSWD = """

@@ -5,14 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.suil.resource.Command;
 import dev.suil.resource.FactException;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Reads the output of commands in a real shell. */
+@Tag(Tier.VERIFY)
 final class CommandOutputTest {
 
     @Test

@@ -12,6 +12,8 @@ import dev.suil.internal.types.ReferenceTest;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
 import dev.suil.resource.Resource;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 
 /** Tests against a real web server, using each node's own client: curl or BusyBox wget. */
 class HttpOnNodeTest {
@@ -59,6 +62,8 @@ class HttpOnNodeTest {
     }
 
     @OnEveryNode
+    @Tag(Tier.CI)
+    @Tag(Subject.TYPES)
     void failureShowsTheLastResponse(LocalNode node) {
         assertThat(failure(node, url + "503", Map.of()))
                 .startsWith("it was not ready after 1 s: it answers with 503")

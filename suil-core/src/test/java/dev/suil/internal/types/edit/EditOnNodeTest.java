@@ -19,6 +19,8 @@ import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceType.BadResource;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -172,8 +174,9 @@ class EditOnNodeTest {
     }
 
     /** The dry run predicts the edit on the node, for any file. */
-    @Tag("slow")
-    @Property(tries = 400, edgeCases = EdgeCasesMode.NONE)
+    @Tag(Tier.CI)
+    @Tag(Subject.TYPES)
+    @Property(edgeCases = EdgeCasesMode.NONE)
     void editIsPredictedByteForByte(
             @ForAll("nodes") LocalNode node, @ForAll("texts") String text, @ForAll("edits") FileEdit edit)
             throws IOException {
@@ -203,7 +206,7 @@ class EditOnNodeTest {
         }
     }
 
-    @Property(tries = 2000, edgeCases = EdgeCasesMode.NONE)
+    @Property(edgeCases = EdgeCasesMode.NONE)
     void editIsRefusedOrIdempotent(@ForAll("texts") String text, @ForAll("edits") FileEdit edit) {
         EditedFile file = new EditedFile("/etc/x", false, null, false);
         Facts facts = Facts.of(FilesSource.predict("/etc/x", Fixtures.regular(0644, text)));

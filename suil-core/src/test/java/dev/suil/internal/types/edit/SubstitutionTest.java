@@ -10,6 +10,7 @@ import dev.suil.internal.types.Nodes;
 import dev.suil.resource.Operation;
 import dev.suil.resource.ResourceType.BadResource;
 import dev.suil.resource.Sh;
+import dev.suil.testing.Tier;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -24,7 +25,7 @@ import net.jqwik.api.Tag;
 import net.jqwik.api.Tuple;
 
 /** suil and {@code sed} replace the same text, whatever the expression. */
-@Tag("slow")
+@Tag(Tier.VERIFY)
 class SubstitutionTest {
 
     /** One run of {@code sed} tries many expressions, each on its own lines. */

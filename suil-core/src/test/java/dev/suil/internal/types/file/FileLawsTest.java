@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.types.States;
 import dev.suil.resource.Bytes;
+import dev.suil.testing.Tier;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
@@ -11,7 +12,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
 
-@Tag("slow")
+@Tag(Tier.VERIFY)
 class FileLawsTest {
 
     @Property(tries = 500, edgeCases = EdgeCasesMode.NONE)

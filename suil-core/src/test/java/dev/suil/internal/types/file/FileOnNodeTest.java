@@ -2,11 +2,10 @@ package dev.suil.internal.types.file;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.suil.internal.host.LinuxTools;
 import dev.suil.internal.types.LocalNode;
 import dev.suil.internal.types.OnEveryNode;
+import dev.suil.internal.types.OnFullNodes;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.FileState;
@@ -19,6 +18,8 @@ import dev.suil.resource.Facts;
 import dev.suil.resource.Plan;
 import dev.suil.resource.Resource;
 import dev.suil.resource.Sh;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -75,8 +77,9 @@ public class FileOnNodeTest {
 
     /** An apply with nothing to do reads hundreds of files. One process per file would dominate its cost. */
     @Test
+    @Needs(linux = true)
+    @Tag(Tier.VERIFY)
     void sizeCheckIsSkippedWhenContentMatches() throws IOException {
-        assumeTrue(LinuxTools.canApply(), "needs Linux with flock");
         Path file = Files.writeString(folder.resolve("abc"), "abc");
         String sum = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad";
         String script = FilesSource.INSTANCE.script(List.of(FileKey.content(file.toString(), sum)));
@@ -166,8 +169,8 @@ public class FileOnNodeTest {
     }
 
     @OnEveryNode
+    @Needs(root = true)
     void numericOwnersAreSetAndPreserved(LocalNode node) throws IOException {
-        assumeTrue(isRoot(), "only root gives files away");
         FileResource file = FileResource.of(path("given"), Bytes.of("x"), new Attributes("4242", "4343", "4755"));
         node.apply(file);
         assertThat(Files.getAttribute(folder.resolve("given"), "unix:uid")).isEqualTo(4242);
@@ -216,10 +219,9 @@ public class FileOnNodeTest {
         assertConverged(node, file);
     }
 
-    @OnEveryNode
+    @OnFullNodes
+    @Needs(programs = "setfacl")
     void fileAclIsPreservedAndGrantsNothingMore(LocalNode node) throws IOException {
-        assumeTrue(
-                Files.isExecutable(Path.of("/usr/bin/setfacl")) && !node.name().equals("busybox"));
         Files.createFile(folder.resolve("shared"));
         String shared = Sh.quote(path("shared"));
         dev.suil.resource.Operation list = dev.suil.resource.Operation.of("list", "getfacl -c -p " + shared);

@@ -3,7 +3,6 @@ package dev.suil.internal.types.file;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.internal.types.LocalNode;
 import dev.suil.internal.types.OnEveryNode;
@@ -13,12 +12,16 @@ import dev.suil.resource.Change;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
 import dev.suil.resource.Resource;
+import dev.suil.testing.Needs;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a change to a file would destroy is either kept or stated as a risk. */
+@Needs(
+        root = true,
+        programs = {"getcap", "setcap"})
 class LossesOnNodeTest {
 
     private static final Attributes GROUP = new Attributes(null, "4242", null);
@@ -125,7 +128,7 @@ class LossesOnNodeTest {
     private String prepare(LocalNode node, String script) {
         LocalNode.Output output =
                 node.run(Operation.of("prepare", "PATH=/usr/sbin:/usr/bin:/sbin:/bin; cd " + folder + "; " + script));
-        assumeTrue(output.status() == 0 && "root".equals(System.getProperty("user.name")), "needs root: " + output);
+        assertThat(output.status()).as("%s", output).isZero();
         return new String(output.out(), UTF_8);
     }
 }

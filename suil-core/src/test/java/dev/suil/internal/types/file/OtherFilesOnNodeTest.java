@@ -2,7 +2,6 @@ package dev.suil.internal.types.file;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.suil.internal.types.LocalNode;
@@ -17,6 +16,9 @@ import dev.suil.resource.Facts;
 import dev.suil.resource.Need;
 import dev.suil.resource.Plan;
 import dev.suil.resource.Resource;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -30,9 +32,12 @@ import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Uses real shells to test files that are copied, downloaded, preserved or reached through a link. */
+@Tag(Tier.CI)
+@Tag(Subject.TYPES)
 class OtherFilesOnNodeTest {
 
     private static final Attributes PRIVATE = new Attributes(null, null, "go-rwx");
@@ -144,8 +149,8 @@ class OtherFilesOnNodeTest {
     }
 
     @OnEveryNode
+    @Needs(root = true)
     void linkOwnedByAnotherUserIsNotFollowed(LocalNode node) throws IOException {
-        assumeTrue(FileOnNodeTest.isRoot(), "needs root to change the owners of files");
         Path home = Files.createDirectory(folder.resolve("home"));
         Files.writeString(folder.resolve("secret"), "secret");
         Files.createSymbolicLink(home.resolve("link"), folder.resolve("secret"));

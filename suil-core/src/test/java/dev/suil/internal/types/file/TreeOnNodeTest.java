@@ -1,13 +1,11 @@
 package dev.suil.internal.types.file;
 
-import static dev.suil.internal.types.file.FileOnNodeTest.isRoot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.internal.types.LocalNode;
 import dev.suil.internal.types.OnEveryNode;
+import dev.suil.internal.types.OnFullNodes;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.CommandCheck;
 import dev.suil.internal.types.base.CommandChecks;
@@ -34,6 +32,7 @@ import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.Resource;
 import dev.suil.resource.Sh;
+import dev.suil.testing.Needs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -415,10 +414,9 @@ class TreeOnNodeTest {
         }
     }
 
-    @OnEveryNode
+    @OnFullNodes
+    @Needs(root = true)
     void checkRunsAsItsUserOrAsRootIfTheUserIsMissing(LocalNode node) {
-        assumeTrue(isRoot(), "only root runs commands as others");
-        assumeFalse(node.name().equals("busybox"), "the BusyBox of Debian has no su");
         for (Map.Entry<String, String> run :
                 Map.of("nobody", "nobody", "no-such-user", "root").entrySet()) {
             Command asked = new Command(

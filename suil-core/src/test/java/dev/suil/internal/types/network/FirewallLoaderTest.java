@@ -3,15 +3,18 @@ package dev.suil.internal.types.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.text.Bundled;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The rules that the loader gives to a stand-in for {@code nft}. RealNodesComposeTest tries them on a kernel. */
+@Tag(Tier.VERIFY)
 final class FirewallLoaderTest {
 
     @TempDir

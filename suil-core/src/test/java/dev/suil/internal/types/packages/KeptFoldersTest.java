@@ -3,12 +3,15 @@ package dev.suil.internal.types.packages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.text.Bundled;
+import dev.suil.testing.Tier;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A folder that a package has set up outlasts its removal, in which dpkg deletes every empty folder. */
+@Tag(Tier.VERIFY)
 final class KeptFoldersTest {
 
     @TempDir

@@ -3,18 +3,17 @@ package dev.suil.internal.types.packages;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.OsFacts;
 import dev.suil.internal.types.Items;
 import dev.suil.internal.types.LocalNode;
 import dev.suil.internal.types.OnEveryNode;
 import dev.suil.internal.types.base.Fetched;
-import dev.suil.internal.types.file.FileOnNodeTest;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.NodeContext;
 import dev.suil.resource.ResourceType.BadResource;
+import dev.suil.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,8 +112,8 @@ class RepositoryTypeTest {
     }
 
     @OnEveryNode
+    @Needs(root = true)
     void aKeyIsFetchedOnceAndArmoured(LocalNode node, @TempDir Path folder) throws IOException {
-        assumeTrue(FileOnNodeTest.isRoot(), "the key belongs to root");
         Path key = folder.resolve("key");
         Path from = folder.resolve("from");
         byte[] binary = Base64.getMimeDecoder()

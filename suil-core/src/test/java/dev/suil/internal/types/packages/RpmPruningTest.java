@@ -1,12 +1,13 @@
 package dev.suil.internal.types.packages;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,10 +15,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which packages pruning removes on Red Hat systems. The real rpm answers, from a database of its own. */
+@Tag(Tier.VERIFY)
 final class RpmPruningTest {
 
     private static final PackageManager DNF = PackageResource.manager("redhat");
@@ -39,8 +42,8 @@ final class RpmPruningTest {
     private Path home;
 
     @Test
+    @Needs(programs = "rpmbuild")
     void packageGoesOnlyIfNothingNeedsItAndItHoldsNoData() throws Exception {
-        assumeTrue(Files.isExecutable(Path.of("/usr/bin/rpmbuild")), "needs rpm");
         Files.writeString(home.resolve(".rpmmacros"), "%_dbpath " + home + "/db\n%__os_install_post %{nil}\n");
         Files.writeString(
                 home.resolve("all.spec"),

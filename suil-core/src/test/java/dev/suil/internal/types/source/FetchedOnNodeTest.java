@@ -1,11 +1,11 @@
 package dev.suil.internal.types.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.suil.internal.types.Items;
 import dev.suil.internal.types.LocalNode;
 import dev.suil.internal.types.OnEveryNode;
+import dev.suil.internal.types.OnFullNodes;
 import dev.suil.internal.types.ReferenceTest;
 import dev.suil.internal.types.account.AuthorizedKeyResource;
 import dev.suil.internal.types.account.KeyFile;
@@ -37,6 +37,9 @@ import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
 import dev.suil.resource.Resource;
 import dev.suil.resource.Sh;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -52,10 +55,13 @@ import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests archives, Git trees and {@code wait_for} in real shells. */
+@Tag(Tier.CI)
+@Tag(Subject.TYPES)
 class FetchedOnNodeTest {
 
     /** A repository with two commits. The first is tagged v1. */
@@ -232,9 +238,9 @@ class FetchedOnNodeTest {
         assertThat(folder.resolve("x")).doesNotExist();
     }
 
-    @OnEveryNode
+    @OnFullNodes
+    @Needs(programs = "git")
     void checksOutRequestedVersion(LocalNode node) throws IOException {
-        assumeFalse(node.name().equals("busybox"), "BusyBox has no Git");
         shell(node, """
                 export GIT_AUTHOR_NAME=a GIT_AUTHOR_EMAIL=a@b GIT_COMMITTER_NAME=a GIT_COMMITTER_EMAIL=a@b HOME=$PWD
                 git init -q -b main origin && cd origin
@@ -267,9 +273,9 @@ class FetchedOnNodeTest {
     /**
      * The first commit is requested last. It is not in the shallow clone, so the rest of the history must be fetched.
      */
-    @OnEveryNode
+    @OnFullNodes
+    @Needs(programs = "git")
     void shallowCloneChecksOutRequestedVersion(LocalNode node) {
-        assumeFalse(node.name().equals("busybox"), "BusyBox has no Git");
         shell(node, ORIGIN + "echo three > f; git commit -q -a -m three; git tag v3; git branch next\n");
         String first = shell(node, "git -C origin rev-parse main~2");
         String second = shell(node, "git -C origin rev-parse main~1");
@@ -297,9 +303,9 @@ class FetchedOnNodeTest {
         return new GitResource(path("t"), "file://" + folder + "/origin", version, true, false, fetch, Set.of());
     }
 
-    @OnEveryNode
+    @OnFullNodes
+    @Needs(programs = "git")
     void submodulesCanBeSkipped(LocalNode node) {
-        assumeFalse(node.name().equals("busybox"), "BusyBox has no Git");
         shell(node, ORIGIN + """
                 printf '[submodule "sub"]\n\tpath = sub\n\turl = file:///no/such/origin\n' >.gitmodules
                 git add .gitmodules
@@ -317,9 +323,9 @@ class FetchedOnNodeTest {
                         path("t"), url, "main", false, true, new GitResource.Fetch(0, false, null, false), Set.of()));
     }
 
-    @OnEveryNode
+    @OnFullNodes
+    @Needs(programs = "git")
     void distinguishesBranchesWithTheSameSuffix(LocalNode node) {
-        assumeFalse(node.name().equals("busybox"), "BusyBox has no Git");
         shell(node, ORIGIN + "git branch zeta/main v1\n");
         String url = "file://" + folder + "/origin";
         applyAndCheck(node, new GitResource(path("t"), url, "main", true, false));
@@ -328,9 +334,9 @@ class FetchedOnNodeTest {
         applyAndCheck(node, new GitResource(path("t"), url, commit, true, false));
     }
 
-    @OnEveryNode
+    @OnFullNodes
+    @Needs(programs = "git")
     void forceOverwritesManualChangesExceptInDeclaredFiles(LocalNode node) throws IOException {
-        assumeFalse(node.name().equals("busybox"), "BusyBox has no Git");
         shell(node, ORIGIN);
         GitResource forced = new GitResource(path("t"), "file://" + folder + "/origin", "main", false, true);
         applyAndCheck(node, forced);

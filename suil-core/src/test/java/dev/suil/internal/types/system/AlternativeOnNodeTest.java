@@ -1,7 +1,6 @@
 package dev.suil.internal.types.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.internal.types.LocalNode;
 import dev.suil.internal.types.OnEveryNode;
@@ -10,6 +9,7 @@ import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
 import dev.suil.resource.Sh;
+import dev.suil.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +19,7 @@ import java.util.Set;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the real {@code update-alternatives} with private link and state folders. */
+@Needs(programs = "/usr/bin/update-alternatives")
 class AlternativeOnNodeTest {
 
     private static final Path PROGRAM = Path.of("/usr/bin/update-alternatives");
@@ -74,7 +75,6 @@ class AlternativeOnNodeTest {
      * alternatives.
      */
     private LocalNode withOwnAlternatives(LocalNode node) throws IOException {
-        assumeTrue(Files.isExecutable(PROGRAM), "needs Debian's update-alternatives");
         String own = Sh.quote(folder.toString());
         Path programs = Files.createDirectories(folder.resolve("bin"));
         Path program = programs.resolve("update-alternatives");

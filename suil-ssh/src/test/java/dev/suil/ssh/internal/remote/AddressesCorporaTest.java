@@ -1,11 +1,12 @@
 package dev.suil.ssh.internal.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.suil.internal.host.Machine;
+import dev.suil.testing.Corpora;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,10 +15,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code host.addresses} against {@code ip} output from real hosts. */
+@Tag(Tier.VERIFY)
 final class AddressesCorporaTest {
 
     @TempDir
@@ -27,9 +30,7 @@ final class AddressesCorporaTest {
 
     @BeforeEach
     void find() {
-        String corpora = System.getProperty("suil.corpora", "");
-        assumeFalse(corpora.isEmpty(), "no corpora: set -Dsuil.corpora to their folder");
-        facts = Path.of(corpora, "pyinfra/facts");
+        facts = Corpora.folder("pyinfra/facts");
     }
 
     @Test

@@ -2,10 +2,8 @@ package dev.suil.ssh.internal.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.internal.host.Answer;
-import dev.suil.internal.host.LinuxTools;
 import dev.suil.internal.host.Section;
 import dev.suil.internal.types.base.Triggers;
 import dev.suil.internal.types.base.Triggers.Recorded;
@@ -20,6 +18,9 @@ import dev.suil.resource.Sh;
 import dev.suil.resource.Trigger;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.remote.Request.Kind;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -34,7 +35,6 @@ import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,8 +42,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("slow")
-@Tag("lengthy")
+@Tag(Tier.CI)
+@Tag(Subject.CONNECTIONS)
+@Needs(linux = true)
 final class ApplyChannelTest {
 
     private static final String SHELLS = "dev.suil.ssh.internal.remote.ShellConnection#shells";
@@ -54,11 +55,6 @@ final class ApplyChannelTest {
     Path folder;
 
     private int number;
-
-    @BeforeAll
-    static void linux() {
-        assumeTrue(LinuxTools.canApply(), "needs Linux with flock");
-    }
 
     @ParameterizedTest
     @MethodSource(SHELLS)
@@ -687,8 +683,8 @@ final class ApplyChannelTest {
 
     @ParameterizedTest
     @MethodSource(SHELLS)
+    @Needs(root = true)
     void anOperationRunsAsItsUser(String shell) throws Exception {
-        assumeTrue("root".equals(System.getProperty("user.name")), "only root can change the user");
 
         List<Outcome> outcomes = run(
                 shell,

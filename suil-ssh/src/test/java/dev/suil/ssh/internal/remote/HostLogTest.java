@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.suil.internal.memory.HostMemory;
 import dev.suil.internal.memory.Probe;
+import dev.suil.testing.Tier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests writing and reading the files in {@code /var/lib/suil}, using real shells. */
-@Tag("slow")
+@Tag(Tier.VERIFY)
 final class HostLogTest {
 
     private static final String SHELLS = "dev.suil.ssh.internal.remote.ShellConnection#shells";

@@ -2,14 +2,14 @@ package dev.suil.ssh.internal.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.internal.host.Answer;
-import dev.suil.internal.host.LinuxTools;
 import dev.suil.internal.host.Machine;
 import dev.suil.internal.host.Section;
 import dev.suil.internal.host.Sections;
 import dev.suil.ssh.TransportException;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Tier;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,7 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("slow")
+@Tag(Tier.VERIFY)
+@Needs(linux = true)
 final class ReadingTest {
 
     private static final Elevation NONE = new Elevation(false, null, null);
@@ -33,11 +33,6 @@ final class ReadingTest {
 
     @TempDir
     Path folder;
-
-    @BeforeAll
-    static void linux() {
-        assumeTrue(LinuxTools.canApply(), "needs Linux with flock");
-    }
 
     @ParameterizedTest
     @MethodSource("dev.suil.ssh.internal.remote.ShellConnection#shells")

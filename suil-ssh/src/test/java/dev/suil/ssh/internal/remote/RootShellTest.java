@@ -2,11 +2,12 @@ package dev.suil.ssh.internal.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.suil.internal.host.LinuxTools;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,8 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@Tag("slow")
-@Tag("lengthy")
+@Tag(Tier.CI)
+@Tag(Subject.CONNECTIONS)
+@Needs(linux = true)
 final class RootShellTest {
 
     private static final Elevation NONE = new Elevation(false, null, null);
@@ -34,7 +36,6 @@ final class RootShellTest {
 
     @BeforeEach
     void pathOfItsOwn() throws IOException {
-        assumeTrue(LinuxTools.canApply(), "needs Linux with flock");
         bin = Files.createDirectory(folder.resolve("bin"));
     }
 
@@ -141,9 +142,9 @@ final class RootShellTest {
     }
 
     @Test
+    @Needs(programs = "/usr/bin/script")
     void doasReceivesThePasswordThroughATerminal() throws Exception {
         Path script = Path.of("/usr/bin/script");
-        assumeTrue(Files.exists(script), "there is no /usr/bin/script on this machine");
         executable("doas", """
                 [ "$1" != -n ] || { echo 'doas: Authentication required' >&2; exit 1; }
                 printf '\\rdoas (deploy@node) password: ' >/dev/tty

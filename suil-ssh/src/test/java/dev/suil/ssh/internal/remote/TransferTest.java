@@ -2,13 +2,13 @@ package dev.suil.ssh.internal.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.suil.internal.host.LinuxTools;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Operation;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.remote.Request.Kind;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -28,7 +28,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sends files as streams to real shells. */
-@Tag("slow")
+@Tag(Tier.VERIFY)
+@Needs(linux = true)
 final class TransferTest {
 
     private static final String SHELLS = "dev.suil.ssh.internal.remote.ShellConnection#shells";
@@ -45,7 +46,6 @@ final class TransferTest {
 
     @BeforeEach
     void write() throws IOException {
-        assumeTrue(LinuxTools.canApply(), "needs Linux with flock");
         byte[] bytes = new byte[SIZE];
         new Random(1).nextBytes(bytes);
         source = Files.write(folder.resolve("source"), bytes);

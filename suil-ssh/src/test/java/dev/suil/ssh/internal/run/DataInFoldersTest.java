@@ -1,10 +1,11 @@
 package dev.suil.ssh.internal.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.suil.internal.host.LinuxTools;
 import dev.suil.ssh.RunEvent;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Going back and pruning take only suil's own files out of a folder. */
-@Tag("slow")
+@Tag(Tier.CI)
+@Tag(Subject.FAILURES)
+@Needs(linux = true, programs = "git")
 final class DataInFoldersTest {
     private static final String ARCHIVE = "archive: ROOT/%s, url: 'file://ROOT/../%d.tar'";
     private static final String GIT = "git: ROOT/%s, repository: ROOT/../repository, version: v%d";
@@ -25,7 +28,6 @@ final class DataInFoldersTest {
 
     @BeforeEach
     void host(@TempDir Path folder) throws IOException {
-        assumeTrue(LinuxTools.canApply(), "needs Linux with flock");
         host = new BreakableHost(folder);
         BreakableHost.shell(folder, HistoryItem.SOURCES);
     }
@@ -132,8 +134,8 @@ final class DataInFoldersTest {
     }
 
     @Test
+    @Needs(programs = "/bin/busybox")
     void busyBoxIsEnough() throws IOException {
-        assumeTrue(Files.exists(Path.of("/bin/busybox")), "needs busybox");
         shell("for name in awk cp find grep mv rm sed sha256sum sort stat tr xargs; do"
                 + " cp /bin/busybox ../bin/$name; done");
 
@@ -181,7 +183,6 @@ final class DataInFoldersTest {
     }
 
     private String release(String type, String name, int version) {
-        assumeTrue(type.equals(ARCHIVE) || Files.exists(host.folder.resolve("repository/.git")), "needs git");
         return type.formatted(name, version) + ", notify: restart app";
     }
 

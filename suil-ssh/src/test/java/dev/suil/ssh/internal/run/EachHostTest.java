@@ -11,6 +11,7 @@ import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.internal.node.Interruption;
+import dev.suil.testing.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests running a command on every node, using real shells. */
-@Tag("slow")
+@Tag(Tier.VERIFY)
 final class EachHostTest {
 
     @TempDir

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.Run;
 import dev.suil.ssh.RunEvent.NodeResult;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests modules whose resources depend on host facts. */
+@Tag(Tier.VERIFY)
 final class FactsOfModulesTest extends WorkspaceFixture {
 
     @BeforeEach

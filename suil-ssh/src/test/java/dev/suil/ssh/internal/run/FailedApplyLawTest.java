@@ -1,11 +1,13 @@
 package dev.suil.ssh.internal.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.suil.internal.host.LinuxTools;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.internal.run.BreakableHost.Break;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Sample;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,9 +30,10 @@ import org.junit.jupiter.api.io.TempDir;
  * A failed apply leaves no false memory, and loses nothing that others wrote. Each history breaks one operation of a
  * generated module, goes on in one way, and is compared with a history without the failure.
  *
- * <p>{@code -Dsuil.modules=N} tries every history of N modules, and {@code -Dsuil.seed} other modules.
+ * <p>{@code -Dsuil.seed=N} tries other modules.
  */
-@Tag("slow")
+@Tag(Tier.CI)
+@Tag(Subject.FAILURES)
 final class FailedApplyLawTest {
     private static final String NOTHING = "resources: []";
     private static final int ITEMS = 4;
@@ -64,30 +67,29 @@ final class FailedApplyLawTest {
     private int hosts;
 
     @TestFactory
+    @Needs(linux = true)
     Stream<DynamicTest> histories() throws IOException {
-        assumeTrue(LinuxTools.canApply(), "needs Linux with flock");
         BreakableHost.shell(folder, HistoryItem.SOURCES);
-        Random random = new Random(Long.getLong("suil.seed", 1));
-        int modules = Integer.getInteger("suil.modules", 0);
+        Random random = new Random(Sample.seed() + 1L);
         List<HistoryItem> deck = new ArrayList<>();
         List<DynamicTest> tests = new ArrayList<>();
-        for (int i = 0; i < (modules > 0 ? modules : 5); i++) {
+        for (int i = 0; i < Sample.size(2, 5, 5); i++) {
             if (deck.size() < ITEMS) {
                 List<HistoryItem> all = new ArrayList<>(List.of(HistoryItem.values()));
                 all.removeIf(item -> item == HistoryItem.GIT && !Files.exists(folder.resolve("repository/.git")));
                 Collections.shuffle(all, random);
                 deck.addAll(all);
             }
-            List<DynamicTest> all = new Sample(List.copyOf(deck.subList(0, ITEMS)), random).histories();
+            List<DynamicTest> all = new GeneratedModule(List.copyOf(deck.subList(0, ITEMS)), random).histories();
             deck.subList(0, ITEMS).clear();
             Collections.shuffle(all, new Random(random.nextLong()));
-            tests.addAll(modules > 0 ? all : all.subList(0, 3));
+            tests.addAll(all.subList(0, Sample.size(3, 12, all.size())));
         }
         return tests.stream();
     }
 
     /** One module, and the histories without a failure. A state has the files of each item. */
-    private final class Sample {
+    private final class GeneratedModule {
         private final List<HistoryItem> items;
         private final boolean upgrade;
 
@@ -100,7 +102,7 @@ final class FailedApplyLawTest {
         private final List<String> dropped;
         private final Map<Then, List<String>> repaired = new HashMap<>();
 
-        Sample(List<HistoryItem> items, Random random) throws IOException {
+        GeneratedModule(List<HistoryItem> items, Random random) throws IOException {
             this.items = items;
             this.upgrade = random.nextBoolean();
             this.silent = random.nextInt(ITEMS + 1);

@@ -12,6 +12,8 @@ import dev.suil.resource.Change;
 import dev.suil.resource.Sh;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.SuilRun;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -21,11 +23,14 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code OpenWorkspace.plan} gives the answer of a dry run, and says what it cannot know. */
+@Tag(Tier.CI)
+@Tag(Subject.APPLY)
 final class PlanEqualsDryRunTest extends WorkspaceFixture {
     private static final List<String> ITEMS = List.of(
             "file: @, content: v#",

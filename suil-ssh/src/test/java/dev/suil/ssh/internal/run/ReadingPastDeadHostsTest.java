@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.suil.Run;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunResult;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests an unreachable host in a workspace whose lookups need values from its OS layer. */
+@Tag(Tier.VERIFY)
 final class ReadingPastDeadHostsTest extends WorkspaceFixture {
 
     @BeforeEach

@@ -1,10 +1,14 @@
 package dev.suil.ssh.internal.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.internal.run.BreakableHost.Break;
+import dev.suil.testing.Hosts;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Sample;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,11 +18,15 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The law of {@link FailedApplyLawTest} for packages, accounts and services, at each operation on a real host. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.FAILURES)
+@Needs(hosts = "web-01")
 final class RealNodesFailedApplyTest {
     private static final String NOTHING = "resources: []";
     private static final String UNIT =
@@ -66,12 +74,10 @@ final class RealNodesFailedApplyTest {
     }
 
     private static BreakableHost cleanHost(Path folder) throws IOException {
-        String hosts = System.getProperty("suil.nodes", "");
-        assumeTrue(!hosts.isEmpty(), "needs real hosts: -Dsuil.nodes=<hosts.json of suil-testkit/nodes/nodes>");
         BreakableHost host = new BreakableHost(folder);
         host.login = Files.writeString(
                         folder.resolve("login"),
-                        "#!/bin/sh\nexec ssh -F " + Path.of(hosts).resolveSibling("ssh_config")
+                        "#!/bin/sh\nexec ssh -F " + Hosts.current().file("ssh_config")
                                 + " root@web-01.example.com \"$2\"\n")
                 .toString();
         BreakableHost.shell(folder, "chmod +x login");
@@ -112,7 +118,7 @@ final class RealNodesFailedApplyTest {
                 }
             }
         }
-        return tests;
+        return Sample.of("histories", tests, 2, 15);
     }
 
     /** After the declarations are dropped, exactly the things that were made by hand are in force. */

@@ -2,11 +2,12 @@ package dev.suil.ssh.internal.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.suil.internal.host.LinuxTools;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.internal.run.BreakableHost.Break;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,8 +21,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a failed apply takes back, repeats and says. */
-@Tag("slow")
-@Tag("lengthy")
+@Tag(Tier.CI)
+@Tag(Subject.FAILURES)
+@Needs(linux = true)
 final class RecoveryTest {
     private static final String RESTART = "restart app: {command: '! grep -s bad ROOT/conf'}";
     private static final String BAD = "file: ROOT/conf, content: bad, notify: restart app";
@@ -31,7 +33,6 @@ final class RecoveryTest {
 
     @BeforeEach
     void host(@TempDir Path folder) throws IOException {
-        assumeTrue(LinuxTools.canApply(), "needs Linux with flock");
         host = new BreakableHost(folder);
     }
 

@@ -7,13 +7,16 @@ import dev.suil.Run;
 import dev.suil.SuilException;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the {@code before} and {@code after} commands that run on load balancers when a web server changes. */
+@Tag(Tier.VERIFY)
 final class RollingChangeTest extends WorkspaceFixture {
 
     private Path log;

@@ -14,6 +14,7 @@ import dev.suil.ssh.RunEvent.NodeEnded;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.internal.node.Interruption;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A fixture that runs the engine with real shells, real files and Java modules. */
-@Tag("slow")
+@Tag(Tier.VERIFY)
 abstract class RunEngineFixture {
 
     @TempDir

@@ -8,6 +8,8 @@ import dev.suil.Suil;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunListener;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -15,9 +17,12 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The nodes share one file system, so the file {@code log} shows who did what, in order. */
+@Tag(Tier.CI)
+@Tag(Subject.APPLY)
 class RunEngineOnceTest extends RunEngineFixture {
 
     private static final String MODULE = """

@@ -9,6 +9,7 @@ import dev.suil.plan.HandlerRef;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.SuilRun;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A program cannot do more than it selected, and no setting is ignored. */
@@ -62,6 +64,7 @@ final class RunGuardsTest extends WorkspaceFixture {
     }
 
     @Test
+    @Tag(Tier.VERIFY)
     void conditionHoldsWhileTheOsIsUnknown() {
         Run run = Run.all().where(node -> node.name().equals("b"));
 
@@ -84,6 +87,7 @@ final class RunGuardsTest extends WorkspaceFixture {
     }
 
     @Test
+    @Tag(Tier.VERIFY)
     void dryRunDropsNoHandler() {
         on(settings.withHandlersLater(true)).apply(events::add);
 
@@ -92,6 +96,7 @@ final class RunGuardsTest extends WorkspaceFixture {
     }
 
     @Test
+    @Tag(Tier.VERIFY)
     void onlyHandlersOfTheSelectedModulesAreDropped() {
         on(settings.withHandlersLater(true)).apply(events::add);
 
@@ -100,6 +105,7 @@ final class RunGuardsTest extends WorkspaceFixture {
     }
 
     @Test
+    @Tag(Tier.VERIFY)
     void settingsOfAnApplyAlsoServeOtherMethods() {
         RunSettings planned =
                 settings.withPlan(new SavedPlan(Map.of("all", true), null, false, List.of(), false, "now", List.of()));

@@ -21,6 +21,7 @@ import dev.suil.ssh.RunEvent.RunEnded;
 import dev.suil.ssh.RunEvent.RunStarted;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.SuilRun;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -41,6 +42,7 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +50,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the results, events and records that a program gets when it applies a workspace. */
 @Timeout(120)
+@Tag(Tier.VERIFY)
 final class SuilRunTest extends WorkspaceFixture {
 
     @BeforeEach

@@ -2,12 +2,14 @@ package dev.suil.ssh.internal.transport.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.suil.testing.Needs;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,6 +17,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Both ways of reading a configuration must agree. Some directives need the real ssh. */
+@Needs(programs = "ssh")
+@Tag(Tier.VERIFY)
 class SshConfigReaderTest {
 
     private static final String NO_CLIENT = "/does/not/exist/ssh";
@@ -25,7 +29,6 @@ class SshConfigReaderTest {
     @ParameterizedTest
     @ValueSource(strings = {"ssh", NO_CLIENT})
     void firstValueOfAKeywordWinsAndPathsAreExpanded(String program) throws IOException {
-        assumePresent(program);
         SshConfig config = read(program, "web", """
                 # comment
                 Host db
@@ -57,7 +60,6 @@ class SshConfigReaderTest {
     @ParameterizedTest
     @ValueSource(strings = {"ssh", NO_CLIENT})
     void anUnsetValueHasItsDefault(String program) throws IOException {
-        assumePresent(program);
         SshConfig config = read(program, "web.example.com", "");
         assertThat(config.host()).isEqualTo("web.example.com");
         assertThat(config.port()).isEqualTo(22);
@@ -72,7 +74,6 @@ class SshConfigReaderTest {
     @ParameterizedTest
     @ValueSource(strings = {"none", "/other/agent", "SSH_AUTH_SOCK", "${SSH_AUTH_SOCK}"})
     void configuredAgentIsUsed(String named) throws IOException {
-        assumePresent("ssh");
         SshConfig config = read("ssh", "web", "IdentityAgent " + named + "\n");
         assertThat(config.agent())
                 .isEqualTo(
@@ -86,7 +87,6 @@ class SshConfigReaderTest {
     @ParameterizedTest
     @ValueSource(strings = {"ssh", NO_CLIENT})
     void aCommentMayFollowAValue(String program) throws IOException {
-        assumePresent(program);
         SshConfig config = read(program, "web", """
                 Host web # the first
                   Port 4242 #compact
@@ -101,7 +101,6 @@ class SshConfigReaderTest {
     @ParameterizedTest
     @CsvSource({"ssh, Port ssh2", "ssh, User", NO_CLIENT + ", Port ssh2", NO_CLIENT + ", User"})
     void invalidValueIsRefusedWithItsLine(String program, String line) {
-        assumePresent(program);
         assertThatThrownBy(() -> read(program, "web", "Host *\n" + line + "\n"))
                 .isInstanceOf(IOException.class)
                 .hasMessageMatching("(?s).*config(:| line )2: .*");
@@ -118,7 +117,6 @@ class SshConfigReaderTest {
 
     @Test
     void hostNameIsNeverTreatedAsAnOption() throws IOException {
-        assumePresent("ssh");
         Path made = folder.resolve("made");
         try {
             read("ssh", "-oProxyCommand=touch " + made, "Match exec \"touch " + made + "x\"\n");
@@ -137,7 +135,6 @@ class SshConfigReaderTest {
             ssh-ed25519,ecdsa-*         | true  | false
             """)
     void listOfAlgorithmsMeansTheSameWithAndWithoutSsh(String list, boolean ed25519, boolean rsa) throws IOException {
-        assumePresent("ssh");
         for (String program : new String[] {"ssh", NO_CLIENT}) {
             SshConfig config = read(program, "web", "HostKeyAlgorithms " + list + "\n");
             assertThat(config.allows("hostkeyalgorithms", "ssh-ed25519")).isEqualTo(ed25519);
@@ -148,11 +145,5 @@ class SshConfigReaderTest {
     private SshConfig read(String program, String host, String text) throws IOException {
         Path file = Files.writeString(folder.resolve("config"), text);
         return new SshConfigReader(program, Map.of("SSH_AUTH_SOCK", "/tmp/the agent")).read(host, null, null, file);
-    }
-
-    private static void assumePresent(String program) {
-        assumeTrue(
-                program.equals(NO_CLIENT) || Files.isExecutable(Path.of("/usr/bin/ssh")),
-                "there is no ssh client on this machine");
     }
 }

@@ -12,6 +12,7 @@ import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.transport.config.SshConfigReader;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -19,12 +20,14 @@ import java.nio.file.Path;
 import java.security.KeyPairGenerator;
 import java.security.PublicKey;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The options that a server on 127.0.0.1, or an older ssh, cannot show. Nothing connects. */
+@Tag(Tier.VERIFY)
 class RestrictionsTest {
 
     @TempDir

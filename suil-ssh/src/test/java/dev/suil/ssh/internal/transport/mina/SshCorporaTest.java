@@ -1,14 +1,15 @@
 package dev.suil.ssh.internal.transport.mina;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.suil.ssh.internal.transport.config.ConfigFile;
 import dev.suil.ssh.internal.transport.config.SshConfig;
 import dev.suil.ssh.internal.transport.config.SshConfigReader;
+import dev.suil.testing.Corpora;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,6 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,9 +44,7 @@ final class SshCorporaTest {
 
     @BeforeEach
     void find() {
-        String corpora = System.getProperty("suil.corpora", "");
-        assumeFalse(corpora.isEmpty(), "no corpora: set -Dsuil.corpora to their folder");
-        ssh = Path.of(corpora, "ssh");
+        ssh = Corpora.folder("ssh");
     }
 
     @Test
@@ -112,10 +112,9 @@ final class SshCorporaTest {
 
     @ParameterizedTest
     @CsvSource({"ssh, 85, 0", "/does/not/exist/ssh, 54, 31"})
+    @Needs(programs = "ssh")
+    @Tag(Tier.VERIFY)
     void hostConfigurationMatchesOpenSsh(String program, int allRight, int allDifferent) throws IOException {
-        assumeTrue(
-                !program.equals("ssh") || Files.isExecutable(Path.of("/usr/bin/ssh")),
-                "there is no ssh client on this machine");
         for (Path answers : files("ssh_config", ".expected-by-ssh-G.json")) {
             Path file = Path.of(answers.toString().replace(".expected-by-ssh-G.json", ""));
             for (JsonNode question : read(answers).get("cases")) {

@@ -1,0 +1,46 @@
+package dev.suil.testing;
+
+/** Tags that name what a test is about. {@code .ci/run} reads the names and their comments from this file. */
+public final class Subject {
+
+    /** Accounts, rights, sshd, and the undo after a lock-out. */
+    public static final String ACCESS = "access";
+
+    /** Runs on fleets: dry runs, handlers, phases, reboots and history. */
+    public static final String APPLY = "apply";
+
+    /** Logins, sudo, the SSH clients, and lost connections. */
+    public static final String CONNECTIONS = "connections";
+
+    /** Compose, with podman and Docker. */
+    public static final String CONTAINERS = "containers";
+
+    /** The tutorial, the cookbook, the help, the screens and the installation. */
+    public static final String DOCUMENTS = "documents";
+
+    /** Failed applies, going back, and power cuts. */
+    public static final String FAILURES = "failures";
+
+    /** Each ready module, own modules, and the import of a host. */
+    public static final String MODULES = "modules";
+
+    /** NixOS hosts. */
+    public static final String NIXOS = "nixos";
+
+    /** apt, and the package managers of other systems. */
+    public static final String PACKAGES = "packages";
+
+    /** Ready modules on hosts with a past. */
+    public static final String PASTS = "pasts";
+
+    /** Leftovers, mistakes in the data, and outdated checkouts. */
+    public static final String PRUNING = "pruning";
+
+    /** Secrets, hostile users and hostile hosts. */
+    public static final String SECURITY = "security";
+
+    /** The fields of each resource type. */
+    public static final String TYPES = "types";
+
+    private Subject() {}
+}

@@ -1,0 +1,32 @@
+package dev.suil.testing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class TagCheckTest {
+
+    @Needs(hosts = "web-01")
+    private static final class OnHosts {}
+
+    @ParameterizedTest
+    @CsvSource({"slow, unknown tag 'slow'", "nixos, belongs to no tier", "ci, has no subject", "long, has no subject"})
+    void testThatNoCommandWouldRunIsAMistake(String tag, String message) {
+        assertThat(TagCheck.mistake(Set.of(tag), Object.class, Object.class).orElseThrow())
+                .contains(message);
+    }
+
+    @Test
+    void hostsNeedAClassAndATierThatHasRoot() {
+        Set<String> tags = Set.of(Tier.SUBJECT, Subject.TYPES);
+
+        assertThat(TagCheck.mistake(tags, OnHosts.class, Object.class)).isEmpty();
+        assertThat(TagCheck.mistake(tags, Object.class, OnHosts.class).orElseThrow())
+                .contains("on its class");
+        assertThat(TagCheck.mistake(Set.of(), OnHosts.class, Object.class).orElseThrow())
+                .contains("needs hosts");
+    }
+}
