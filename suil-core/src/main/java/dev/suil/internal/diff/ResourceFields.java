@@ -1,5 +1,6 @@
 package dev.suil.internal.diff;
 
+import dev.suil.SuilException;
 import dev.suil.diff.Difference;
 import dev.suil.internal.plan.ContentDiff;
 import dev.suil.internal.plan.ValueDigest;
@@ -99,9 +100,7 @@ final class ResourceFields {
 
     private void addParts(String name, Record record) {
         RecordComponent[] parts = record.getClass().getRecordComponents();
-        boolean own = record.getClass()
-                .getName()
-                .startsWith(ResourceFields.class.getPackageName().replace(".diff", "."));
+        boolean own = record.getClass().getName().startsWith(SuilException.class.getPackageName() + ".internal.");
         if (parts.length == 0 || record instanceof PackageState) {
             put("state", record.getClass().getSimpleName().toLowerCase(Locale.ROOT));
         }
