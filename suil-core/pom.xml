@@ -165,9 +165,9 @@
             </dependencies>
             <configuration>
               <targetClasses>
-                <param>dev.suil.internal.merge.*</param>
-                <param>dev.suil.internal.lookup.*</param>
-                <param>dev.suil.internal.phase.*</param>
+                <param>dev.suil.internal.resolve.merge.*</param>
+                <param>dev.suil.internal.resolve.lookup.*</param>
+                <param>dev.suil.internal.resolve.phase.*</param>
               </targetClasses>
               <targetTests>
                 <param>dev.suil.internal.resolve.model.*Test</param>

@@ -1,6 +1,6 @@
 package dev.suil;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package dev.suil;
 
 import dev.suil.internal.importing.Importer;
-import dev.suil.internal.problem.Rejections;
 import dev.suil.internal.secret.Recipients;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.problem.Rejections;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Names;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.suil;
 
 import dev.suil.data.KeyPath;
 import dev.suil.data.Value;
-import dev.suil.internal.data.LabelMap;
+import dev.suil.internal.support.data.LabelMap;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.suil;
 
 import dev.suil.data.Origin;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 

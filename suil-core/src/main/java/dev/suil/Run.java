@@ -2,7 +2,7 @@ package dev.suil;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.internal.json.RunJson;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;

@@ -8,7 +8,7 @@ import dev.suil.cli.process.Settings;
 import dev.suil.cli.render.Annotations;
 import dev.suil.cli.render.Colours;
 import dev.suil.cli.render.ProblemText;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.suil.cli;
 
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.process.ProcessContext;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.internal.transport.mina.SshClasses;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;

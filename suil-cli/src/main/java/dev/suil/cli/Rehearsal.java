@@ -8,7 +8,7 @@ import dev.suil.cli.demo.Demo;
 import dev.suil.cli.demo.ExampleWorkspace;
 import dev.suil.cli.process.ProcessContext;
 import dev.suil.internal.workspace.FileTrees;
-import dev.suil.internal.yaml.YamlWriter;
+import dev.suil.internal.workspace.yaml.YamlWriter;
 import dev.suil.ssh.internal.record.FactsFolder;
 import dev.suil.ssh.internal.transport.mina.RehearsalHost;
 import java.io.IOException;

@@ -40,11 +40,12 @@ final class ArchitectureTest {
             "UnknownHostException");
 
     @ArchTest
-    static final ArchRule onlyTheYamlPackageUsesTheYamlLibrary = onlyIn("org.snakeyaml..", "dev.suil.internal.yaml..");
+    static final ArchRule onlyTheYamlPackageUsesTheYamlLibrary =
+            onlyIn("org.snakeyaml..", "dev.suil.internal.workspace.yaml..");
 
     @ArchTest
     static final ArchRule onlyTheTemplatePackageUsesTheTemplateLibrary =
-            onlyIn("io.pebbletemplates..", "dev.suil.internal.template..");
+            onlyIn("io.pebbletemplates..", "dev.suil.internal.module.template..");
 
     @ArchTest
     static final ArchRule onlyTheSecretPackageUsesTheAgeLibrary =

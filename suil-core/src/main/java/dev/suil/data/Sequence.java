@@ -1,6 +1,6 @@
 package dev.suil.data;
 
-import dev.suil.internal.data.AllBut;
+import dev.suil.internal.support.data.AllBut;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

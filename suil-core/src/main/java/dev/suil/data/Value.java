@@ -1,8 +1,8 @@
 package dev.suil.data;
 
 import com.fasterxml.jackson.annotation.JsonValue;
-import dev.suil.internal.data.Kinds;
 import dev.suil.internal.json.JavaValues;
+import dev.suil.internal.support.data.Kinds;
 import org.jspecify.annotations.Nullable;
 
 /** Resolved data: a mapping, list, scalar or secret without merge tags and lookup markers. Immutable. */

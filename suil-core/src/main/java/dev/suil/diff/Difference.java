@@ -1,7 +1,7 @@
 package dev.suil.diff;
 
 import com.fasterxml.jackson.annotation.JsonValue;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;

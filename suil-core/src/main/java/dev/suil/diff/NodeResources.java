@@ -4,7 +4,7 @@ import dev.suil.OpenWorkspace;
 import dev.suil.OsFacts;
 import dev.suil.Run;
 import dev.suil.SuilException;
-import dev.suil.internal.diff.Side;
+import dev.suil.internal.check.diff.Side;
 import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.resource.DeclaredResource;
 import java.util.Collections;

@@ -12,6 +12,6 @@ public final class Exports {
     private Exports() {}
 
     public static ObjectNode evaluate(Directory directory, Map<String, ? extends Value> exports) {
-        return dev.suil.internal.export.Exports.evaluate(directory, exports);
+        return dev.suil.internal.json.export.Exports.evaluate(directory, exports);
     }
 }

@@ -2,7 +2,7 @@ package dev.suil.plan;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.internal.plan.PlanJson;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Change;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

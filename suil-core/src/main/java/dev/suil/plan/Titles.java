@@ -1,6 +1,6 @@
 package dev.suil.plan;
 
-import dev.suil.internal.problem.Harmless;
+import dev.suil.internal.support.problem.Harmless;
 import org.jspecify.annotations.Nullable;
 
 /** Formats the title of an item, as suil shows it in plans and failures. */

@@ -2,8 +2,8 @@ package dev.suil.problem;
 
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
-import dev.suil.internal.problem.Harmless;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.problem.Harmless;
+import dev.suil.internal.support.text.Messages;
 import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 

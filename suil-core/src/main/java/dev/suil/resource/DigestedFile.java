@@ -1,6 +1,6 @@
 package dev.suil.resource;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileSystemException;

@@ -1,7 +1,7 @@
 package dev.suil.resource;
 
 import dev.suil.OsFacts;
-import dev.suil.internal.data.LabelMap;
+import dev.suil.internal.support.data.LabelMap;
 import java.util.List;
 import java.util.Map;
 

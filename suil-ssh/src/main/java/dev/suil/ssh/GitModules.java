@@ -1,7 +1,7 @@
 package dev.suil.ssh;
 
 import dev.suil.SuilException;
-import dev.suil.internal.problem.Rejections;
+import dev.suil.internal.support.problem.Rejections;
 import dev.suil.internal.workspace.CacheFolder;
 import dev.suil.problem.Problem;
 import dev.suil.ssh.internal.git.AutoUpdate;

@@ -1,7 +1,7 @@
 package dev.suil.ssh;
 
 import dev.suil.internal.json.RecordJson;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.internal.git.WorkspaceCommit;
 import dev.suil.ssh.internal.record.RecordReader;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.PhaseRule;
 import dev.suil.Run;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.Iterator;

@@ -1,8 +1,8 @@
 package dev.suil.ssh;
 
 import com.fasterxml.jackson.annotation.JsonValue;
-import dev.suil.internal.text.Messages;
-import dev.suil.internal.text.TextFiles;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.support.text.TextFiles;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package dev.suil.cli.arguments;
 
 import dev.suil.cli.process.CommandException;
-import dev.suil.internal.problem.Suggest;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.problem.Suggest;
+import dev.suil.internal.support.text.Messages;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -3,7 +3,7 @@ package dev.suil.cli.command;
 import dev.suil.SuilException;
 import dev.suil.WorkspaceSecrets;
 import dev.suil.cli.process.CommandException;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import java.util.List;
 
 /** Passes the age keys and recipients from the settings to the library. Errors name the setting. */

@@ -16,7 +16,7 @@ import dev.suil.cli.render.PlanReport;
 import dev.suil.cli.render.ReportFormat;
 import dev.suil.cli.render.RunText;
 import dev.suil.internal.resolve.ResolvedRun;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.PlanRecorder;
 import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult;

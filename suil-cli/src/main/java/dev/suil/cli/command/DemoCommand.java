@@ -9,7 +9,7 @@ import dev.suil.cli.demo.Folders;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.process.ProcessContext;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.FileTrees;
 import java.io.IOException;
 import java.nio.file.Path;

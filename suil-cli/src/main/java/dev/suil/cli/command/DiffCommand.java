@@ -8,7 +8,7 @@ import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.render.DiffReport;
 import dev.suil.cli.render.ReportFormat;
 import dev.suil.diff.WorkspaceDiff;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.GitDiff;
 import java.io.IOException;
 import java.util.Optional;

@@ -11,7 +11,7 @@ import dev.suil.cli.process.CommandException;
 import dev.suil.cli.render.ExplanationText;
 import dev.suil.data.KeyPath;
 import dev.suil.explain.Explanation;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 
 /** {@code suil explain}: shows where a value came from. */
 final class ExplainCommand implements Subcommand {

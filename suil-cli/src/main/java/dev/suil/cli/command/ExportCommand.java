@@ -3,7 +3,7 @@ package dev.suil.cli.command;
 import dev.suil.OpenWorkspace;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.process.ExitCode;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.EvaluatedExports;
 
 /** {@code suil export}: prints the results of the workspace's exports. */

@@ -9,7 +9,7 @@ import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.render.Columns;
 import dev.suil.cli.render.Diffs;
 import dev.suil.data.KeyPath;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunResult;
 import java.util.ArrayList;
 import java.util.List;

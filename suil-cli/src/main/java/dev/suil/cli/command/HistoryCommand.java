@@ -7,7 +7,7 @@ import dev.suil.cli.render.HistoryText;
 import dev.suil.cli.render.HistoryText.Apply;
 import dev.suil.cli.render.Times;
 import dev.suil.internal.json.RecordJson;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;

@@ -17,7 +17,7 @@ import dev.suil.cli.render.ProgressText;
 import dev.suil.cli.render.WrappingStream;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.json.ProblemsJson;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.ssh.ProgressJson;

@@ -2,8 +2,8 @@ package dev.suil.cli.command;
 
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.process.CommandException;
-import dev.suil.internal.problem.Suggest;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.problem.Suggest;
+import dev.suil.internal.support.text.Messages;
 import java.util.List;
 
 /** {@code suil import}: writes data for hosts that another tool manages. Each source has a class of its own. */

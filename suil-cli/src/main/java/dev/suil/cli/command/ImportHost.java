@@ -7,7 +7,7 @@ import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.render.Columns;
 import dev.suil.cli.render.RunText;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.HostImport;
 import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult;

@@ -4,7 +4,7 @@ import dev.suil.Suil;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import java.io.IOException;
 import java.util.List;
 

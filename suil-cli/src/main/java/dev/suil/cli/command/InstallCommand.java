@@ -6,7 +6,7 @@ import dev.suil.cli.arguments.Option;
 import dev.suil.cli.render.Columns;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.json.ProblemsJson;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.ssh.GitModules;
 import java.io.IOException;

@@ -15,7 +15,7 @@ import dev.suil.cli.process.ProcessContext;
 import dev.suil.cli.process.RawTerminal;
 import dev.suil.cli.process.ShutdownHook;
 import dev.suil.cli.render.RunText;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;

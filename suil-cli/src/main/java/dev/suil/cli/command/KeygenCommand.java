@@ -4,7 +4,7 @@ import dev.suil.WorkspaceSecrets;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.internal.json.JsonOutput;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 
 /** {@code suil keygen}: creates an age key. */
 final class KeygenCommand implements Subcommand {

@@ -1,7 +1,7 @@
 package dev.suil.cli.command;
 
 import dev.suil.cli.arguments.Option;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import java.util.List;
 
 /** Options shared by several commands. */

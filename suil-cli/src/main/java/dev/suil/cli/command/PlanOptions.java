@@ -5,7 +5,7 @@ import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.render.PlanReport;
 import dev.suil.cli.render.ReportFormat;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.SavedPlan;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.render.RunText;
 import dev.suil.internal.json.JsonOutput;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import java.io.IOException;
 import java.util.List;
 

@@ -7,8 +7,8 @@ import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
-import dev.suil.internal.problem.Harmless;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.problem.Harmless;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RenderedTemplate;
 import java.util.List;
 

@@ -5,7 +5,7 @@ import dev.suil.Shard;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
 import dev.suil.internal.json.RunJson;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.PastRun;
 import dev.suil.ssh.PastRuns;
 import java.util.HashMap;

@@ -11,7 +11,7 @@ import dev.suil.cli.render.RunText;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.module.tests.ModuleTests;
 import dev.suil.internal.module.tests.TestResult;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.internal.nix.NixRun;
 import java.io.IOException;
 import java.io.PrintStream;

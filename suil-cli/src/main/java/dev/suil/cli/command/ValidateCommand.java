@@ -9,7 +9,7 @@ import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.render.Annotations;
 import dev.suil.cli.render.RunText;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -2,7 +2,7 @@ package dev.suil.cli.demo;
 
 import dev.suil.cli.process.ExitCode;
 import dev.suil.internal.host.LinuxTools;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;

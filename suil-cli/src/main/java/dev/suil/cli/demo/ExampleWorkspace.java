@@ -1,6 +1,6 @@
 package dev.suil.cli.demo;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;

@@ -1,7 +1,7 @@
 package dev.suil.cli.interactive;
 
 import dev.suil.cli.process.Terminal;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;

@@ -1,6 +1,6 @@
 package dev.suil.cli.interactive;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Optional;

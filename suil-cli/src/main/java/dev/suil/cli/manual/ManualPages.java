@@ -3,7 +3,7 @@ package dev.suil.cli.manual;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.command.Commands;
 import dev.suil.cli.command.Options;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.suil.cli.process;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import java.io.File;
 import java.io.IOException;

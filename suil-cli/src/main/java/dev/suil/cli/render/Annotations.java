@@ -3,7 +3,7 @@ package dev.suil.cli.render;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.suil.data.Origin;
 import dev.suil.internal.json.JsonOutput;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Bytes;
 import dev.suil.ssh.RunEvent;

@@ -1,6 +1,6 @@
 package dev.suil.cli.render;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.PlannedNode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -2,8 +2,8 @@ package dev.suil.cli.render;
 
 import dev.suil.diff.Difference;
 import dev.suil.diff.WorkspaceDiff;
-import dev.suil.internal.problem.Harmless;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.problem.Harmless;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunEvent.ShownChange;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -2,7 +2,7 @@ package dev.suil.cli.render;
 
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import java.util.Map;
 
 /** Formats the help for suil and its commands. */

@@ -1,8 +1,8 @@
 package dev.suil.cli.render;
 
 import dev.suil.cli.process.Terminal;
-import dev.suil.internal.problem.Harmless;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.problem.Harmless;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunListener;
 import java.io.PrintStream;

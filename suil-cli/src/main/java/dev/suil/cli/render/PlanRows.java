@@ -1,7 +1,7 @@
 package dev.suil.cli.render;
 
-import dev.suil.internal.problem.Harmless;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.problem.Harmless;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunEvent.ShownChange;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.suil.cli.render;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Bytes;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunEvent;

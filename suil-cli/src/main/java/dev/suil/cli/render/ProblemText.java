@@ -1,8 +1,8 @@
 package dev.suil.cli.render;
 
 import dev.suil.data.Origin;
-import dev.suil.internal.problem.Harmless;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.problem.Harmless;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.nio.file.Path;

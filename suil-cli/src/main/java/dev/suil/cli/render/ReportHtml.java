@@ -1,6 +1,6 @@
 package dev.suil.cli.render;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import java.util.List;
 
 /** A report as one HTML page. It has no scripts and loads no other files. */

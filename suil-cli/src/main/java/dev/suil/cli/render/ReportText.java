@@ -1,7 +1,7 @@
 package dev.suil.cli.render;
 
-import dev.suil.internal.problem.Harmless;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.problem.Harmless;
+import dev.suil.internal.support.text.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

@@ -1,7 +1,7 @@
 package dev.suil.cli.render;
 
-import dev.suil.internal.text.Bundled;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Bundled;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.PastRun;
 import dev.suil.ssh.RunRecord;

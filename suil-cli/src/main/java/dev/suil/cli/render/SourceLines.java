@@ -1,7 +1,7 @@
 package dev.suil.cli.render;
 
 import dev.suil.data.Origin;
-import dev.suil.internal.problem.Harmless;
+import dev.suil.internal.support.problem.Harmless;
 import dev.suil.internal.workspace.ReadyModules;
 import dev.suil.resource.Bytes;
 import java.io.BufferedReader;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.suil.OsFacts;
 import dev.suil.cli.SuilCommand;
 import dev.suil.cli.SuilCommand.Result;
-import dev.suil.internal.text.YamlFiles;
+import dev.suil.internal.support.text.YamlFiles;
 import dev.suil.ssh.internal.record.FactsFolder;
 import dev.suil.testing.Tier;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.resolve.NodeMistakes;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.WorkspaceData;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;

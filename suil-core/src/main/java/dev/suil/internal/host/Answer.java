@@ -1,6 +1,6 @@
 package dev.suil.internal.host;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.FactException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package dev.suil.internal.host;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;

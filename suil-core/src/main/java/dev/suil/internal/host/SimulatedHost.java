@@ -2,7 +2,7 @@ package dev.suil.internal.host;
 
 import dev.suil.data.Origin;
 import dev.suil.internal.plan.BuiltInHandlers;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedHandler;

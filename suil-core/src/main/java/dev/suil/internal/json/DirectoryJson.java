@@ -13,7 +13,7 @@ import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
-import dev.suil.internal.data.LabelMap;
+import dev.suil.internal.support.data.LabelMap;
 import dev.suil.problem.Problem;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -11,7 +11,7 @@ import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
-import dev.suil.internal.data.WrittenNumber;
+import dev.suil.internal.support.data.WrittenNumber;
 import java.math.BigDecimal;
 
 /** Converts values to a JSON tree, with the same content as {@link PublicJson}. */

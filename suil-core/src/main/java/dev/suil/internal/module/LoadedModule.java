@@ -3,7 +3,7 @@ package dev.suil.internal.module;
 import dev.suil.data.Mapping;
 import dev.suil.data.Secret;
 import dev.suil.internal.plan.Declarations;
-import dev.suil.internal.prepared.PreparedType;
+import dev.suil.internal.plan.prepared.PreparedType;
 import dev.suil.internal.secret.Secrets;
 import dev.suil.module.Supports;
 import dev.suil.problem.Problem;

@@ -6,7 +6,7 @@ import dev.suil.OsFacts;
 import dev.suil.SuilException;
 import dev.suil.data.Scalar;
 import dev.suil.data.Value;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.OsRelease;
 import dev.suil.module.Supports;
 import dev.suil.problem.Problem;

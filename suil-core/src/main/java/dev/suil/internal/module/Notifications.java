@@ -1,7 +1,7 @@
 package dev.suil.internal.module;
 
-import dev.suil.internal.problem.Suggest;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.problem.Suggest;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Names;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.suil.internal.plan;
 
-import dev.suil.internal.prepared.PreparedResource;
+import dev.suil.internal.plan.prepared.PreparedResource;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Operation;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package dev.suil.internal.plan;
 
 import dev.suil.SuilException;
 import dev.suil.data.Origin;
-import dev.suil.internal.prepared.PreparedResource;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.plan.prepared.PreparedResource;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.packages.AptTrials;
 import dev.suil.internal.types.remark.Risk;
 import dev.suil.plan.HandlerRef;

@@ -1,8 +1,8 @@
 package dev.suil.internal.plan;
 
 import dev.suil.data.Origin;
-import dev.suil.internal.problem.Suggest;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.problem.Suggest;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.PlannedHandler;
 import dev.suil.problem.Problem;

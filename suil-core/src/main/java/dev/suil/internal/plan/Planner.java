@@ -1,7 +1,7 @@
 package dev.suil.internal.plan;
 
 import dev.suil.SuilException;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.packages.AptTrials;
 import dev.suil.plan.HandlerRef;

@@ -1,6 +1,6 @@
 package dev.suil.internal.plan;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.PlannedChange;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;

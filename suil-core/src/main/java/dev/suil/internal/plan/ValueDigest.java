@@ -1,6 +1,6 @@
 package dev.suil.internal.plan;
 
-import dev.suil.internal.text.ReleasedText;
+import dev.suil.internal.support.text.ReleasedText;
 import dev.suil.internal.types.base.DigestedIfSet;
 import dev.suil.internal.types.base.NotInOlderDigests;
 import dev.suil.resource.Bytes;

@@ -2,9 +2,9 @@ package dev.suil.internal.resolve;
 
 import dev.suil.data.Entries;
 import dev.suil.data.Written;
-import dev.suil.internal.data.Contents;
-import dev.suil.internal.problem.Suggest;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.data.Contents;
+import dev.suil.internal.support.problem.Suggest;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Layer;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;

@@ -2,7 +2,7 @@ package dev.suil.internal.resolve;
 
 import dev.suil.Node.NodeModule;
 import dev.suil.OsFacts;
-import dev.suil.internal.data.LabelMap;
+import dev.suil.internal.support.data.LabelMap;
 import dev.suil.internal.workspace.LayerPattern;
 import dev.suil.internal.workspace.OsRelease;
 import java.util.Collection;

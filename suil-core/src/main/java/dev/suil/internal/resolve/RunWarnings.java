@@ -4,7 +4,7 @@ import dev.suil.Node;
 import dev.suil.Run;
 import dev.suil.data.Entries;
 import dev.suil.data.Written;
-import dev.suil.internal.problem.ProblemCollector;
+import dev.suil.internal.support.problem.ProblemCollector;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.DataFiles;
 import dev.suil.internal.workspace.Layer;

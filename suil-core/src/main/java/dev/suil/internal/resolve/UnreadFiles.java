@@ -1,9 +1,9 @@
 package dev.suil.internal.resolve;
 
 import dev.suil.explain.LayerLookup;
-import dev.suil.internal.explain.Explainer.ExplainedLayer;
-import dev.suil.internal.problem.Suggest;
-import dev.suil.internal.text.YamlFiles;
+import dev.suil.internal.resolve.explain.Explainer.ExplainedLayer;
+import dev.suil.internal.support.problem.Suggest;
+import dev.suil.internal.support.text.YamlFiles;
 import dev.suil.internal.workspace.DataFiles;
 import dev.suil.internal.workspace.LayerPattern;
 import dev.suil.internal.workspace.OsRelease;

@@ -1,6 +1,6 @@
 package dev.suil.internal.secret;
 
-import dev.suil.internal.text.TextFiles;
+import dev.suil.internal.support.text.TextFiles;
 import java.util.Base64;
 import java.util.Optional;
 

@@ -8,7 +8,7 @@ import com.exceptionfactory.jagged.x25519.X25519RecipientStanzaReaderFactory;
 import dev.suil.SuilException;
 import dev.suil.data.Secret;
 import dev.suil.internal.secret.SecretException.Kind;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.io.ByteArrayInputStream;

@@ -2,7 +2,7 @@ package dev.suil.internal.secret;
 
 import dev.suil.data.Secret;
 import dev.suil.internal.secret.SecretException.Kind;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;

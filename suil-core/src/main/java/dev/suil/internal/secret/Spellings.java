@@ -1,6 +1,6 @@
 package dev.suil.internal.secret;
 
-import dev.suil.internal.text.Quoting;
+import dev.suil.internal.support.text.Quoting;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Collection;

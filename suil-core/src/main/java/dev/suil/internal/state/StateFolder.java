@@ -1,6 +1,6 @@
 package dev.suil.internal.state;
 
-import dev.suil.internal.text.Bundled;
+import dev.suil.internal.support.text.Bundled;
 
 /** The scripts that know where a host keeps its state. All others call their functions. */
 public final class StateFolder {

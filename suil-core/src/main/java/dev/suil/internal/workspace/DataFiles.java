@@ -1,6 +1,6 @@
 package dev.suil.internal.workspace;
 
-import dev.suil.internal.text.YamlFiles;
+import dev.suil.internal.support.text.YamlFiles;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -2,9 +2,9 @@ package dev.suil.internal.workspace;
 
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
-import dev.suil.internal.problem.Problems;
-import dev.suil.internal.problem.Suggest;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.problem.Problems;
+import dev.suil.internal.support.problem.Suggest;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;

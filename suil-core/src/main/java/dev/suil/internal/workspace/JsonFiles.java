@@ -1,7 +1,7 @@
 package dev.suil.internal.workspace;
 
 import dev.suil.LayerSource;
-import dev.suil.internal.text.YamlFiles;
+import dev.suil.internal.support.text.YamlFiles;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package dev.suil.internal.workspace;
 
 import dev.suil.SuilException;
 import dev.suil.data.Origin;
-import dev.suil.internal.data.LabelMap;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.data.LabelMap;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.suil.internal.workspace;
 
-import dev.suil.internal.data.Glob;
-import dev.suil.internal.data.LabelMap;
+import dev.suil.internal.support.data.Glob;
+import dev.suil.internal.support.data.LabelMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package dev.suil.internal.workspace;
 
-import dev.suil.internal.text.Messages;
-import dev.suil.internal.text.YamlFiles;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.support.text.YamlFiles;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

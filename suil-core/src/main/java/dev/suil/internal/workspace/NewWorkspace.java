@@ -1,8 +1,8 @@
 package dev.suil.internal.workspace;
 
-import dev.suil.internal.problem.Rejections;
-import dev.suil.internal.text.Bundled;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.problem.Rejections;
+import dev.suil.internal.support.text.Bundled;
+import dev.suil.internal.support.text.Messages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

@@ -2,7 +2,7 @@ package dev.suil.internal.workspace;
 
 import dev.suil.OsFacts;
 import dev.suil.SuilException;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package dev.suil.internal.workspace;
 
 import dev.suil.LayerSource;
 import dev.suil.internal.secret.SuppliedSecret;
-import dev.suil.internal.threads.Workers;
+import dev.suil.internal.support.threads.Workers;
 import dev.suil.resource.ResourceType;
 import java.nio.file.Path;
 import java.util.List;

@@ -8,7 +8,7 @@ import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.module.tests.ModuleTests;
 import dev.suil.internal.plan.Declarations;
 import dev.suil.internal.workspace.ModuleHomes;
-import dev.suil.internal.yaml.YamlReader;
+import dev.suil.internal.workspace.yaml.YamlReader;
 import dev.suil.problem.Problem;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -12,7 +12,7 @@ import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.secret.SecretException.Kind;
-import dev.suil.internal.threads.Workers;
+import dev.suil.internal.support.threads.Workers;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.nio.charset.StandardCharsets;

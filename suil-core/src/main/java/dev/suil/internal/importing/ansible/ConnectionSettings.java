@@ -3,7 +3,7 @@ package dev.suil.internal.importing.ansible;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Value;
-import dev.suil.internal.data.Truth;
+import dev.suil.internal.support.data.Truth;
 import dev.suil.internal.workspace.DeploymentKey;
 import java.util.Iterator;
 import java.util.List;

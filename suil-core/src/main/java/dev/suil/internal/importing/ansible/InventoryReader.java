@@ -2,7 +2,7 @@ package dev.suil.internal.importing.ansible;
 
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.suil.internal.importing.ansible;
 
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 
 /**
  * A part of the inventory that the import omitted or changed.

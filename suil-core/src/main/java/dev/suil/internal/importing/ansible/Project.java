@@ -1,6 +1,6 @@
 package dev.suil.internal.importing.ansible;
 
-import dev.suil.internal.text.TemporaryFiles;
+import dev.suil.internal.support.text.TemporaryFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

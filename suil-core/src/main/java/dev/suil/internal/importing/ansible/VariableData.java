@@ -8,7 +8,7 @@ import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
-import dev.suil.internal.data.Contents;
+import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.workspace.DeploymentKey;
 import dev.suil.internal.workspace.DeploymentKey.Takes;
 import java.nio.charset.StandardCharsets;

@@ -7,8 +7,8 @@ import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.importing.ansible.Inventory.Group;
-import dev.suil.internal.problem.Problems;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.problem.Problems;
+import dev.suil.internal.support.text.Messages;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

@@ -2,7 +2,7 @@ package dev.suil.internal.importing.draft;
 
 import dev.suil.internal.importing.draft.FoundSecrets.Part;
 import dev.suil.internal.importing.draft.HostReport.Entry;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Bytes;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;

@@ -1,7 +1,7 @@
 package dev.suil.internal.importing.draft;
 
-import dev.suil.internal.data.Glob;
 import dev.suil.internal.importing.draft.HostReport.Entry;
+import dev.suil.internal.support.data.Glob;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -2,8 +2,8 @@ package dev.suil.internal.importing.draft;
 
 import dev.suil.OsFacts;
 import dev.suil.internal.secret.Recipients;
-import dev.suil.internal.text.Bundled;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Bundled;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.OtherUsers;
 import dev.suil.internal.workspace.OsRelease;
 import dev.suil.resource.Bytes;

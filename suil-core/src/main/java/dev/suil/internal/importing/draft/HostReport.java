@@ -1,6 +1,6 @@
 package dev.suil.internal.importing.draft;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Names;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.FactException;

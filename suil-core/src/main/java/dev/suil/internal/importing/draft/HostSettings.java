@@ -1,7 +1,7 @@
 package dev.suil.internal.importing.draft;
 
 import dev.suil.internal.importing.draft.HostReport.Entry;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Mounts;
 import dev.suil.internal.workspace.Names;
 import dev.suil.resource.Bytes;

@@ -1,12 +1,12 @@
 package dev.suil.internal.importing.draft;
 
-import dev.suil.internal.problem.Harmless;
 import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.secret.Recipients;
-import dev.suil.internal.text.Messages;
-import dev.suil.internal.yaml.YamlScalars;
-import dev.suil.internal.yaml.YamlWriter;
+import dev.suil.internal.support.problem.Harmless;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.workspace.yaml.YamlScalars;
+import dev.suil.internal.workspace.yaml.YamlWriter;
 import dev.suil.resource.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.suil.internal.module.compile;
 
 import dev.suil.data.Origin;
-import dev.suil.internal.problem.Problems;
-import dev.suil.internal.text.Messages;
-import dev.suil.internal.text.TextFiles;
+import dev.suil.internal.support.problem.Problems;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.support.text.TextFiles;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.io.IOException;

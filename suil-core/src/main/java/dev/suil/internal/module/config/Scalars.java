@@ -1,8 +1,8 @@
 package dev.suil.internal.module.config;
 
 import dev.suil.data.Scalar;
-import dev.suil.internal.data.Truth;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.data.Truth;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Mode;
 import java.math.BigDecimal;

@@ -1,8 +1,8 @@
 package dev.suil.internal.module.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.suil.internal.template.JsonValues;
-import dev.suil.internal.template.KnownKeys;
+import dev.suil.internal.module.template.JsonValues;
+import dev.suil.internal.module.template.KnownKeys;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -1,10 +1,10 @@
 package dev.suil.internal.module.tests;
 
 import dev.suil.internal.plan.ContentDiff;
-import dev.suil.internal.revision.FileTree;
-import dev.suil.internal.revision.Revision;
-import dev.suil.internal.text.Messages;
-import dev.suil.internal.text.TextFiles;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.support.text.TextFiles;
+import dev.suil.internal.workspace.revision.FileTree;
+import dev.suil.internal.workspace.revision.Revision;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

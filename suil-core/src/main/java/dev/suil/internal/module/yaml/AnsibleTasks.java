@@ -1,7 +1,7 @@
 package dev.suil.internal.module.yaml;
 
-import dev.suil.internal.problem.Suggest;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.problem.Suggest;
+import dev.suil.internal.support.text.Messages;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package dev.suil.internal.module.yaml;
 
 import dev.suil.internal.module.config.RecordField;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Description;
 import dev.suil.resource.Mode;
 import java.util.Collections;

@@ -6,7 +6,7 @@ import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.secret.Identities;
 import dev.suil.internal.secret.Recipients;
-import dev.suil.internal.yaml.SecretSpan;
+import dev.suil.internal.workspace.yaml.SecretSpan;
 import dev.suil.problem.Problem;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.suil.internal.secret.files;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.suil.internal.secret.files;
 
 import dev.suil.data.Origin;
-import dev.suil.internal.revision.DiskFolder;
 import dev.suil.internal.secret.Identities;
 import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.secret.Secrets;
-import dev.suil.internal.text.Messages;
-import dev.suil.internal.text.TemporaryFiles;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.support.text.TemporaryFiles;
 import dev.suil.internal.workspace.FileTrees;
+import dev.suil.internal.workspace.revision.DiskFolder;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.io.IOException;

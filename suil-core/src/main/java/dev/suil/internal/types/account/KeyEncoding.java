@@ -1,6 +1,6 @@
 package dev.suil.internal.types.account;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.ResourceType.BadResource;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

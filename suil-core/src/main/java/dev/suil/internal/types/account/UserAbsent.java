@@ -1,6 +1,6 @@
 package dev.suil.internal.types.account;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.account.GroupsSource.Group;
 import dev.suil.internal.types.account.UserActivity.Activity;
 import dev.suil.internal.types.base.Accounts;

@@ -1,6 +1,6 @@
 package dev.suil.internal.types.account;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Bytes;
 import java.util.Optional;
 import java.util.Set;

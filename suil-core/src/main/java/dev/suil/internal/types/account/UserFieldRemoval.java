@@ -1,6 +1,6 @@
 package dev.suil.internal.types.account;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.account.ShadowSource.Days;
 import dev.suil.internal.types.account.ShadowSource.Password;
 import dev.suil.internal.types.base.Ident;

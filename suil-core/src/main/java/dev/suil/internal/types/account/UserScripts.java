@@ -1,6 +1,6 @@
 package dev.suil.internal.types.account;
 
-import dev.suil.internal.text.Bundled;
+import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.FolderScripts;
 import dev.suil.internal.types.base.OtherUsers;
 import dev.suil.resource.Bytes;

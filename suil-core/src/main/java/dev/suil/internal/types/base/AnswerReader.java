@@ -1,6 +1,6 @@
 package dev.suil.internal.types.base;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.FactException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;

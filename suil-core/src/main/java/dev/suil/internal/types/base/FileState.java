@@ -1,6 +1,6 @@
 package dev.suil.internal.types.base;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.HostFile;
 import java.util.Locale;

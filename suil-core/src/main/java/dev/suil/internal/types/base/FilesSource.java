@@ -1,6 +1,6 @@
 package dev.suil.internal.types.base;
 
-import dev.suil.internal.text.Bundled;
+import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.FileState.Type;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;

@@ -1,6 +1,6 @@
 package dev.suil.internal.types.base;
 
-import dev.suil.internal.text.Bundled;
+import dev.suil.internal.support.text.Bundled;
 
 /**
  * Shell functions for folders controlled by other users, who can replace any entry in them at any moment. Scripts that

@@ -1,7 +1,7 @@
 package dev.suil.internal.types.compose;
 
-import dev.suil.internal.text.Bundled;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Bundled;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.compose.ComposeState.Applied;

@@ -6,7 +6,7 @@ import static dev.suil.internal.types.compose.ComposeYaml.keys;
 import static dev.suil.internal.types.compose.ComposeYaml.text;
 
 import dev.suil.data.Value;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

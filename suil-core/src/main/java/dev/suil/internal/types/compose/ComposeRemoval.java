@@ -1,6 +1,6 @@
 package dev.suil.internal.types.compose;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;

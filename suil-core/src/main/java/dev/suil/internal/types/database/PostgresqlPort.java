@@ -1,6 +1,6 @@
 package dev.suil.internal.types.database;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Description;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.Optional;

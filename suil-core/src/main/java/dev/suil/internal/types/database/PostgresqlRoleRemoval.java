@@ -1,6 +1,6 @@
 package dev.suil.internal.types.database;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
 import dev.suil.internal.types.database.DatabaseEntries.Server;

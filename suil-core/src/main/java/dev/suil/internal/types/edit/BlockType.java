@@ -1,6 +1,6 @@
 package dev.suil.internal.types.edit;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.ContentFields;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Description;

@@ -1,6 +1,6 @@
 package dev.suil.internal.types.edit;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.FileEdit;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.resource.Bytes;

@@ -1,6 +1,6 @@
 package dev.suil.internal.types.file;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.FolderScripts;
 import dev.suil.internal.types.base.MountedBelow;

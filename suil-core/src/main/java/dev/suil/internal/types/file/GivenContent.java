@@ -1,7 +1,7 @@
 package dev.suil.internal.types.file;
 
-import dev.suil.internal.text.Messages;
-import dev.suil.internal.text.TextFiles;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.support.text.TextFiles;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.FileContent;
 import dev.suil.internal.types.base.FileKey;

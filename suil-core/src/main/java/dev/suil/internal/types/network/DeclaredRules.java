@@ -1,6 +1,6 @@
 package dev.suil.internal.types.network;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Trees;
 import dev.suil.internal.types.network.FirewallPorts.Ports;
 import dev.suil.resource.Bytes;

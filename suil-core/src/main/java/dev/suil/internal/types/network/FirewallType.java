@@ -1,8 +1,8 @@
 package dev.suil.internal.types.network;
 
 import dev.suil.data.LookupMarker.Ip;
-import dev.suil.internal.lookup.IpLiteral;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.resolve.lookup.IpLiteral;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.HostFacts;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Description;

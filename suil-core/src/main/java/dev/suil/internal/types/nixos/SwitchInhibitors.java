@@ -3,7 +3,7 @@ package dev.suil.internal.types.nixos;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Change;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.suil.internal.types.packages;
 
-import dev.suil.internal.text.Bundled;
+import dev.suil.internal.support.text.Bundled;
 
 /** Shell functions for the apt package index. */
 public final class AptIndex {

@@ -1,6 +1,6 @@
 package dev.suil.internal.types.packages;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Fetched;
 import dev.suil.resource.Description;
 import dev.suil.resource.ResourceType.BadResource;

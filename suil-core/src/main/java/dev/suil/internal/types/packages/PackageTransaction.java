@@ -1,7 +1,7 @@
 package dev.suil.internal.types.packages;
 
-import dev.suil.internal.text.Bundled;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Bundled;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Batch;
 import dev.suil.resource.Operation;
 import java.nio.charset.StandardCharsets;

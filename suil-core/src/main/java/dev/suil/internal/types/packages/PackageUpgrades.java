@@ -1,6 +1,6 @@
 package dev.suil.internal.types.packages;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import java.util.Collections;

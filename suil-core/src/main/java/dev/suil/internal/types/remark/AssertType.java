@@ -1,7 +1,7 @@
 package dev.suil.internal.types.remark;
 
-import dev.suil.internal.text.Bundled;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Bundled;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.service.SystemdUnitName;
 import dev.suil.resource.Command;
 import dev.suil.resource.Description;

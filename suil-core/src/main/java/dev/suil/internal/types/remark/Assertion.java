@@ -1,7 +1,7 @@
 package dev.suil.internal.types.remark;
 
-import dev.suil.internal.text.Messages;
-import dev.suil.internal.text.ReleasedText;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.support.text.ReleasedText;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;

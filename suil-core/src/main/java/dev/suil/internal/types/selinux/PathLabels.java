@@ -1,6 +1,6 @@
 package dev.suil.internal.types.selinux;
 
-import dev.suil.internal.text.Bundled;
+import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.OtherUsers;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Claim;

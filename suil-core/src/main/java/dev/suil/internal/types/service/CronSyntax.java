@@ -1,7 +1,7 @@
 package dev.suil.internal.types.service;
 
-import dev.suil.internal.text.Messages;
-import dev.suil.internal.text.Quoting;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.support.text.Quoting;
 import dev.suil.resource.ResourceType.BadResource;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.suil.internal.types.service;
 
-import dev.suil.internal.text.Bundled;
+import dev.suil.internal.support.text.Bundled;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Sh;
 

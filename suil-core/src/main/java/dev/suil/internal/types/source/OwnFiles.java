@@ -1,6 +1,6 @@
 package dev.suil.internal.types.source;
 
-import dev.suil.internal.text.Bundled;
+import dev.suil.internal.support.text.Bundled;
 
 /**
  * The lists of the files that suil put into a folder. Only a file that is still as listed is suil's to take back.

@@ -1,8 +1,8 @@
 package dev.suil.internal.types.source;
 
 import dev.suil.internal.state.StateFolder;
-import dev.suil.internal.text.Bundled;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Bundled;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.FileScripts;
 import dev.suil.internal.types.base.FileState;

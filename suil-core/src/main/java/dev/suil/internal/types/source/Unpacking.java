@@ -1,6 +1,6 @@
 package dev.suil.internal.types.source;
 
-import dev.suil.internal.text.Bundled;
+import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.resource.Need;
 import dev.suil.resource.Sh;

@@ -1,6 +1,6 @@
 package dev.suil.internal.types.system;
 
-import dev.suil.internal.text.Bundled;
+import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;

@@ -2,7 +2,7 @@ package dev.suil.internal.module.compile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.internal.problem.Problems;
+import dev.suil.internal.support.problem.Problems;
 import dev.suil.problem.Problem;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import dev.suil.data.Entries;
-import dev.suil.internal.merge.Merged;
-import dev.suil.internal.merge.References;
-import dev.suil.internal.merge.SharedMerges;
+import dev.suil.internal.resolve.merge.Merged;
+import dev.suil.internal.resolve.merge.References;
+import dev.suil.internal.resolve.merge.SharedMerges;
 import dev.suil.internal.workspace.Layer;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;

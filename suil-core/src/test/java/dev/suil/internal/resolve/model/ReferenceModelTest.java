@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.suil.data.Entries;
 import dev.suil.data.Written;
-import dev.suil.internal.merge.References;
+import dev.suil.internal.resolve.merge.References;
 import dev.suil.problem.Problem;
 import java.util.ArrayList;
 import java.util.Collections;

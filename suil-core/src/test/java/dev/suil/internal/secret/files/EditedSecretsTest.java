@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.suil.SuilException;
 import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.Identities;
-import dev.suil.internal.yaml.SecretSpan;
+import dev.suil.internal.workspace.yaml.SecretSpan;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;

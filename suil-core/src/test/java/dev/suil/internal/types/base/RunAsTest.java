@@ -2,10 +2,10 @@ package dev.suil.internal.types.base;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.internal.state.undo.Undo;
 import dev.suil.internal.types.command.CommandResource;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.file.FileResource;
-import dev.suil.internal.undo.Undo;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Command;
 import dev.suil.resource.Fact;

@@ -2,7 +2,7 @@ package dev.suil.internal.types.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.internal.text.Bundled;
+import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.LocalNode;
 import dev.suil.internal.types.OnEveryNode;
 import dev.suil.resource.Bytes;

@@ -2,7 +2,7 @@ package dev.suil.internal.types.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.internal.text.Bundled;
+import dev.suil.internal.support.text.Bundled;
 import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -2,7 +2,7 @@ package dev.suil.internal.types.packages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.internal.text.Bundled;
+import dev.suil.internal.support.text.Bundled;
 import dev.suil.testing.Tier;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;

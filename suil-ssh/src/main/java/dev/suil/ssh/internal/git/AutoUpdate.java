@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.git;
 
 import dev.suil.SuilException;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.ModuleSource;
 import dev.suil.internal.workspace.ModulesFile;
 import dev.suil.internal.workspace.ModulesFileEdit;

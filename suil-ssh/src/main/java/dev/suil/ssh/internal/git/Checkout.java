@@ -1,6 +1,6 @@
 package dev.suil.ssh.internal.git;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.CacheFolder;
 import dev.suil.internal.workspace.FileTrees;
 import dev.suil.internal.workspace.ModuleSource;

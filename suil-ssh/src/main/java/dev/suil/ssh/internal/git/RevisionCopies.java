@@ -1,8 +1,8 @@
 package dev.suil.ssh.internal.git;
 
 import dev.suil.SuilException;
-import dev.suil.internal.problem.Rejections;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.problem.Rejections;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.FileTrees;
 import dev.suil.ssh.internal.git.GitProgram.GitException;
 import java.io.File;

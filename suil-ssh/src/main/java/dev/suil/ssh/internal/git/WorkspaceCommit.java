@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.git;
 
-import dev.suil.internal.revision.Revision;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.workspace.revision.Revision;
 import dev.suil.ssh.internal.git.GitProgram.GitException;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.suil.ssh.internal.nix;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.nixos.BuiltSystem;
 import dev.suil.internal.types.nixos.NixosHosts;
 import dev.suil.internal.types.nixos.SwitchInhibitors;

@@ -2,7 +2,7 @@ package dev.suil.ssh.internal.nix;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.internal.nix.NixProgram.NixException;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,7 +2,7 @@ package dev.suil.ssh.internal.nix;
 
 import dev.suil.SuilException;
 import dev.suil.data.Origin;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package dev.suil.ssh.internal.node;
 
 import dev.suil.internal.host.Section;
 import dev.suil.internal.state.StateFolder;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.remote.ApplyChannel;
 import dev.suil.ssh.internal.remote.ApplyRefusedException;

@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.node;
 
 import dev.suil.SuilException;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.remote.ApplyRefusedException;

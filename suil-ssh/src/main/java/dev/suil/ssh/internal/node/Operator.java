@@ -1,6 +1,6 @@
 package dev.suil.ssh.internal.node;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;

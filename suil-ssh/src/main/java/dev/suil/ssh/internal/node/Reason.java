@@ -1,6 +1,6 @@
 package dev.suil.ssh.internal.node;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;

@@ -2,8 +2,8 @@ package dev.suil.ssh.internal.node;
 
 import dev.suil.Directory;
 import dev.suil.internal.host.Declarer;
-import dev.suil.internal.memory.Probe;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.state.memory.Probe;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Operation;
 import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunSettings;

@@ -1,9 +1,9 @@
 package dev.suil.ssh.internal.node;
 
 import dev.suil.data.Origin;
-import dev.suil.internal.problem.Harmless;
 import dev.suil.internal.secret.Redactor;
 import dev.suil.internal.secret.Revealer;
+import dev.suil.internal.support.problem.Harmless;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.RunListener;
 import java.lang.reflect.Constructor;

@@ -2,7 +2,7 @@ package dev.suil.ssh.internal.record;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
-import dev.suil.internal.problem.StoredFormat;
+import dev.suil.internal.support.problem.StoredFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.suil.ssh.internal.record;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.suil.internal.problem.StoredFormat;
+import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.internal.workspace.FileTrees;
 import dev.suil.ssh.NodeRecord;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.suil.ssh.internal.remote;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import java.io.IOException;
 
 /** Thrown if a host's response is invalid. The message completes the sentence "the host answered with ...". */

@@ -3,7 +3,7 @@ package dev.suil.ssh.internal.remote;
 import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.Section;
 import dev.suil.internal.host.Sections;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Bytes;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.TransportException;

@@ -1,6 +1,6 @@
 package dev.suil.ssh.internal.remote;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 

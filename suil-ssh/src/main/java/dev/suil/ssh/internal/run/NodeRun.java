@@ -2,7 +2,7 @@ package dev.suil.ssh.internal.run;
 
 import dev.suil.Node;
 import dev.suil.internal.secret.Revealer;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunEvent.Step;

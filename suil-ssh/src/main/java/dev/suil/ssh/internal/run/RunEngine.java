@@ -7,7 +7,7 @@ import dev.suil.Run;
 import dev.suil.SuilException;
 import dev.suil.data.Origin;
 import dev.suil.internal.secret.Identities;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.ssh.RunEvent;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.Section;
+import dev.suil.internal.state.undo.Undo;
 import dev.suil.internal.types.base.Triggers;
 import dev.suil.internal.types.base.Triggers.Recorded;
 import dev.suil.internal.types.network.FirewallDefault;
-import dev.suil.internal.undo.Undo;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;

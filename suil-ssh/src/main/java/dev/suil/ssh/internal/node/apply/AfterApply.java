@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.node.apply;
 
-import dev.suil.internal.prune.ChangeStatus;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.state.prune.ChangeStatus;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedResource;

@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.node.apply;
 
 import dev.suil.internal.plan.Desired;
-import dev.suil.internal.planning.DeclaredNode;
+import dev.suil.internal.plan.node.DeclaredNode;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.internal.node.NodeFailure;

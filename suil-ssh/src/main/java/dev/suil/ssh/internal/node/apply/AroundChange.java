@@ -3,7 +3,7 @@ package dev.suil.ssh.internal.node.apply;
 import dev.suil.Node;
 import dev.suil.internal.resolve.NodeCommand;
 import dev.suil.internal.resolve.ResolvedRun;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.TransportException;

@@ -2,8 +2,8 @@ package dev.suil.ssh.internal.node.apply;
 
 import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.Section;
-import dev.suil.internal.memory.Probe;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.state.memory.Probe;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.node.Interruption;

@@ -1,16 +1,16 @@
 package dev.suil.ssh.internal.node.apply;
 
 import dev.suil.SuilException;
-import dev.suil.internal.memory.RunElsewhere;
 import dev.suil.internal.plan.AffectedModules;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.plan.Planner;
 import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.plan.Remarks.Verdict;
-import dev.suil.internal.planning.DeclaredNode;
-import dev.suil.internal.prune.ChangeStatus;
-import dev.suil.internal.prune.LedgerChanges;
-import dev.suil.internal.prune.RemovalOrder;
+import dev.suil.internal.plan.node.DeclaredNode;
+import dev.suil.internal.state.memory.RunElsewhere;
+import dev.suil.internal.state.prune.ChangeStatus;
+import dev.suil.internal.state.prune.LedgerChanges;
+import dev.suil.internal.state.prune.RemovalOrder;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Facts;

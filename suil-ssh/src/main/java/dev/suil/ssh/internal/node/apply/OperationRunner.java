@@ -1,11 +1,11 @@
 package dev.suil.ssh.internal.node.apply;
 
-import dev.suil.internal.prune.ChangeStatus;
-import dev.suil.internal.prune.HostJournal;
-import dev.suil.internal.prune.LedgerChange;
-import dev.suil.internal.prune.LedgerChanges;
-import dev.suil.internal.text.Messages;
-import dev.suil.internal.undo.Undo;
+import dev.suil.internal.state.prune.ChangeStatus;
+import dev.suil.internal.state.prune.HostJournal;
+import dev.suil.internal.state.prune.LedgerChange;
+import dev.suil.internal.state.prune.LedgerChanges;
+import dev.suil.internal.state.undo.Undo;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.PlannedHandler;

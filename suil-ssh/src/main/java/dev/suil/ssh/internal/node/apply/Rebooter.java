@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.node.apply;
 
 import dev.suil.internal.host.Section;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.plan.HandlerRef;
 import dev.suil.resource.Operation;

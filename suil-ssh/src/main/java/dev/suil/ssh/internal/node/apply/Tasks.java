@@ -1,11 +1,11 @@
 package dev.suil.ssh.internal.node.apply;
 
-import dev.suil.internal.memory.StepItem;
 import dev.suil.internal.plan.BuiltInHandlers;
 import dev.suil.internal.plan.Desired;
-import dev.suil.internal.prune.HostJournal;
+import dev.suil.internal.state.memory.StepItem;
+import dev.suil.internal.state.prune.HostJournal;
+import dev.suil.internal.state.undo.Undo;
 import dev.suil.internal.types.selinux.PathLabels;
-import dev.suil.internal.undo.Undo;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.PlannedHandler;

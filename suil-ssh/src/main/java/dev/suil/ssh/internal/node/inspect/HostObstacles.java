@@ -1,9 +1,9 @@
 package dev.suil.ssh.internal.node.inspect;
 
 import dev.suil.internal.plan.Desired;
-import dev.suil.internal.prune.Removing;
 import dev.suil.internal.state.StateFolder;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.state.prune.Removing;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Locks;
 import dev.suil.resource.Facts;

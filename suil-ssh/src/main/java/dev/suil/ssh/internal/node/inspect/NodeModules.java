@@ -2,12 +2,12 @@ package dev.suil.ssh.internal.node.inspect;
 
 import dev.suil.Node;
 import dev.suil.internal.host.Declarer;
-import dev.suil.internal.memory.Probe;
 import dev.suil.internal.plan.Desired;
-import dev.suil.internal.planning.DeclaredNode;
-import dev.suil.internal.prepared.PreparedResource;
+import dev.suil.internal.plan.node.DeclaredNode;
+import dev.suil.internal.plan.prepared.PreparedResource;
 import dev.suil.internal.secret.Revealer;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.state.memory.Probe;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.NodeContext;

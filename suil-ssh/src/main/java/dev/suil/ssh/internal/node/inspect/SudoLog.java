@@ -1,8 +1,8 @@
 package dev.suil.ssh.internal.node.inspect;
 
 import dev.suil.internal.plan.Desired;
-import dev.suil.internal.text.Bundled;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Bundled;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
 import dev.suil.resource.Facts;

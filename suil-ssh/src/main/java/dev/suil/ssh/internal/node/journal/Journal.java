@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.node.journal;
 
-import dev.suil.internal.prune.ChangeStatus;
-import dev.suil.internal.prune.LedgerChange;
+import dev.suil.internal.state.prune.ChangeStatus;
+import dev.suil.internal.state.prune.LedgerChange;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedHandler;

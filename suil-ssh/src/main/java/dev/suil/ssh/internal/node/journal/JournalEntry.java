@@ -1,8 +1,8 @@
 package dev.suil.ssh.internal.node.journal;
 
-import dev.suil.internal.prune.ChangeStatus;
-import dev.suil.internal.prune.LedgerChange;
-import dev.suil.internal.prune.Removing;
+import dev.suil.internal.state.prune.ChangeStatus;
+import dev.suil.internal.state.prune.LedgerChange;
+import dev.suil.internal.state.prune.Removing;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.ResourceId;

@@ -1,11 +1,11 @@
 package dev.suil.ssh.internal.node.once;
 
 import dev.suil.Node;
-import dev.suil.internal.memory.HostSteps;
-import dev.suil.internal.memory.HostSteps.Mark;
-import dev.suil.internal.memory.StepItem;
 import dev.suil.internal.plan.Desired;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.state.memory.HostSteps;
+import dev.suil.internal.state.memory.HostSteps.Mark;
+import dev.suil.internal.state.memory.StepItem;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.TransportException;

@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.node.once;
 
 import dev.suil.Node;
-import dev.suil.internal.memory.StepItem;
+import dev.suil.internal.state.memory.StepItem;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.RunContext;
 import java.util.ArrayList;

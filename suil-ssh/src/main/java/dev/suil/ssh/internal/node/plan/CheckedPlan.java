@@ -1,10 +1,10 @@
 package dev.suil.ssh.internal.node.plan;
 
 import dev.suil.internal.plan.Desired;
-import dev.suil.internal.planning.DeclaredNode;
-import dev.suil.internal.planning.NodePlanner;
-import dev.suil.internal.prune.Bookkeeper;
-import dev.suil.internal.prune.LedgerChanges;
+import dev.suil.internal.plan.node.DeclaredNode;
+import dev.suil.internal.plan.node.NodePlanner;
+import dev.suil.internal.state.prune.Bookkeeper;
+import dev.suil.internal.state.prune.LedgerChanges;
 import dev.suil.plan.NodePlan;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.inspect.Inspection;

@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.node.plan;
 
-import dev.suil.internal.planning.NodePlanner;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.plan.node.NodePlanner;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.plan.NodePlan;
 import dev.suil.ssh.RunEvent.NodeResult;

@@ -4,7 +4,7 @@ import dev.suil.Node;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.SkippedInput;
 import dev.suil.internal.resolve.WorkspaceData;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
 import dev.suil.ssh.RunEvent;

@@ -1,8 +1,8 @@
 package dev.suil.ssh.internal.node.plan;
 
-import dev.suil.internal.prune.RemovalOrder;
-import dev.suil.internal.prune.Removing;
-import dev.suil.internal.text.Wording;
+import dev.suil.internal.state.prune.RemovalOrder;
+import dev.suil.internal.state.prune.Removing;
+import dev.suil.internal.support.text.Wording;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.SavedPlan;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.suil.ssh.internal.node.record;
 
-import dev.suil.internal.memory.HostMemory;
-import dev.suil.internal.planning.NodePlanner;
-import dev.suil.internal.prune.Holding;
-import dev.suil.internal.prune.Leftover;
+import dev.suil.internal.plan.node.NodePlanner;
+import dev.suil.internal.state.memory.HostMemory;
+import dev.suil.internal.state.prune.Holding;
+import dev.suil.internal.state.prune.Leftover;
 import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.TransportException;

@@ -2,12 +2,12 @@ package dev.suil.ssh.internal.node.record;
 
 import dev.suil.Node;
 import dev.suil.OsFacts;
-import dev.suil.internal.memory.HostMemory;
 import dev.suil.internal.plan.Desired;
-import dev.suil.internal.prune.ChangeStatus;
-import dev.suil.internal.prune.RemovalOrder;
-import dev.suil.internal.prune.Removing;
 import dev.suil.internal.resolve.ResolvedRun;
+import dev.suil.internal.state.memory.HostMemory;
+import dev.suil.internal.state.prune.ChangeStatus;
+import dev.suil.internal.state.prune.RemovalOrder;
+import dev.suil.internal.state.prune.Removing;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;

@@ -1,15 +1,15 @@
 package dev.suil.ssh.internal.node.recover;
 
 import dev.suil.Node;
-import dev.suil.internal.memory.StepItem;
 import dev.suil.internal.plan.AffectedModules;
-import dev.suil.internal.prune.ChangeStatus;
-import dev.suil.internal.prune.Holding;
-import dev.suil.internal.prune.Removing;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.state.memory.StepItem;
+import dev.suil.internal.state.prune.ChangeStatus;
+import dev.suil.internal.state.prune.Holding;
+import dev.suil.internal.state.prune.Removing;
+import dev.suil.internal.state.undo.Undo;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.service.SystemdUnit;
 import dev.suil.internal.types.service.SystemdUnits;
-import dev.suil.internal.undo.Undo;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.PlannedHandler;
 import dev.suil.resource.Backup;

@@ -1,13 +1,13 @@
 package dev.suil.ssh.internal.node.recover;
 
-import dev.suil.internal.memory.StepItem;
 import dev.suil.internal.plan.Desired;
-import dev.suil.internal.prune.ChangeStatus;
-import dev.suil.internal.prune.LedgerChanges;
-import dev.suil.internal.prune.RemovalOrder;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.state.memory.StepItem;
+import dev.suil.internal.state.prune.ChangeStatus;
+import dev.suil.internal.state.prune.LedgerChanges;
+import dev.suil.internal.state.prune.RemovalOrder;
+import dev.suil.internal.state.undo.Undo;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.GoesBack;
-import dev.suil.internal.undo.Undo;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.PlannedHandler;
 import dev.suil.resource.Claim;

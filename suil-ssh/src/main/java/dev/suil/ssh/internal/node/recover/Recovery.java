@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.node.recover;
 
-import dev.suil.internal.prune.ChangeStatus;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.state.prune.ChangeStatus;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.PlannedHandler;
 import dev.suil.ssh.internal.node.NodeFailure;

@@ -1,6 +1,6 @@
 package dev.suil.ssh.internal.node.recover;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.HandlerRef;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.internal.node.NodeFailure;

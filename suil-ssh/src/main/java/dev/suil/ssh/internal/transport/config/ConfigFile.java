@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.transport.config;
 
-import dev.suil.internal.text.Messages;
-import dev.suil.internal.text.TextFiles;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.support.text.TextFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.transport.local;
 
 import dev.suil.internal.host.LinuxTools;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.TransportException;

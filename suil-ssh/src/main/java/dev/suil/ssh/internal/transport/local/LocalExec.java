@@ -1,6 +1,6 @@
 package dev.suil.ssh.internal.transport.local;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.Exec;
 import dev.suil.ssh.TransportException;
 import java.io.IOException;

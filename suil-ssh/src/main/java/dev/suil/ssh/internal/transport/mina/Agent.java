@@ -1,6 +1,6 @@
 package dev.suil.ssh.internal.transport.mina;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;

@@ -1,6 +1,6 @@
 package dev.suil.ssh.internal.transport.mina;
 
-import dev.suil.internal.text.TextFiles;
+import dev.suil.internal.support.text.TextFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.transport.mina;
 
-import dev.suil.internal.text.Messages;
-import dev.suil.internal.text.TextFiles;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.support.text.TextFiles;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
 import java.io.ByteArrayInputStream;

@@ -1,6 +1,6 @@
 package dev.suil.ssh.internal.transport.mina;
 
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import java.io.BufferedReader;

@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.transport.openssh;
 
-import dev.suil.internal.text.Bundled;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.support.text.Bundled;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Deployment.Credential;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;

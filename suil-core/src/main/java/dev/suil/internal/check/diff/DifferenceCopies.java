@@ -1,0 +1,58 @@
+package dev.suil.internal.check.diff;
+
+import dev.suil.diff.Difference;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Makes modified copies of differences. */
+public final class DifferenceCopies {
+
+    private DifferenceCopies() {}
+
+    public static Difference doubted(Difference one, String doubt) {
+        return new Difference(
+                one.kind(),
+                one.module(),
+                one.subject(),
+                one.details(),
+                one.handlers(),
+                one.doubt() == null ? doubt : one.doubt(),
+                one.risk(),
+                one.causes(),
+                one.nodes());
+    }
+
+    static Difference withDetails(Difference one, List<Difference.Detail> details) {
+        return new Difference(
+                one.kind(),
+                one.module(),
+                one.subject(),
+                details,
+                one.handlers(),
+                one.doubt(),
+                one.risk(),
+                one.causes(),
+                one.nodes());
+    }
+
+    static Difference placed(Difference one, Collection<Difference.Cause> causes, Collection<String> nodes) {
+        return new Difference(
+                one.kind(),
+                one.module(),
+                one.subject(),
+                one.details(),
+                one.handlers(),
+                one.doubt(),
+                one.risk(),
+                List.copyOf(causes),
+                List.copyOf(nodes));
+    }
+
+    static List<Difference> caused(List<Difference> differences, List<Edits.Edit> edits) {
+        List<List<Difference.Cause>> causes = Edits.assigned(differences, edits);
+        return IntStream.range(0, differences.size())
+                .mapToObj(i -> placed(differences.get(i), causes.get(i), List.of()))
+                .toList();
+    }
+}

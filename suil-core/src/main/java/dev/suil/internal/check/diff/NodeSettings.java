@@ -1,0 +1,143 @@
+package dev.suil.internal.check.diff;
+
+import dev.suil.Node;
+import dev.suil.PhaseRule;
+import dev.suil.SuilException;
+import dev.suil.data.KeyPath;
+import dev.suil.data.Mapping;
+import dev.suil.data.Origin;
+import dev.suil.data.Written;
+import dev.suil.data.WrittenMapping;
+import dev.suil.diff.Difference;
+import dev.suil.internal.resolve.NodeCommand;
+import dev.suil.internal.resolve.ResolvedRun;
+import dev.suil.internal.secret.Redactor;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.workspace.CommonFile;
+import dev.suil.internal.workspace.Layer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Compares what belongs to a node itself: its role, labels, modules, phase and connection. */
+record NodeSettings(Side before, Side after, Edits edits) {
+
+    List<Difference> of(Node old, Node now) {
+        List<Difference> found = new ArrayList<>();
+        List<Difference.Detail> details = ResourceFields.details(fields(old, before), fields(now, after), "");
+        if (!details.isEmpty()) {
+            found.addAll(DifferenceCopies.caused(
+                    List.of(ofNode(Difference.Kind.CHANGED, "node", details, null)), edits.ofNode(now)));
+        }
+        for (ValueEdit edit : ValueEdit.between(KeyPath.of("deployment"), old.deployment(), now.deployment())) {
+            boolean reordered = edit.before() instanceof Mapping && edit.after() instanceof Mapping;
+            String key = edit.path().segments().get(edit.path().segments().size() - 1);
+            Difference.Detail shown = edit.detail();
+            Difference.Detail detail = key.endsWith("password") || key.equals("bootstrap")
+                    ? new Difference.Detail(
+                            key,
+                            edit.before() == null ? null : Redactor.MARK,
+                            edit.after() == null ? null : Redactor.MARK,
+                            null)
+                    : new Difference.Detail(
+                            shown.what().substring(shown.what().indexOf('.') + 1), shown.from(), shown.to(), null);
+            if (!reordered) {
+                String doubt = edit.isOfSecrets() ? Messages.text("ModuleComparison.secret") : null;
+                found.addAll(DifferenceCopies.caused(
+                        List.of(ofNode(Difference.Kind.CHANGED, "deployment", List.of(detail), doubt)),
+                        edits.of(edit, now)));
+            }
+        }
+        return found;
+    }
+
+    /** A node that only one of the workspaces has. */
+    List<Difference> alone(Node node, Difference.Kind kind) {
+        List<Difference.Detail> details =
+                kind == Difference.Kind.ADDED ? ResourceFields.details(Map.of(), fields(node, after), "") : List.of();
+        return DifferenceCopies.caused(List.of(ofNode(kind, "node", details, null)), edits.ofNode(node));
+    }
+
+    private static Map<String, Object> fields(Node node, Side side) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("role", node.role());
+        node.labels().forEach((name, value) -> fields.put("label " + name, value));
+        fields.put("modules", String.join(", ", node.moduleNames()));
+        fields.put("phase", node.phase());
+        ResolvedRun run = ResolvedRun.of(side.directory());
+        try {
+            run.before(node).ifPresent(command -> fields.put("before", text(command)));
+            run.after(node).ifPresent(command -> fields.put("after", text(command)));
+        } catch (SuilException e) {
+            fields.put("commands of the phase", e.problems().get(0).message());
+        }
+        return fields;
+    }
+
+    private static String text(NodeCommand command) {
+        return Messages.text(
+                "NodeSettings.command",
+                command.command(),
+                command.on().stream().map(Node::name).collect(Collectors.joining(", ")));
+    }
+
+    /** The order and the limits of the phases, which all nodes share. */
+    List<Difference> phases() {
+        List<Difference.Detail> details = ResourceFields.details(phases(before), phases(after), "");
+        return details.isEmpty()
+                ? List.of()
+                : DifferenceCopies.caused(
+                        List.of(ofNode(Difference.Kind.CHANGED, "phases", details, null)),
+                        edits.file(CommonFile.FILE).stream().toList());
+    }
+
+    private static Map<String, Object> phases(Side side) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        List<PhaseRule> rules = side.workspace().data().common().phases();
+        fields.put("order", rules.stream().map(PhaseRule::name).collect(Collectors.joining(", ")));
+        for (PhaseRule rule : rules) {
+            fields.put(rule.name() + ".parallel", text(rule.parallel()));
+            fields.put(rule.name() + ".max_failures", String.valueOf(rule.maxFailures()));
+        }
+        return fields;
+    }
+
+    private static String text(PhaseRule.Amount amount) {
+        return amount.number() + (amount.percent() ? "%" : "");
+    }
+
+    /** What a node whose OS is only assumed may get from the layers of any OS. */
+    List<Difference> osLayers() {
+        Map<String, Layer> old = new TreeMap<>();
+        before.workspace().osLayers().forEach(layer -> old.put(layer.file(), layer));
+        List<String> changed = new ArrayList<>();
+        for (Layer layer : after.workspace().osLayers()) {
+            Layer was = old.remove(layer.file());
+            if (was == null || !ValueEdit.isSame(whole(was), whole(layer))) {
+                changed.add(layer.file());
+            }
+        }
+        changed.addAll(old.keySet());
+        List<Edits.Edit> causes =
+                changed.stream().flatMap(file -> edits.file(file).stream()).toList();
+        return causes.isEmpty()
+                ? List.of()
+                : DifferenceCopies.caused(
+                        List.of(ofNode(
+                                Difference.Kind.CHANGED, "OS layers", List.of(), Messages.text("Side.osUnknown"))),
+                        causes);
+    }
+
+    private static Written whole(Layer layer) {
+        return new WrittenMapping(layer.data(), Origin.file(layer.file()));
+    }
+
+    static Difference ofNode(
+            Difference.Kind kind, String subject, List<Difference.Detail> details, @Nullable String doubt) {
+        return new Difference(kind, "", subject, details, List.of(), doubt, null, List.of(), List.of());
+    }
+}

@@ -1,0 +1,162 @@
+package dev.suil.internal.check.diff;
+
+import dev.suil.Directory;
+import dev.suil.Node;
+import dev.suil.OsFacts;
+import dev.suil.Run;
+import dev.suil.SuilException;
+import dev.suil.data.Entries;
+import dev.suil.data.Mapping;
+import dev.suil.data.Origin;
+import dev.suil.diff.NodeResources;
+import dev.suil.internal.check.SavedFacts;
+import dev.suil.internal.module.LoadedModule;
+import dev.suil.internal.module.ModuleSupport;
+import dev.suil.internal.module.load.ModuleLoader;
+import dev.suil.internal.resolve.LayeredWorkspace;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.HostFacts;
+import dev.suil.problem.Problem;
+import dev.suil.resource.DeclaredResource;
+import dev.suil.resource.NodeContext;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The nodes and modules of one workspace, ready to be declared without hosts. Thread-safe. */
+public final class Side {
+
+    private static final OsFacts ASSUMED = new OsFacts("debian", "12", "debian", "bookworm", "x86_64");
+    private static final Mapping EMPTY = new Mapping(Entries.empty(), Origin.file(""));
+
+    private final LayeredWorkspace workspace;
+    private final Directory directory;
+    private final Set<String> assumed = new HashSet<>();
+    private final Map<String, OsFacts> systems = new HashMap<>();
+    private final Map<String, ModuleCode> modules = new ConcurrentHashMap<>();
+    private @Nullable Directory everyNode;
+    private final List<Problem> problems = new ArrayList<>();
+
+    /**
+     * @param os for nodes without a saved OS; null to assume one
+     * @param others the OS of nodes, which wins over what this workspace has saved
+     */
+    public Side(LayeredWorkspace workspace, Run run, @Nullable OsFacts os, Map<String, OsFacts> others) {
+        this.workspace = workspace;
+        for (String node : workspace.nodeNames()) {
+            OsFacts known = others.containsKey(node)
+                    ? others.get(node)
+                    : workspace.savedOs(node).orElse(os);
+            systems.put(node, known == null ? ASSUMED : known);
+            if (known == null) {
+                assumed.add(node);
+            }
+        }
+        directory = workspace.resolveLeniently(run, systems);
+        problems.addAll(directory.problems());
+        problems.addAll(load(directory.nodes()));
+    }
+
+    private List<Problem> load(List<Node> nodes) {
+        Set<String> codes = new LinkedHashSet<>();
+        nodes.forEach(node -> node.modules().forEach(module -> codes.add(module.code())));
+        if (modules.keySet().containsAll(codes)) {
+            return List.of();
+        }
+        ModuleLoader.Loaded loaded = new ModuleLoader(workspace).load(codes, true);
+        codes.forEach(
+                code -> modules.computeIfAbsent(code, any -> ModuleCode.of(workspace.moduleHomes(), loaded, code)));
+        return loaded.problems();
+    }
+
+    synchronized Directory everyNode() {
+        if (everyNode == null) {
+            everyNode = workspace.resolveLeniently(Run.all(), systems);
+        }
+        return everyNode;
+    }
+
+    /** A node outside the run; empty if it is invalid. */
+    synchronized Optional<Node> other(String name) {
+        Optional<Node> node = everyNode().node(name);
+        load(node.stream().toList());
+        return node;
+    }
+
+    LayeredWorkspace workspace() {
+        return workspace;
+    }
+
+    Directory directory() {
+        return directory;
+    }
+
+    List<Problem> problems() {
+        return problems;
+    }
+
+    /** The OS with which each node of the workspace is resolved. */
+    Map<String, OsFacts> systems() {
+        return systems;
+    }
+
+    boolean isOsAssumed(String node) {
+        return assumed.contains(node);
+    }
+
+    /** The modules of a node by name, in run order, without those that are not made for its OS. */
+    Map<String, ModuleCode> modules(Node node) {
+        Map<String, ModuleCode> own = new LinkedHashMap<>();
+        node.modules().forEach(module -> own.put(module.name(), Objects.requireNonNull(modules.get(module.code()))));
+        List<LoadedModule> loaded = own.values().stream()
+                .flatMap(code -> Stream.ofNullable(code.loaded()))
+                .toList();
+        own.keySet().removeIf(ModuleSupport.of(node, node.os(), loaded)::isLeftOut);
+        return own;
+    }
+
+    SavedFacts facts(String node) {
+        return SavedFacts.read(workspace.withFactsOf(node), node);
+    }
+
+    static Mapping configuration(Node node, String module) {
+        return node.config(module).orElse(EMPTY);
+    }
+
+    static NodeContext context(Node node) {
+        OsFacts os = Objects.requireNonNull(node.os());
+        return new NodeContext(node.name(), node.role(), os, HostFacts.orStandIn(node.name(), os, Map.of()))
+                .labelled(node.labels());
+    }
+
+    /** @throws SuilException if the data or a module is invalid */
+    public List<NodeResources> declared() {
+        SuilException.throwIfAny(problems);
+        return workspace.surroundings().workers().map(directory.nodes(), node -> {
+            Map<String, List<DeclaredResource>> resources = new LinkedHashMap<>();
+            Map<String, String> incomplete = new LinkedHashMap<>();
+            SavedFacts facts = facts(node.name());
+            modules(node).forEach((name, code) -> {
+                Rendered rendered = Rendered.of(code, configuration(node, name), context(node), facts);
+                SuilException.throwIfAny(rendered.problems());
+                resources.put(name, rendered.certain());
+                if (rendered.unknown() != null) {
+                    incomplete.put(name, rendered.unknown());
+                } else if (isOsAssumed(node.name())) {
+                    incomplete.put(name, Messages.text("Side.osUnknown"));
+                }
+            });
+            return new NodeResources(node.name(), resources, incomplete);
+        });
+    }
+}

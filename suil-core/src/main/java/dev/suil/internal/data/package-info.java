@@ -1,5 +1,0 @@
-/** Helpers for data: globs, which values are true, and the names of value types. */
-@NullMarked
-package dev.suil.internal.data;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Explains where values come from, for the command {@code explain}. */
-@NullMarked
-package dev.suil.internal.explain;
-
-import org.jspecify.annotations.NullMarked;

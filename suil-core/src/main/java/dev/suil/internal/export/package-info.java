@@ -1,5 +1,0 @@
-/** Evaluates exports: jq expressions over the data of a run, for other tools. */
-@NullMarked
-package dev.suil.internal.export;
-
-import org.jspecify.annotations.NullMarked;

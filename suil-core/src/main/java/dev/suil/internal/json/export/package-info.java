@@ -1,0 +1,5 @@
+/** Evaluates exports: jq expressions over the data of a run, for other tools. */
+@NullMarked
+package dev.suil.internal.json.export;
+
+import org.jspecify.annotations.NullMarked;

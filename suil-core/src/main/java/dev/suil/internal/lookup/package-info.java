@@ -1,5 +1,0 @@
-/** Expands {@code !LOOKUP} markers, which let one node read values from other nodes. */
-@NullMarked
-package dev.suil.internal.lookup;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** What a host remembers of earlier applies, as a run reads it. */
-@NullMarked
-package dev.suil.internal.memory;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,93 @@
+package dev.suil.internal.module.template;
+
+import dev.suil.data.Origin;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Finds templates that were written for suil 0.1, which kept the newline after a tag. A tag is reported only if two
+ * lines are now joined, not if an empty line is gone.
+ */
+public final class JoinedLines {
+
+    private static final Pattern LITERAL_BLOCK = Pattern.compile("([ -]*)\\w+: +\\|[-+0-9]* *(#.*)?");
+    private static final Pattern TAG = Pattern.compile("\\{%.*?%}|\\{#.*?#}");
+    private static final Pattern CLOSING = Pattern.compile("\\{%-? *end(if|for) *%}$|#}$");
+
+    private JoinedLines() {}
+
+    /**
+     * Returns one warning for all such tags in a file.
+     *
+     * @param yaml whether the file is YAML, in which only literal blocks have lines
+     */
+    public static Optional<Problem> find(String file, String text, boolean yaml) {
+        if (!text.contains("%}") && !text.contains("#}")) {
+            return Optional.empty();
+        }
+        List<String> lines = yaml ? literalBlocks(text) : text.lines().toList();
+        List<Integer> found = new ArrayList<>();
+        boolean verbatim = false;
+        for (int i = 0; i + 1 < lines.size(); i++) {
+            String line = lines.get(i);
+            if (line.contains("verbatim") && line.contains("{%")) {
+                verbatim = !line.contains("endverbatim");
+            }
+            if (!verbatim && joins(i == 0 ? "" : lines.get(i - 1), line, lines.get(i + 1))) {
+                found.add(i + 1);
+            }
+        }
+        if (found.isEmpty()) {
+            return Optional.empty();
+        }
+        int first = found.get(0);
+        String numbers = found.stream().map(String::valueOf).collect(Collectors.joining(", "));
+        return Optional.of(Problem.of(
+                        ProblemCode.MODULE_UPGRADE,
+                        new Origin(file, first, lines.get(first - 1).length() - 1),
+                        Messages.text("JoinedLines.joined", numbers))
+                .withHint(Messages.text("JoinedLines.joinedHint")));
+    }
+
+    private static boolean joins(String previous, String line, String next) {
+        boolean dropsNewline = line.endsWith("%}") && !line.endsWith("-%}") || line.endsWith("#}");
+        if (!dropsNewline || next.isBlank() || trimsBefore(next)) {
+            return false;
+        } else if (TAG.matcher(line).replaceAll("").isBlank()) {
+            return trimsBefore(line) && !previous.isBlank() && !previous.endsWith("-%}");
+        }
+        // A line that prints a separator between the items of a loop is meant to be joined.
+        return TAG.matcher(line).find()
+                && CLOSING.matcher(line).find()
+                && !line.contains("loop.last")
+                && !line.contains("loop.first")
+                && !next.contains("endmacro");
+    }
+
+    private static boolean trimsBefore(String line) {
+        return line.stripLeading().startsWith("{%-") || line.stripLeading().startsWith("{{-");
+    }
+
+    /** The lines of a YAML file. Those outside of literal blocks are empty. */
+    private static List<String> literalBlocks(String text) {
+        List<String> lines = new ArrayList<>();
+        int keyIndent = Integer.MAX_VALUE;
+        for (String line : text.lines().toList()) {
+            if (line.isBlank() || line.length() - line.stripLeading().length() > keyIndent) {
+                lines.add(line);
+            } else {
+                Matcher key = LITERAL_BLOCK.matcher(line);
+                keyIndent = key.matches() ? key.end(1) : Integer.MAX_VALUE;
+                lines.add("");
+            }
+        }
+        return lines;
+    }
+}

@@ -1,0 +1,109 @@
+package dev.suil.internal.module.template;
+
+import dev.suil.data.Origin;
+import dev.suil.internal.module.template.python.Builtin;
+import dev.suil.internal.module.template.python.Meanings;
+import dev.suil.internal.module.template.python.TimeLimit;
+import io.pebbletemplates.pebble.error.PebbleException;
+import io.pebbletemplates.pebble.template.EvaluationContextImpl;
+import io.pebbletemplates.pebble.template.PebbleTemplateImpl;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** One evaluation of a string, a template or an expression. It watches the terms for secrets and for warnings. */
+final class Rendering {
+
+    /** The rendering on this thread, if it has something to watch. */
+    private static final ThreadLocal<@Nullable Rendering> WATCHING = new ThreadLocal<>();
+
+    private final SecretTrail secrets;
+    private final Variables.Rules rules;
+    private final BiFunction<String, Integer, Origin> places;
+
+    /** The notes that wait for their place. */
+    private final List<Meanings.Note> notes = new ArrayList<>();
+
+    /** @param places returns the place of a line, given the name of its template */
+    Rendering(Variables variables, BiFunction<String, Integer, Origin> places) {
+        this.secrets = variables.secrets();
+        this.rules = variables.rules();
+        this.places = places;
+    }
+
+    /** Runs {@code step}, and once more without looking at the digests of secrets if it fails. */
+    <T extends @Nullable Object> T run(Supplier<T> step) {
+        Meanings meanings = new Meanings(rules.wordsAreBooleans(), rules.numberKeys(), note -> {
+            if (rules.warnings() != null) {
+                notes.add(note);
+            }
+        });
+        return TimeLimit.around(() ->
+                meanings.around(() -> secrets.isEmpty() && rules.warnings() == null ? step.get() : watched(step)));
+    }
+
+    private <T extends @Nullable Object> T watched(Supplier<T> step) {
+        WATCHING.set(this);
+        try {
+            return secrets.around(step);
+        } catch (PebbleException e) {
+            if (secrets.isEmpty()) {
+                throw e;
+            }
+            return secrets.blindly(step);
+        } finally {
+            WATCHING.remove();
+        }
+    }
+
+    /** Evaluates a term of the template {@code self}. */
+    static @Nullable Object evaluate(Term term, PebbleTemplateImpl self, EvaluationContextImpl context) {
+        Rendering current = WATCHING.get();
+        if (current == null) {
+            return term.calculate(self, context);
+        }
+        int first = current.notes.size();
+        Object value = current.secrets.evaluate(term, () -> term.calculate(self, context));
+        List<Meanings.Note> own = current.notes.subList(first, current.notes.size());
+        own.forEach(note -> current.rules.warn(current.places.apply(self.getName(), term.line()), note));
+        own.clear();
+        return value;
+    }
+
+    /** Calls a filter or test for one item of a list. */
+    static @Nullable Object call(
+            String name, @Nullable Object input, Builtin.Arguments arguments, Supplier<@Nullable Object> rule) {
+        TimeLimit.check();
+        Rendering current = WATCHING.get();
+        if (current == null) {
+            return rule.get();
+        }
+        List<@Nullable Object> given = new ArrayList<>(arguments.positional());
+        given.add(0, input);
+        given.addAll(arguments.named().values());
+        return current.secrets.call(name, given, rule);
+    }
+
+    /** Warns about the term that is being evaluated. */
+    static void warn(Supplier<Meanings.Note> note) {
+        Rendering current = WATCHING.get();
+        if (current != null && current.rules.warnings() != null) {
+            current.notes.add(note.get());
+        }
+    }
+
+    static void prints(@Nullable Object value) {
+        Rendering current = WATCHING.get();
+        if (current != null) {
+            current.secrets.prints(value);
+        }
+    }
+
+    /** Whether {@code value} stands for a result that only the plain text of a secret can give. */
+    static boolean isUnknown(@Nullable Object value) {
+        Rendering current = WATCHING.get();
+        return current != null && current.secrets.isUnknown(value);
+    }
+}

@@ -1,5 +1,0 @@
-/** Phases: reads their definitions, and finds the phase of each node. */
-@NullMarked
-package dev.suil.internal.phase;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,125 @@
+package dev.suil.internal.plan.node;
+
+import dev.suil.Run;
+import dev.suil.internal.check.LikelyMistakes;
+import dev.suil.internal.plan.Desired;
+import dev.suil.internal.resolve.ResolvedNode;
+import dev.suil.internal.resolve.lookup.Lookups.NodeLookup;
+import dev.suil.internal.state.prune.Circumstances;
+import dev.suil.internal.state.prune.Revisions;
+import dev.suil.internal.workspace.DeploymentReader;
+import dev.suil.resource.NodeContext;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** What pruning must know of the run of one node. */
+final class NodeCircumstances implements Circumstances {
+    private final PlanScope scope;
+    private final DeclaredNode declared;
+    private final NodeContext host;
+    private final Map<String, Optional<String>> hidden = new HashMap<>();
+    private final Map<String, Boolean> narrowed = new HashMap<>();
+    private @Nullable LikelyMistakes mistakes;
+
+    NodeCircumstances(PlanScope scope, DeclaredNode declared) {
+        this.scope = scope;
+        this.declared = declared;
+        this.host = declared.probe().context(declared.node());
+    }
+
+    @Override
+    public NodeContext host() {
+        return host;
+    }
+
+    @Override
+    public String workspace() {
+        return DeploymentReader.workspace(declared.node());
+    }
+
+    @Override
+    public boolean prunes() {
+        return (scope.prune() || DeploymentReader.prunes(declared.node()))
+                && !workspace().isEmpty();
+    }
+
+    @Override
+    public boolean isWhole() {
+        return scope.declarer().isWhole();
+    }
+
+    @Override
+    public boolean isOverridden() {
+        return scope.directory().run().overrides().stream().anyMatch(set -> !set.startsWith("deployment."));
+    }
+
+    @Override
+    public List<String> dataOnly() {
+        Set<String> names = new TreeSet<>(declared.node().moduleNames());
+        for (Desired module : declared.desired()) {
+            names.remove(module.module());
+        }
+        return List.copyOf(names);
+    }
+
+    @Override
+    public List<String> nullFacts(String module) {
+        Set<String> names = new TreeSet<>();
+        for (Map.Entry<String, @Nullable Object> fact :
+                declared.named().getOrDefault(module, Map.of()).entrySet()) {
+            if (fact.getValue() == null) {
+                names.add(fact.getKey());
+            }
+        }
+        return List.copyOf(names);
+    }
+
+    @Override
+    public boolean isNarrowed(String module) {
+        return narrowed.computeIfAbsent(module, this::lostNodes);
+    }
+
+    private boolean lostNodes(String module) {
+        Set<String> lost = new HashSet<>();
+        for (NodeLookup lookup : ResolvedNode.of(declared.node()).lookups()) {
+            if (lookup.path().segments().get(0).equals(module)) {
+                Set<String> before = new HashSet<>(declared.probe()
+                        .memory()
+                        .lookups()
+                        .getOrDefault(lookup.path().toString(), Set.of()));
+                lookup.nodes().forEach(before::remove);
+                lost.addAll(before);
+            }
+        }
+        if (!scope.anyFailed()) {
+            Run run = scope.directory().run();
+            boolean searchesAll = run.kind() == Run.Kind.ALL || run.scope() == Run.Scope.WORKSPACE;
+            lost.removeIf(node -> searchesAll || scope.directory().seen().contains(node));
+        }
+        return !lost.isEmpty();
+    }
+
+    @Override
+    public boolean overrules(String name) {
+        return !workspace().isEmpty() && scope.overruled().test(name);
+    }
+
+    @Override
+    public Optional<String> mistake(String module) {
+        if (mistakes == null) {
+            mistakes = new LikelyMistakes(scope.directory(), scope.declarer(), declared.node());
+        }
+        return hidden.computeIfAbsent(module, mistakes::hiding);
+    }
+
+    @Override
+    public Revisions checkout() {
+        return scope.checkout();
+    }
+}

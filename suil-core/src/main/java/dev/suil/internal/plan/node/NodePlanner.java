@@ -1,0 +1,162 @@
+package dev.suil.internal.plan.node;
+
+import dev.suil.internal.plan.Desired;
+import dev.suil.internal.plan.OpenConditions;
+import dev.suil.internal.plan.Planner;
+import dev.suil.internal.plan.Remarks;
+import dev.suil.internal.state.memory.HostSteps;
+import dev.suil.internal.state.memory.RunElsewhere;
+import dev.suil.internal.state.prune.Bookkeeper;
+import dev.suil.internal.state.prune.Ledger;
+import dev.suil.internal.state.prune.Leftover;
+import dev.suil.internal.state.prune.Leftovers;
+import dev.suil.internal.types.packages.AptTrials;
+import dev.suil.plan.NodePlan;
+import dev.suil.problem.Problem;
+import dev.suil.resource.Fact;
+import dev.suil.resource.FactException;
+import dev.suil.resource.Facts;
+import dev.suil.resource.ResourceId;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiFunction;
+
+/**
+ * Plans one node: its declared resources, its leftovers, {@code once} items, pending handlers and risks. The plan
+ * depends only on the run, the declarations, the host's state and the answers to its questions.
+ */
+public final class NodePlanner {
+    private final PlanScope scope;
+    private final DeclaredNode declared;
+    private final Ledger ledger;
+
+    /** Answers questions about a host. */
+    public interface Host<E extends Exception> {
+        /**
+         * Returns {@code asked} and all earlier answers.
+         *
+         * @throws FactException if one of them cannot be read
+         */
+        Facts facts(Set<Fact<?, ?>> asked) throws E;
+    }
+
+    /**
+     * A plan, with what its apply needs.
+     *
+     * @param due the plan without the commands that are not due unless an earlier change makes them so
+     * @param desired the declarations, with the removals among them
+     * @param narrowed the values that the plan would shorten because its lookups see too few nodes
+     * @param dependencies the keys of the {@link Dependencies} that it has read, and the next run may read too
+     */
+    public record Result(
+            NodePlan plan,
+            NodePlan due,
+            List<Desired> desired,
+            Facts facts,
+            Leftovers leftovers,
+            List<Problem> narrowed,
+            List<String> dependencies) {}
+
+    public NodePlanner(PlanScope scope, DeclaredNode declared) {
+        this.scope = scope;
+        this.declared = declared;
+        this.ledger = declared.probe().ledger();
+    }
+
+    /** The facts that every plan of these declarations asks for. A caller can read them ahead. */
+    public static Set<Fact<?, ?>> reads(List<Desired> desired) {
+        Set<Fact<?, ?>> reads = Planner.reads(desired);
+        reads.addAll(HostSteps.reads(desired));
+        return reads;
+    }
+
+    /**
+     * @param elsewhere the {@code once} items that another node runs
+     * @param built leaves out the declarations that a build has made unnecessary
+     */
+    public <E extends Exception> Result plan(
+            Set<ResourceId> elsewhere, BiFunction<List<Desired>, Facts, List<Desired>> built, Host<E> host) throws E {
+        List<Desired> own = RunElsewhere.in(declared.desired(), elsewhere);
+        Leftovers leftovers = new Leftovers(ledger, own, new NodeCircumstances(scope, declared));
+        List<Leftover> listed = leftovers.judge(read(leftovers.reads(), host), List.of());
+        Set<Fact<?, ?>> beforeRemoving = leftovers.mayRemove() ? leftovers.readsBeforeRemoving() : Set.of();
+        if (leftovers.mayRemove()) {
+            // What can go, and when, depends on what stays and what changes.
+            Set<Fact<?, ?>> asked = reads(own);
+            asked.addAll(beforeRemoving);
+            Facts facts = host.facts(asked);
+            listed = leftovers.judge(
+                    facts,
+                    Planner.plan(built.apply(own, facts), facts, Set.of()).resources());
+        }
+        List<Desired> desired = leftovers.into(own, Set.of());
+        Facts first = host.facts(reads(desired));
+        List<Desired> wanted = built.apply(desired, first);
+        OpenConditions conditions = new OpenConditions();
+        NodePlan plan = Planner.plan(wanted, first, declared.probe().pending(), conditions);
+        NodePlan due = plan.without(conditions.notDue());
+
+        // Some questions are worth asking only about what changes.
+        Foresight foresight = new Foresight(due, desired, declared.probe());
+        Set<Fact<?, ?>> questions = Remarks.riskReads(desired, due);
+        questions.addAll(foresight.reads(first));
+        Set<Fact<?, ?>> trials = AptTrials.reads(due);
+        questions.addAll(trials);
+        Facts facts = questions.isEmpty() ? first : host.facts(questions);
+        if (trials.stream().anyMatch(trial -> AptTrials.changesPlan(trial, facts))
+                || !questions.isEmpty()
+                        && desired.stream()
+                                .anyMatch(
+                                        module -> !Remarks.risks(module, facts).equals(Remarks.risks(module, first)))) {
+            plan = Planner.plan(wanted, facts, declared.probe().pending(), new OpenConditions());
+        }
+        Set<String> secrets = declared.probe().memory().secrets();
+        NodePlan whole = foresight.into(
+                plan, listed.stream().map(leftover -> leftover.shown(secrets)).toList(), facts);
+        List<Problem> narrowed = plan.isEmpty()
+                ? List.of()
+                : new Narrowed(scope.directory(), scope.declarer())
+                        .problems(declared.node(), declared.probe().memory().lookups());
+        return new Result(
+                whole,
+                whole.without(conditions.notDue()),
+                desired,
+                facts,
+                leftovers,
+                narrowed,
+                beforeRemoving.stream().map(fact -> fact.key().toString()).toList());
+    }
+
+    /** Only the leftovers that a plan would list. */
+    public <E extends Exception> List<Leftover> leftovers(Host<E> host) throws E {
+        Leftovers leftovers = new Leftovers(ledger, declared.desired(), new NodeCircumstances(scope, declared));
+        return leftovers.judge(read(leftovers.reads(), host), List.of());
+    }
+
+    /** @param now the node as it is declared after the changes so far */
+    public Bookkeeper bookkeeper(Result planned, DeclaredNode now) {
+        return planned.leftovers().bookkeeper(new NodeCircumstances(scope, now));
+    }
+
+    /** The ledger without the things that have these keys. */
+    public Ledger without(Set<String> keys) {
+        return new Bookkeeper(ledger, Map.of(), new NodeCircumstances(scope, declared)).without(keys);
+    }
+
+    /** A leftover that cannot be read is only listed. It fails neither the node nor the other leftovers. */
+    private static <E extends Exception> Facts read(List<Set<Fact<?, ?>>> each, Host<E> host) throws E {
+        Set<Fact<?, ?>> all = new LinkedHashSet<>();
+        each.forEach(all::addAll);
+        try {
+            return host.facts(all);
+        } catch (FactException e) {
+            if (each.size() > 1) {
+                read(each.subList(0, each.size() / 2), host);
+                read(each.subList(each.size() / 2, each.size()), host);
+            }
+            return host.facts(Set.of());
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package dev.suil.internal.plan.node;
+
+import dev.suil.internal.plan.ContentDiff;
+import dev.suil.internal.secret.Redactor;
+import dev.suil.plan.NodePlan;
+import dev.suil.plan.PlannedChange;
+import dev.suil.plan.PlannedResource;
+import dev.suil.problem.Problem;
+import dev.suil.resource.Change;
+import java.util.Set;
+
+/**
+ * Takes the secrets out of a plan that goes to a program. Only the inputs of the operations keep them.
+ *
+ * @param hadSecret the resources that had a secret when they were last applied
+ */
+record SafePlan(Redactor redactor, Set<String> hadSecret) {
+
+    NodePlan of(NodePlan plan) {
+        return new NodePlan(
+                PlanEdits.each(plan, this::of),
+                plan.forgotten(),
+                plan.problems().stream().map(this::of).toList(),
+                plan.warnings().stream().map(this::of).toList(),
+                plan.leftovers(),
+                plan.notes().stream().map(redactor::redact).toList());
+    }
+
+    private Problem of(Problem problem) {
+        String hint = problem.hint();
+        return problem.withMessage(redactor.redact(problem.message()))
+                .withHint(hint == null ? null : redactor.redact(hint));
+    }
+
+    private PlannedResource of(PlannedResource resource) {
+        boolean had = hadSecret.contains(resource.id().toString());
+        return new PlannedResource(
+                resource.declared(),
+                resource.changes().stream().map(change -> of(change, had)).toList(),
+                resource.operations(),
+                resource.with(),
+                resource.notifies(),
+                resource.undecided(),
+                resource.unsettles(),
+                resource.risks());
+    }
+
+    /** The host may show a secret in a change that has none of its own, such as a line next to a password. */
+    private PlannedChange of(PlannedChange planned, boolean had) {
+        if (planned.change() instanceof Change.Content content) {
+            return planned.secret() || had || showsSecret(content)
+                    ? new PlannedChange(new Change.Content(content.what(), null, new byte[0]), true)
+                    : planned;
+        }
+        return planned.secret() || hasSecret(planned.change().toString())
+                ? new PlannedChange(new Change.Attribute(planned.change().what(), null, null), true)
+                : planned;
+    }
+
+    private boolean showsSecret(Change.Content content) {
+        return !redactor.isEmpty() && hasSecret(ContentDiff.whole(content));
+    }
+
+    private boolean hasSecret(String text) {
+        return !redactor.redact(text).equals(text);
+    }
+}

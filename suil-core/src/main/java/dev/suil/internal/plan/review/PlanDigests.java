@@ -1,0 +1,77 @@
+package dev.suil.internal.plan.review;
+
+import dev.suil.internal.plan.Desired;
+import dev.suil.internal.plan.ValueDigest;
+import dev.suil.internal.plan.prepared.PreparedResource;
+import dev.suil.internal.state.prune.Removing;
+import dev.suil.internal.support.text.ReleasedText;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.plan.HandlerRef;
+import dev.suil.plan.ModulePlan;
+import dev.suil.plan.NodePlan;
+import dev.suil.plan.PlannedResource;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Resource;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Digests of what the steps of a plan do. They tell apart plans that look the same, such as two versions of a command.
+ * They come from the public rendering, so a secret counts by the digest of its ciphertext.
+ *
+ * <p>A step of a built-in type is bound by its type, target, values and content, so that suil's scripts can be
+ * corrected. The scripts of users and of custom types are bound by their text.
+ */
+public final class PlanDigests {
+    private static final ValueDigest VALUES = new ValueDigest(ReleasedText::withoutScripts, false);
+
+    private PlanDigests() {}
+
+    /** The digests by resource ({@code file /etc/motd}) and by handler ({@code handler nginx/reload nginx}), sorted. */
+    public static Map<String, String> of(NodePlan plan, List<Desired> desired, Facts facts) {
+        Map<String, String> digests = new TreeMap<>();
+        Set<String> byText = new HashSet<>();
+        for (ModulePlan module : plan.modules()) {
+            for (PlannedResource planned : module.resources()) {
+                Resource resource = planned.declared().resource();
+                Resource inner = BuiltInResource.innermost(resource);
+                if (inner instanceof BuiltInResource && !(inner instanceof PreparedResource)) {
+                    digests.put(
+                            planned.id().toString(),
+                            digest(
+                                    inner instanceof Removing removal
+                                            ? List.of(
+                                                    removal.holding().removal(),
+                                                    removal.holding().found())
+                                            : resource));
+                } else {
+                    byText.add(planned.id().toString());
+                }
+            }
+            module.handlers()
+                    .forEach(handler ->
+                            digests.put("handler " + handler.handler(), digest(effect(handler.handler(), desired))));
+        }
+        if (!byText.isEmpty()) {
+            Map<String, String> texts = ScriptDigests.of(desired, facts, Set.of(), ReleasedText::withoutScripts);
+            texts.keySet().retainAll(byText);
+            digests.putAll(texts);
+        }
+        return digests;
+    }
+
+    /** The name of a built-in handler says all that it does. */
+    private static Object effect(HandlerRef name, List<Desired> desired) {
+        return Desired.handler(desired, name)
+                .<Object>map(handler -> List.of(handler.shown(), handler.goesBack()))
+                .orElse(name);
+    }
+
+    private static String digest(Object effect) {
+        return "sha256:" + Bytes.of(VALUES.of(effect)).sha256();
+    }
+}

@@ -1,5 +1,0 @@
-/** The one planner of a node, for dry runs, applies and programs. */
-@NullMarked
-package dev.suil.internal.planning;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,75 @@
+package dev.suil.internal.resolve.lookup;
+
+import dev.suil.data.Entries;
+import dev.suil.data.KeyPath;
+import dev.suil.data.LookupMarker;
+import dev.suil.data.Mapping;
+import dev.suil.data.Sequence;
+import dev.suil.data.Value;
+import dev.suil.data.Written;
+import dev.suil.internal.resolve.lookup.Lookups.NodeLookup;
+import dev.suil.internal.support.data.Contents;
+import dev.suil.internal.support.problem.Problems;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Replaces the lookup markers in a node's data with their values, and remembers the sources. Not thread-safe. */
+public final class Expansion {
+
+    private final Lookups lookups;
+    private final String asking;
+    private final Problems problems;
+    private final List<NodeLookup> found = new ArrayList<>();
+
+    /**
+     * @param asking the node whose data is expanded
+     * @param problems receives the problems found in its lookups
+     */
+    public Expansion(Lookups lookups, String asking, Problems problems) {
+        this.lookups = lookups;
+        this.asking = asking;
+        this.problems = problems;
+    }
+
+    /** The lookups that have found values so far, in data order. */
+    public List<NodeLookup> found() {
+        return List.copyOf(found);
+    }
+
+    /** Returns the data at {@code path} without markers. */
+    public Value expand(Written value, KeyPath path) {
+        if (value instanceof Value plain) {
+            return plain;
+        }
+        if (value instanceof LookupMarker marker) {
+            List<Value> values = values(marker, path);
+            return marker.one() && !values.isEmpty() ? values.get(0) : new Sequence(values, marker.origin());
+        }
+        Entries<? extends Written> entries = Contents.entries(value);
+        if (entries != null) {
+            Entries.Builder<Value> expanded = new Entries.Builder<>(entries.size());
+            for (int i = 0; i < entries.size(); i++) {
+                String key = entries.key(i);
+                expanded.add(key, entries.keyOrigin(i), expand(entries.value(i), path.child(key)));
+            }
+            return new Mapping(expanded.build(), value.origin());
+        }
+        List<Value> items = new ArrayList<>();
+        for (Written item : Contents.items(value)) {
+            if (item instanceof LookupMarker marker) {
+                items.addAll(values(marker, path));
+            } else {
+                items.add(expand(item, path));
+            }
+        }
+        return new Sequence(items, value.origin());
+    }
+
+    private List<Value> values(LookupMarker marker, KeyPath path) {
+        List<Value> values = lookups.values(marker, asking, path, problems);
+        if (!values.isEmpty()) {
+            found.add(new NodeLookup(path, marker, lookups.sources(marker, asking)));
+        }
+        return values;
+    }
+}

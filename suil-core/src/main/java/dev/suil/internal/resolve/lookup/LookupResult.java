@@ -1,0 +1,173 @@
+package dev.suil.internal.resolve.lookup;
+
+import dev.suil.data.KeyPath;
+import dev.suil.data.LookupMarker;
+import dev.suil.data.LookupMarker.FormatPart;
+import dev.suil.data.LookupMarker.Ip;
+import dev.suil.data.LookupMarker.Literal;
+import dev.suil.data.LookupMarker.Placeholder;
+import dev.suil.data.Origin;
+import dev.suil.data.Scalar;
+import dev.suil.data.Secret;
+import dev.suil.data.Value;
+import dev.suil.data.Written;
+import dev.suil.explain.LookupAnswer;
+import dev.suil.explain.LookupAnswer.Reason;
+import dev.suil.explain.LookupAnswer.Skip;
+import dev.suil.internal.support.data.Contents;
+import dev.suil.internal.support.data.Kinds;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.problem.ProblemCode;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of a lookup on one node.
+ *
+ * @param values the values to insert; empty if the node has none
+ * @param refused values that cannot be looked up
+ */
+record LookupResult(SeenNode node, List<Value> values, List<Refused> refused) {
+
+    /** A value that cannot be looked up. */
+    record Refused(ProblemCode code, String message, Origin origin) {}
+
+    /** Reads the field of {@code marker} on {@code node}. */
+    static LookupResult on(SeenNode node, LookupMarker marker) {
+        List<Value> values = new ArrayList<>();
+        List<Refused> refused = new ArrayList<>();
+        Written value = at(node, marker.field(), refused);
+        if (value != null) {
+            if (holdsMarker(value)) {
+                refused.add(nested(value, marker.field()));
+            } else {
+                for (Written item : Contents.items(value)) {
+                    add(node, marker, item, values, refused);
+                }
+            }
+        }
+        return new LookupResult(node, List.copyOf(values), List.copyOf(refused));
+    }
+
+    private static void add(
+            SeenNode node, LookupMarker marker, Written item, List<Value> values, List<Refused> refused) {
+        if (item instanceof Scalar || item instanceof Secret) {
+            if (skipped(item, marker) == null) {
+                values.add(formatted(marker.format(), (Value) item, node));
+            }
+        } else {
+            refused.add(new Refused(
+                    ProblemCode.LOOKUP_BAD_VALUE,
+                    Messages.text("LookupResult.unsupportedValue", marker.field(), Kinds.one(item), node.name()),
+                    item.origin()));
+        }
+    }
+
+    /** Returns why a single value is left out; null if it is used. */
+    private static @Nullable Reason skipped(Written item, LookupMarker marker) {
+        if (item instanceof Scalar scalar) {
+            return scalar.isNull() || scalar.text().isEmpty()
+                    ? Reason.EMPTY
+                    : IpLiteral.is(scalar.text(), marker.ip()) ? null : Reason.IP;
+        }
+        return item instanceof Secret && marker.ip() != Ip.ANY ? Reason.IP : null;
+    }
+
+    /** Returns this result as part of an explanation, including which values were skipped and why. */
+    LookupAnswer answer(LookupMarker marker) {
+        List<Skip> skips = new ArrayList<>();
+        Written value = at(node, marker.field(), new ArrayList<>());
+        if (value == null) {
+            skips.add(new Skip(Reason.NOT_SET, null));
+        } else {
+            for (Written item : Contents.items(value)) {
+                Reason reason = skipped(item, marker);
+                if (reason != null) {
+                    skips.add(new Skip(reason, item.origin()));
+                }
+            }
+            if (skips.isEmpty() && values.isEmpty()) {
+                skips.add(new Skip(Reason.EMPTY, value.origin()));
+            }
+        }
+        return new LookupAnswer(node.name(), values, skips);
+    }
+
+    private static @Nullable Written at(SeenNode node, KeyPath field, List<Refused> refused) {
+        Written here = node.data().get(field.segments().get(0));
+        for (String segment : field.segments().subList(1, field.segments().size())) {
+            if (here == null) {
+                return null;
+            }
+            var entries = Contents.entries(here);
+            if (entries != null) {
+                here = entries.get(segment);
+            } else if (holdsMarker(here)) {
+                refused.add(nested(here, field));
+                return null;
+            } else if (here instanceof Scalar || here instanceof Secret) {
+                return null;
+            } else {
+                List<? extends Written> items = Contents.items(here);
+                here = segment.matches("[0-9]{1,9}") && Integer.parseInt(segment) < items.size()
+                        ? items.get(Integer.parseInt(segment))
+                        : null;
+            }
+        }
+        return here;
+    }
+
+    private static boolean holdsMarker(Written value) {
+        return !(value instanceof Value)
+                && Contents.entries(value) == null
+                && Contents.items(value).stream().anyMatch(LookupMarker.class::isInstance);
+    }
+
+    private static Refused nested(Written value, KeyPath field) {
+        return new Refused(
+                ProblemCode.LOOKUP_NESTED, Messages.text("LookupResult.nestedLookup", field), value.origin());
+    }
+
+    /** Without a format, the value keeps its type. With a format, a secret makes the whole string a secret. */
+    private static Value formatted(@Nullable List<FormatPart> format, Value value, SeenNode node) {
+        if (format == null) {
+            return value;
+        }
+        return value instanceof Secret secret ? secret(format, secret, node) : text(format, (Scalar) value, node);
+    }
+
+    private static Value text(List<FormatPart> format, Scalar value, SeenNode node) {
+        StringBuilder text = new StringBuilder();
+        for (FormatPart part : format) {
+            text.append(plain(part, value.text(), node));
+        }
+        return Scalar.text(text.toString(), value.origin());
+    }
+
+    private static Value secret(List<FormatPart> format, Secret value, SeenNode node) {
+        if (!format.contains(Placeholder.VALUE)) {
+            return text(format, Scalar.text("", value.origin()), node);
+        }
+        List<Secret.Part> parts = new ArrayList<>();
+        for (FormatPart part : format) {
+            if (part == Placeholder.VALUE) {
+                parts.addAll(value.parts());
+            } else {
+                parts.add(new Secret.Plain(plain(part, "", node)));
+            }
+        }
+        return new Secret(parts, value.origin());
+    }
+
+    private static String plain(FormatPart part, String value, SeenNode node) {
+        if (part instanceof Literal literal) {
+            return literal.text();
+        }
+        return switch ((Placeholder) part) {
+            case VALUE -> value;
+            case NODE -> node.name();
+            case ROLE -> node.role();
+        };
+    }
+}

@@ -1,0 +1,44 @@
+package dev.suil.internal.resolve.phase;
+
+import dev.suil.NodeView;
+import dev.suil.PhaseRule;
+import dev.suil.internal.module.template.VariableNames;
+import dev.suil.problem.Problem;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds a node's phase, and checks the phase conditions. */
+public final class Phases {
+
+    private Phases() {}
+
+    /** The first phase whose condition is true, or else the first one without a condition; empty if there is none. */
+    public static Optional<PhaseRule> of(NodeView node, List<PhaseRule> phases) {
+        for (PhaseRule phase : phases) {
+            if (phase.when() != null && phase.when().test(node)) {
+                return Optional.of(phase);
+            }
+        }
+        return phases.stream().filter(phase -> phase.when() == null).findFirst();
+    }
+
+    /** The top-level names that the condition of {@code phase} reads from a node's data. */
+    public static List<String> names(PhaseRule phase) {
+        return phase.when() instanceof PhaseCondition condition ? condition.names() : List.of();
+    }
+
+    /** Checks the conditions for unknown names, given all {@code keys} in the workspace's nodes and modules. */
+    public static List<Problem> check(List<PhaseRule> phases, Collection<String> keys) {
+        VariableNames known = NodeVariables.names(keys);
+        return phases.stream()
+                .flatMap(phase -> Stream.of(
+                        phase.when(),
+                        phase.before() == null ? null : phase.before().on(),
+                        phase.after() == null ? null : phase.after().on()))
+                .flatMap(
+                        on -> on instanceof PhaseCondition condition ? condition.check(known).stream() : Stream.empty())
+                .toList();
+    }
+}

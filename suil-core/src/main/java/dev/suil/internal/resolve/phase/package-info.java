@@ -1,0 +1,5 @@
+/** Phases: reads their definitions, and finds the phase of each node. */
+@NullMarked
+package dev.suil.internal.resolve.phase;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,162 @@
+package dev.suil.internal.state.memory;
+
+import dev.suil.Node;
+import dev.suil.OsFacts;
+import dev.suil.internal.host.Answer;
+import dev.suil.internal.host.Machine;
+import dev.suil.internal.host.Section;
+import dev.suil.internal.state.StateFolder;
+import dev.suil.internal.state.prune.Holding;
+import dev.suil.internal.state.prune.HostJournal;
+import dev.suil.internal.state.prune.Ledger;
+import dev.suil.internal.support.problem.StoredFormat;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.plan.HandlerRef;
+import dev.suil.resource.NodeContext;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The basic information that every run reads from a node first.
+ *
+ * @param memory the state from earlier applies; {@link HostMemory#NONE} if it is missing or corrupt
+ * @param format the format of that state; {@link #NO_STATE} if it is missing or corrupt
+ * @param damage a message for the user if that state is corrupt; otherwise null
+ * @param unconfirmed whether the last apply is unconfirmed. If so, the host has undone it, or will do so unless another
+ *     apply starts
+ * @param undone the host's report if it undid the last apply automatically; otherwise null
+ * @param journal the host's journal of an apply that did not record its end; empty if there is none
+ */
+public record Probe(
+        Machine machine,
+        HostMemory memory,
+        long format,
+        @Nullable String damage,
+        boolean unconfirmed,
+        @Nullable String undone,
+        String journal) {
+
+    public static final long NO_STATE = -1;
+
+    /** The sections to read. {@link #parse} expects the answers in the same order. */
+    public static List<Section> sections() {
+        List<Section> sections = new ArrayList<>(Machine.sections());
+        sections.add(state());
+        sections.add(lastApply());
+        sections.add(new Section(Messages.text("Probe.journal"), StateFolder.reading("read_journal")));
+        return sections;
+    }
+
+    public static Section state() {
+        return new Section(Messages.text("Probe.state"), StateFolder.reading("read_memory"));
+    }
+
+    /**
+     * Returns the format in an answer to {@link #state}. It is the format of all of suil's files on the host.
+     *
+     * @throws dev.suil.SuilException if it is newer than the one that suil writes
+     */
+    public static long checkFormat(byte[] state) {
+        if (state.length == 0) {
+            return NO_STATE;
+        }
+        StoredFormat stored = StoredFormat.of(state);
+        stored.check(StateFolder.MEMORY);
+        return stored.format();
+    }
+
+    /** Returns a copy with the state that the run records give. Only format 0 kept the list of resources there. */
+    public Probe withRecorded(HostMemory recorded) {
+        return new Probe(
+                machine, recorded, recorded.resources().isEmpty() ? NO_STATE : 0, damage, unconfirmed, undone, journal);
+    }
+
+    /** Returns the section that checks whether the host has undone, or will undo, an unconfirmed apply. */
+    public static Section lastApply() {
+        return new Section(Messages.text("Probe.confirmation"), StateFolder.reading("read_last_apply"));
+    }
+
+    /**
+     * Returns the time at which the host undid the last apply, followed by one line for each change it could not undo.
+     * Returns null if the apply was not undone.
+     *
+     * @param answer the answer to {@link #lastApply}
+     */
+    public static @Nullable String undone(Answer answer) {
+        String text = answer.text();
+        return text.startsWith("undone ") ? text.substring(7).strip() : null;
+    }
+
+    /**
+     * Parses the answers to {@link #sections}. More answers may follow them.
+     *
+     * @throws dev.suil.SuilException if the OS name is invalid, or the state has a newer format
+     */
+    public static Probe parse(List<Answer> answers) {
+        HostMemory memory = HostMemory.NONE;
+        @Nullable String damage = null;
+        byte[] state = answers.get(3).output().toArray();
+        long format = checkFormat(state);
+        try {
+            memory = state.length == 0 ? HostMemory.NONE : HostMemory.parse(state);
+        } catch (IOException e) {
+            format = NO_STATE;
+            damage = Messages.text("Probe.damagedState");
+        }
+        Answer last = answers.get(4);
+        return new Probe(
+                Machine.parse(answers),
+                memory,
+                format,
+                damage,
+                !last.text().isEmpty(),
+                undone(last),
+                answers.get(5).text().strip());
+    }
+
+    /** What suil has applied to the host, including the last apply if that did not record its end. */
+    public Ledger ledger() {
+        Ledger stored = memory.ledger().orElseGet(() -> Ledger.ofIds(memory.resources()));
+        return journal.isEmpty() ? stored : HostJournal.replay(stored, journal);
+    }
+
+    /**
+     * The resources whose things may hold a secret now. The stored names also include those that an apply never reached,
+     * and those that were pruned.
+     */
+    public Set<String> secretsInPlace() {
+        return ledger().holdings().stream()
+                .map(Holding::resource)
+                .filter(memory.secrets()::contains)
+                .collect(Collectors.toSet());
+    }
+
+    /** Whether the user of the shell may not read the state, which then looks like that of a new host. */
+    public boolean isUnreadable() {
+        return journal.equals("unreadable");
+    }
+
+    /** The host as the modules of {@code node} see it. */
+    public NodeContext context(Node node) {
+        return new NodeContext(node.name(), node.role(), os(), host()).labelled(node.labels());
+    }
+
+    public OsFacts os() {
+        return machine.os();
+    }
+
+    /** The values that templates can use as {@code host}. */
+    public Map<String, Object> host() {
+        return machine.host();
+    }
+
+    /** The handlers that earlier applies left pending. */
+    public Set<HandlerRef> pending() {
+        return machine.pending();
+    }
+}

@@ -1,0 +1,127 @@
+package dev.suil.internal.state.memory;
+
+import dev.suil.Node;
+import dev.suil.internal.plan.Desired;
+import dev.suil.internal.plan.ValueDigest;
+import dev.suil.internal.types.base.RunAs;
+import dev.suil.internal.types.command.CommandResource;
+import dev.suil.resource.DeclaredResource;
+import dev.suil.resource.Resource;
+import dev.suil.resource.ResourceId;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * A {@code once} item or an irreversible command, as one node declares it. It has digests in place of secrets.
+ *
+ * @param alone whether its place in the module declares nothing else
+ * @param key its name in the host's file of steps
+ * @param version changes when the item has to be done again
+ */
+public record StepItem(
+        String node, String role, String module, DeclaredResource declared, boolean alone, String key, String version) {
+
+    /** The steps of the modules that the run applies. */
+    public static List<StepItem> of(Node node, List<Desired> desired) {
+        List<StepItem> steps = new ArrayList<>();
+        for (Desired module : desired) {
+            for (Desired.Item item : module.touched() ? module.resources() : List.<Desired.Item>of()) {
+                if (isStep(item.declared())) {
+                    steps.add(of(node, module, item.declared()));
+                }
+            }
+        }
+        return steps;
+    }
+
+    private static StepItem of(Node node, Desired module, DeclaredResource declared) {
+        Resource resource = declared.resource() instanceof RunElsewhere other ? other.resource() : declared.resource();
+        boolean alone = declared.place() != null
+                && module.resources().stream()
+                                .filter(item ->
+                                        declared.place().equals(item.declared().place()))
+                                .count()
+                        == 1;
+        String key = ValueDigest.EXACT.of(
+                List.of(node.role(), module.module(), resource.id().toString()));
+        return new StepItem(
+                node.name(),
+                node.role(),
+                module.module(),
+                declared.with(resource),
+                alone,
+                key,
+                ValueDigest.STABLE.of(content(resource)));
+    }
+
+    /** The conditions of a command say if it is done. Its variables, such as a new password, do not. */
+    private static Object content(Resource resource) {
+        return command(resource).<Object>map(CommandResource::when).orElse(resource);
+    }
+
+    /** The {@link #version} that 0.2.0 stored for this item. */
+    String olderVersion() {
+        return ValueDigest.OLDER.of(content(declared.resource()));
+    }
+
+    public static boolean isStep(DeclaredResource declared) {
+        return declared.once() || isIrreversible(declared.resource());
+    }
+
+    private static boolean isIrreversible(Resource resource) {
+        return command(resource).map(CommandResource::irreversible).isPresent();
+    }
+
+    private static Optional<CommandResource> command(Resource resource) {
+        Resource plain = resource instanceof RunAs as ? as.resource() : resource;
+        return plain instanceof CommandResource command ? Optional.of(command) : Optional.empty();
+    }
+
+    public ResourceId id() {
+        return declared.resource().id();
+    }
+
+    public boolean once() {
+        return declared.once();
+    }
+
+    public boolean irreversible() {
+        return isIrreversible(declared.resource());
+    }
+
+    /** The services that an irreversible command names. */
+    public List<String> affects() {
+        return command(declared.resource())
+                .map(CommandResource::irreversible)
+                .map(CommandResource.Irreversible::services)
+                .orElse(List.of());
+    }
+
+    /**
+     * Whether {@code other} is this item on another node. Values of a node may make the two differ, even in name. Only
+     * other triggers make it another job, such as the migration of another version.
+     */
+    public boolean isSame(StepItem other) {
+        boolean samePlace = alone && other.alone && Objects.equals(declared.place(), other.declared.place());
+        return once()
+                && other.once()
+                && role.equals(other.role)
+                && module.equals(other.module)
+                && (samePlace || isAlike(id().toString(), other.id().toString(), other))
+                && isAlike(triggers(), other.triggers(), other);
+    }
+
+    private boolean isAlike(String own, String theirs, StepItem other) {
+        return own.equals(theirs) || own.replace(node, other.node).equals(theirs);
+    }
+
+    private String triggers() {
+        return command(declared.resource())
+                .map(command -> command.when().triggers())
+                .map(triggers -> new String(triggers.toArray(), StandardCharsets.UTF_8))
+                .orElse("");
+    }
+}

@@ -1,0 +1,277 @@
+package dev.suil.internal.state.prune;
+
+import dev.suil.internal.plan.Desired;
+import dev.suil.internal.state.prune.LedgerChange.Before;
+import dev.suil.internal.types.file.FileRemoval;
+import dev.suil.internal.types.removal.Removable;
+import dev.suil.resource.Fact;
+import dev.suil.resource.FactException;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Operation;
+import dev.suil.resource.PlanException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Computes how a host is to remember the declared things, from its stored ledger and the changes of an apply. */
+public final class Bookkeeper {
+
+    /** Stands for what suil left, if the apply did not record it. No thing looks like this. */
+    private static final String UNRECORDED = "unrecorded";
+
+    private final Ledger stored;
+    private final Map<String, Holding> inherited;
+    private final Circumstances run;
+    private final Map<String, Holding> before = new LinkedHashMap<>();
+    private final Map<String, Applied> modules = new HashMap<>();
+
+    /** @param inherited the records of things that have another key now, by that key */
+    public Bookkeeper(Ledger stored, Map<String, Holding> inherited, Circumstances run) {
+        this.stored = stored;
+        this.inherited = inherited;
+        this.run = run;
+        for (Holding holding : stored.holdings()) {
+            before.put(holding.key(), holding);
+        }
+    }
+
+    Removable thing(Claims.Tracked claim) {
+        return Removables.of(claim.removal(), run.host());
+    }
+
+    /**
+     * The ledger to store once the host matches its data.
+     *
+     * @param changes the changes that took effect, in order
+     * @param skipped the leftovers that the run was to prune and had to keep
+     */
+    public Ledger succeeded(
+            List<Desired> desired, Facts facts, Leftovers leftovers, List<LedgerChange> changes, Set<Holding> skipped) {
+        Map<String, Before> seen = new HashMap<>();
+        Map<Fact<?, ?>, Object> written = new HashMap<>();
+        for (LedgerChange change : changes) {
+            change.before().forEach(seen::putIfAbsent);
+            written.putAll(change.after());
+        }
+        // The last reading can include what others wrote during the apply.
+        Facts own = facts.with(written);
+        Map<String, Claims.Tracked> declared = new Claims(desired).tracked();
+        Map<String, Optional<Holding>> outcome = leftovers.outcome();
+        skipped.forEach(kept -> outcome.put(kept.key(), Optional.of(kept.undeclared())));
+        Map<String, Holding> holdings = new LinkedHashMap<>();
+        for (Claims.Tracked claim : declared.values()) {
+            if (claim.module().touched()) {
+                Holding holding = holding(claim, seen.get(claim.key()));
+                holdings.put(
+                        claim.key(), holding.leaving(left(claim, seen.get(claim.key()), holding.left(), facts, own)));
+            } else if (before.containsKey(claim.key())) {
+                holdings.put(claim.key(), before.get(claim.key()));
+            }
+        }
+        // Pruning starts at the end, so an old leftover goes while its server still runs.
+        for (Holding holding : before.values()) {
+            if (!declared.containsKey(holding.key())) {
+                outcome.getOrDefault(holding.key(), Optional.of(released(holding)))
+                        .ifPresent(kept -> holdings.put(kept.key(), kept));
+            }
+        }
+        // Two workspaces on one host would otherwise reorder each other's things in every run.
+        boolean shared = holdings.keySet().equals(before.keySet())
+                && !leftovers.foreign().isEmpty();
+        return applied(
+                ledger(shared ? before.keySet().stream().map(holdings::get).toList() : holdings.values(), desired));
+    }
+
+    /** Returns {@code ledger} with this run's revision as the last one of its workspace. */
+    public Ledger applied(Ledger ledger) {
+        Map<String, String> latest = new TreeMap<>(stored.latest());
+        if (run.isWhole() && !run.workspace().isEmpty()) {
+            latest.put(run.workspace(), run.checkout().applied(latest.getOrDefault(run.workspace(), "")));
+            latest.remove(run.workspace(), "");
+        }
+        return new Ledger(ledger.holdings(), ledger.handlers(), latest);
+    }
+
+    /** The stored ledger without some things. */
+    public Ledger without(Set<String> keys) {
+        Ledger rest = ledger(
+                before.values().stream()
+                        .filter(holding -> !keys.contains(holding.key()))
+                        .toList(),
+                List.of());
+        return new Ledger(rest.holdings(), rest.handlers(), stored.latest());
+    }
+
+    /** Takes this workspace off a thing that another one applied last. */
+    private Holding released(Holding holding) {
+        return run.isWhole() && holding.others().contains(run.workspace())
+                ? holding.sharedWith(holding.others().stream()
+                        .filter(other -> !other.equals(run.workspace()))
+                        .toList())
+                : holding;
+    }
+
+    /** A thing that had left the data starts anew: the checkouts from the time in between have not seen it return. */
+    private Applied applied(String module, @Nullable Holding old) {
+        List<String> revisions =
+                old == null || old.leftover() ? List.of() : old.applied().revisions();
+        Applied now = modules.computeIfAbsent(
+                module,
+                name -> new Applied(
+                        name, run.workspace(), run.host().name(), List.of(), run.nullFacts(name), run.dataOnly()));
+        return new Applied(
+                module,
+                now.workspace(),
+                now.node(),
+                run.checkout().declaring(revisions),
+                now.nullFacts(),
+                now.dataOnly());
+    }
+
+    /** @param was null if the resource was not changed */
+    private Holding holding(Claims.Tracked claim, @Nullable Before was) {
+        String resource = claim.item().id().toString();
+        Holding old = earlier(claim);
+        Set<String> others = new TreeSet<>();
+        if (old != null) {
+            others.addAll(old.others());
+            others.add(old.applied().workspace());
+            others.removeAll(List.of("", run.workspace()));
+        }
+        Holding.Beginning beginning = old != null ? old.beginning() : beginningOfPart(resource);
+        Holding holding = new Holding(
+                claim.key(),
+                resource,
+                claim.name(),
+                claim.removal(),
+                claim.item().declared().notifies(),
+                applied(claim.module().module(), old),
+                beginning,
+                old == null ? "" : old.found(),
+                old == null ? "" : old.left(),
+                List.copyOf(others),
+                claim.item().declared().once() ? Holding.ONCE : "",
+                false);
+        boolean created = was != null && was.how() == Holding.Beginning.CREATED;
+        return was != null && (created || beginning == Holding.Beginning.FOUND)
+                ? (created ? holding.leaving("") : holding).begun(was.how(), was.note())
+                : holding;
+    }
+
+    /**
+     * The thing after one change. If the apply does not succeed, a file may again get the content that suil wrote before.
+     *
+     * @param after the facts as the change leaves them
+     */
+    Holding changed(Claims.Tracked claim, Before was, Facts after) {
+        Holding begun = holding(claim, was);
+        Holding holding = begun.leaving(left(claim, was, begun.left(), after, after));
+        Holding old = before.get(claim.key());
+        return old != null
+                        && holding.left().isEmpty()
+                        && Removables.of(old.removal(), run.host()) instanceof FileRemoval file
+                        && file.part() == FileRemoval.Part.CONTENT
+                ? holding.leaving(file.written())
+                : holding;
+    }
+
+    /** A file, link or folder that takes the place of another one continues its past. */
+    private @Nullable Holding earlier(Claims.Tracked claim) {
+        Holding same = inherited.getOrDefault(claim.key(), before.get(claim.key()));
+        if (same != null || !Claims.OF_ONE_TYPE.contains(claim.removal().kind())) {
+            return same;
+        }
+        for (String kind : Claims.OF_ONE_TYPE) {
+            Holding other = before.get(kind + " " + claim.removal().arguments().get(0));
+            if (other != null) {
+                return other.leaving("");
+            }
+        }
+        return null;
+    }
+
+    /** An older state has only the id of the resource, and cannot say who made its parts. */
+    private Holding.Beginning beginningOfPart(String resource) {
+        Holding whole = before.get(resource);
+        return whole != null && whole.applied().node().isEmpty() ? Holding.Beginning.UNKNOWN : Holding.Beginning.FOUND;
+    }
+
+    /** Only what matches the data counts as left by suil: an optional resource may have failed. */
+    private String left(Claims.Tracked claim, @Nullable Before was, String earlier, Facts facts, Facts own) {
+        Removable thing = thing(claim);
+        if (thing.acceptsOthers() && was == null) {
+            return earlier;
+        }
+        boolean untouched = thing.acceptsOthers() && was != null && was.note().equals(earlier);
+        if (thing.acceptsOthers() && was != null && !untouched && isUnrecorded(claim.key(), was)) {
+            return UNRECORDED;
+        }
+        try {
+            String now = thing.left(untouched ? "" : earlier, thing.acceptsOthers() ? own : facts);
+            return now.equals(earlier)
+                            || !claim.item().declared().optional()
+                            || claim.item()
+                                    .applied()
+                                    .plan(facts, false)
+                                    .operations()
+                                    .isEmpty()
+                    ? now
+                    : earlier;
+        } catch (PlanException | FactException e) {
+            return earlier;
+        }
+    }
+
+    /** Whether an earlier apply has changed the thing without recording the result, so that others may have too. */
+    private boolean isUnrecorded(String key, Before was) {
+        Holding old = before.get(key);
+        return old != null
+                && old.beginning() != Holding.Beginning.FOUND
+                && old.left().isEmpty()
+                && was.how() != Holding.Beginning.CREATED
+                && !was.note().equals(old.found());
+    }
+
+    Ledger ledger(Collection<Holding> holdings, List<Desired> desired) {
+        Map<String, Desired> byName = new HashMap<>();
+        for (Desired module : desired) {
+            byName.put(module.module(), module);
+        }
+        Map<String, String> handlers = new TreeMap<>();
+        for (Holding holding : holdings) {
+            Desired module = byName.get(holding.applied().module());
+            for (String notify : holding.notifies()) {
+                String name = holding.applied().module() + "/" + notify;
+                Desired.Handler own = module == null ? null : module.handlers().get(notify);
+                if (own == null || holding.leftover() || module == null || !module.touched()) {
+                    Optional.ofNullable(stored.handlers().get(name))
+                            .ifPresent(script -> handlers.putIfAbsent(name, script));
+                } else if (isPlain(own) && !isOfRemoval(module, notify)) {
+                    handlers.put(name, own.shown().script());
+                }
+            }
+        }
+        return new Ledger(List.copyOf(holdings), handlers);
+    }
+
+    private static boolean isOfRemoval(Desired module, String notify) {
+        return module.resources().stream()
+                .noneMatch(
+                        item -> !Removing.is(item) && item.declared().notifies().contains(notify));
+    }
+
+    /** Whether its script is all of it. A handler with input may hold a secret. */
+    private static boolean isPlain(Desired.Handler handler) {
+        Operation applied = handler.applied();
+        return applied.input() == null
+                && applied.user() == null
+                && applied.script().equals(handler.shown().script());
+    }
+}

@@ -1,0 +1,40 @@
+package dev.suil.internal.state.prune;
+
+import dev.suil.resource.NodeContext;
+import java.util.List;
+import java.util.Optional;
+
+/** What a run knows that decides whether a thing that is no longer declared may be pruned. */
+public interface Circumstances {
+
+    /** The node and the facts of its host. */
+    NodeContext host();
+
+    /** The value of {@code deployment.workspace}; empty for none. */
+    String workspace();
+
+    boolean prunes();
+
+    /** Whether the run applies all modules. */
+    boolean isWhole();
+
+    /** Whether {@code --set} changed the data of a module. */
+    boolean isOverridden();
+
+    /** The node's modules that have no code, sorted. */
+    List<String> dataOnly();
+
+    /** The named facts of {@code module} that have no value, sorted. */
+    List<String> nullFacts(String module);
+
+    /** Whether a lookup of {@code module} did not search a node that supplied a value before. */
+    boolean isNarrowed(String module);
+
+    /** Whether the run asks to remove the leftover with this name in spite of any doubt. */
+    boolean overrules(String name);
+
+    /** A likely mistake in the input that can hide what {@code module} declared; empty for none. */
+    Optional<String> mistake(String module);
+
+    Revisions checkout();
+}

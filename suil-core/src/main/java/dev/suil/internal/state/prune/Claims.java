@@ -1,0 +1,184 @@
+package dev.suil.internal.state.prune;
+
+import dev.suil.internal.plan.Desired;
+import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.removal.Removable;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Removal;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** What the declared resources of a node claim, and what that means for a thing that the host remembers. */
+final class Claims {
+
+    /** A claim that the host is to remember, with the item that makes it. */
+    record Tracked(String key, String name, Removal removal, Desired module, Desired.Item item) {}
+
+    /** How the declared resources concern a thing that none of them claims as its own. */
+    enum Cover {
+        NONE,
+        /** A resource removes it or decides it. */
+        CLEARED,
+        /** Its module removes it later, or a resource needs it as a folder. */
+        HIDDEN,
+        /** A resource needs it, but does not decide it. */
+        USED,
+        /** A resource needs its name for something else, or edits the same file. */
+        IN_THE_WAY
+    }
+
+    /** The kinds of removal that name one type of path. */
+    static final List<String> OF_ONE_TYPE = List.of("file", "link", "directory");
+
+    private final Map<String, Tracked> tracked = new LinkedHashMap<>();
+    private final Map<String, List<Claim>> byThing = new HashMap<>();
+    private final Set<String> resources = new HashSet<>();
+
+    /** The things that are only used or removed. */
+    private final Set<String> untracked = new HashSet<>();
+
+    Claims(List<Desired> desired) {
+        for (Desired module : desired) {
+            for (Desired.Item item : module.resources()) {
+                if (!Removing.is(item)) {
+                    add(module, item);
+                }
+            }
+        }
+    }
+
+    private void add(Desired module, Desired.Item item) {
+        resources.add(item.id().toString());
+        List<Claim> own = new ArrayList<>();
+        for (Claim claim : item.declared().resource().footprint().claims()) {
+            byThing.computeIfAbsent(claim.toString(), any -> new ArrayList<>()).add(claim);
+            if (isTracked(claim.removal())) {
+                own.add(claim);
+            } else if (!claim.kind().equals(Claim.PATH)) {
+                untracked.add(claim.toString());
+            }
+        }
+        for (Claim claim : own) {
+            Removal removal = claim.removal();
+            boolean typed = claim.kind().equals(Claim.PATH) && OF_ONE_TYPE.contains(removal.kind());
+            String key = typed ? removal.kind() + " " + claim.name() : claim.toString();
+            if (removal.equals(Removal.IMPOSSIBLE)) {
+                key = item.id().toString();
+            }
+            Tracked first = tracked.get(key);
+            // Of several claims to one file, the one that decides its content says most.
+            if (first == null
+                    || removal.arguments().size() > first.removal.arguments().size()) {
+                String name = own.size() == 1 ? item.id().toString() : key;
+                tracked.put(key, new Tracked(key, name, removal, module, item));
+            }
+        }
+    }
+
+    private static boolean isTracked(Removal removal) {
+        return !removal.equals(Removal.NONE) && !removal.equals(Removal.CLEARED) && !removal.equals(Removal.ROTATED);
+    }
+
+    /** By key, in the order of their declarations. */
+    Map<String, Tracked> tracked() {
+        return tracked;
+    }
+
+    /** The keys of all things that are claimed or used. */
+    Set<String> keys() {
+        Set<String> keys = new HashSet<>(tracked.keySet());
+        keys.addAll(untracked);
+        return keys;
+    }
+
+    boolean declares(String resource) {
+        return resources.contains(resource);
+    }
+
+    Cover cover(Holding holding, Removable thing) {
+        for (Claim above : thing.inside()) {
+            for (Claim claim : on(above.toString())) {
+                if (clears(claim) || claim.kind().equals(Claim.PATH) && claim.share() == Claim.Share.WHOLE) {
+                    return Cover.CLEARED;
+                }
+            }
+        }
+        boolean beside = thing.inside().stream()
+                .anyMatch(above ->
+                        above.kind().equals(Claim.PATH) && !on(above.toString()).isEmpty());
+        if (thing.wholePath().isPresent()) {
+            return coverOfPath(thing.wholePath().get(), holding.removal());
+        }
+        List<Claim> same = on(holding.key());
+        if (same.isEmpty()) {
+            return beside ? Cover.IN_THE_WAY : Cover.NONE;
+        }
+        return same.stream().anyMatch(Claims::clears) ? Cover.CLEARED : Cover.HIDDEN;
+    }
+
+    private Cover coverOfPath(String path, Removal removal) {
+        List<Claim> same = on(Claim.PATH + " " + path);
+        if (same.stream().anyMatch(Claims::clears)
+                || removal.kind().equals("tree")
+                        && on(Claim.ENTRIES + " " + path).stream().anyMatch(Claims::clears)) {
+            return Cover.CLEARED;
+        }
+        boolean content = removal.kind().equals("tree");
+        if (!content && same.stream().anyMatch(claim -> isTracked(claim.removal()))) {
+            boolean otherType = OF_ONE_TYPE.contains(removal.kind())
+                    && same.stream()
+                            .anyMatch(claim ->
+                                    OF_ONE_TYPE.contains(claim.removal().kind()));
+            return otherType ? Cover.IN_THE_WAY : Cover.HIDDEN;
+        }
+        boolean below = paths().anyMatch(claim ->
+                !clears(claim) && (content ? claim.name() : claim.name() + "/").startsWith(path + "/"));
+        if (below) {
+            boolean folder =
+                    removal.kind().equals("directory") || removal.kind().equals(Claim.PATH);
+            return folder ? Cover.HIDDEN : Cover.USED;
+        }
+        for (String above = Check.parent(path); !above.equals("/"); above = Check.parent(above)) {
+            for (String kind : List.of(Claim.PATH, Claim.ENTRIES, "rotation")) {
+                for (Claim claim : on(kind + " " + above)) {
+                    if (claim.removal().equals(Removal.ROTATED)) {
+                        return Cover.HIDDEN;
+                    } else if (clears(claim)) {
+                        return Cover.CLEARED;
+                    }
+                }
+            }
+        }
+        return Cover.NONE;
+    }
+
+    /** The declared paths that can be other names of {@code path}, through a link above them. */
+    List<String> namesakes(String path) {
+        String last = path.substring(path.lastIndexOf('/'));
+        return paths().map(Claim::name)
+                .filter(name -> name.endsWith(last) && !name.equals(path))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private Stream<Claim> paths() {
+        return byThing.values().stream()
+                .flatMap(List::stream)
+                .filter(claim -> claim.kind().equals(Claim.PATH) || claim.kind().equals(Claim.ENTRIES));
+    }
+
+    private List<Claim> on(String thing) {
+        return byThing.getOrDefault(thing, List.of());
+    }
+
+    private static boolean clears(Claim claim) {
+        return claim.removal().equals(Removal.CLEARED);
+    }
+}

@@ -1,0 +1,78 @@
+package dev.suil.internal.state.prune;
+
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.RealPaths;
+import dev.suil.resource.Facts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Finds the reasons why a leftover is only listed, whatever it is.
+ *
+ * @param modules the node's modules that have code
+ */
+record Doubts(Circumstances run, Set<String> modules) {
+
+    /** Why the thing cannot be pruned, whatever the run asks for. */
+    Optional<String> obstacle(Unclaimed candidate, Facts facts) {
+        Holding holding = candidate.holding();
+        if (candidate.cover() == Claims.Cover.HIDDEN
+                || candidate.cover() == Claims.Cover.USED
+                || isAlias(candidate, facts)) {
+            return Optional.of(Messages.text("Leftovers.used"));
+        } else if (holding.beginning() == Holding.Beginning.UNKNOWN) {
+            return Optional.of(Messages.text("Leftovers.unknown"));
+        } else if (!holding.applied().node().equals(run.host().name())) {
+            return Optional.of(
+                    Messages.text("Leftovers.otherNode", holding.applied().node()));
+        } else if (run.overrules(holding.name())) {
+            return Optional.empty();
+        } else if (!holding.others().isEmpty()) {
+            return Optional.of(Messages.text("Leftovers.shared", String.join(", ", holding.others())));
+        }
+        return holding.doubt().equals(Holding.ONCE) ? Optional.of(Messages.text("Leftovers.once")) : Optional.empty();
+    }
+
+    /** Why the thing may have left the data by accident, so that its removal waits. */
+    Optional<String> of(Unclaimed candidate) {
+        Holding holding = candidate.holding();
+        Applied applied = holding.applied();
+        if (run.overrules(holding.name())) {
+            return Optional.empty();
+        } else if (!applied.workspace().equals(run.workspace()) && !candidate.revoked()) {
+            return Optional.of(Messages.text("Leftovers.unnamed"));
+        } else if (holding.doubt().equals(Holding.UNFINISHED)) {
+            return Optional.of(Messages.text("Leftovers.unfinished"));
+        } else if (!holding.doubt().isEmpty() || run.isNarrowed(applied.module())) {
+            return Optional.of(Messages.text("Leftovers.lookup"));
+        } else if (run.isOverridden()) {
+            return Optional.of(Messages.text("Leftovers.overridden"));
+        }
+        return of(applied);
+    }
+
+    private Optional<String> of(Applied applied) {
+        List<String> nullFacts = new ArrayList<>(run.nullFacts(applied.module()));
+        nullFacts.removeAll(applied.nullFacts());
+        // A module without code also loses the modules that it required.
+        List<String> dataOnly = new ArrayList<>(run.dataOnly());
+        dataOnly.removeAll(applied.dataOnly());
+        if (!nullFacts.isEmpty()) {
+            return Optional.of(Messages.text("Leftovers.nullFact", nullFacts.get(0)));
+        } else if (!dataOnly.isEmpty() && !modules.contains(applied.module())) {
+            return Optional.of(Messages.text("Leftovers.dataOnly", dataOnly.get(0)));
+        }
+        return run.mistake(applied.module()).or(() -> run.checkout().doubt(applied.revisions()));
+    }
+
+    private static boolean isAlias(Unclaimed candidate, Facts facts) {
+        List<String> real = candidate.inquiry().folders().stream()
+                .map(RealPaths::of)
+                .filter(facts::has)
+                .map(fact -> facts.get(fact).real())
+                .toList();
+        return !real.isEmpty() && real.lastIndexOf(real.get(0)) > 0;
+    }
+}

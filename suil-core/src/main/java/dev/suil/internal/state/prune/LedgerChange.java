@@ -1,0 +1,43 @@
+package dev.suil.internal.state.prune;
+
+import dev.suil.internal.types.removal.Removable;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
+import dev.suil.resource.FactException;
+import dev.suil.resource.Facts;
+import dev.suil.resource.PlanException;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * What one change means for the ledger if it takes effect. The host's journal stores the first two components.
+ *
+ * @param added the things as the host is then to remember them
+ * @param ended the keys of the things that it then stops tracking
+ * @param before what the host had just before the change, by key
+ * @param after the facts as the change leaves them, as far as they are known
+ */
+public record LedgerChange(Ledger added, Set<String> ended, Map<String, Before> before, Map<Fact<?, ?>, Object> after) {
+    public static final LedgerChange NONE = new LedgerChange(Ledger.EMPTY, Set.of(), Map.of(), Map.of());
+
+    /** @param note empty unless the thing existed */
+    public record Before(Holding.Beginning how, String note) {
+        static Before of(Removable thing, Facts facts) {
+            try {
+                return thing.note(facts)
+                        .map(note -> new Before(Holding.Beginning.CHANGED, note))
+                        .orElse(new Before(Holding.Beginning.CREATED, ""));
+            } catch (PlanException | FactException e) {
+                return new Before(Holding.Beginning.UNKNOWN, "");
+            }
+        }
+    }
+
+    /** Whether nothing was at {@code path} before the change. */
+    public boolean creates(String path) {
+        return Stream.concat(Claims.OF_ONE_TYPE.stream(), Stream.of(Claim.PATH, Claim.ENTRIES))
+                .flatMap(kind -> Stream.ofNullable(before.get(kind + " " + path)))
+                .anyMatch(was -> was.how() == Holding.Beginning.CREATED);
+    }
+}

@@ -1,0 +1,140 @@
+package dev.suil.internal.state.prune;
+
+import dev.suil.internal.plan.Desired;
+import dev.suil.internal.state.prune.LedgerChange.Before;
+import dev.suil.internal.types.file.FileRemoval;
+import dev.suil.plan.PlannedResource;
+import dev.suil.resource.Fact;
+import dev.suil.resource.FactException;
+import dev.suil.resource.Facts;
+import dev.suil.resource.PlanException;
+import dev.suil.resource.Resource;
+import dev.suil.resource.ResourceId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Works out what each change of a plan means for the ledger. */
+public final class LedgerChanges {
+    private final Bookkeeper bookkeeper;
+    private final Leftovers leftovers;
+    private final List<Desired> desired;
+    private final Map<String, Claims.Tracked> declared;
+    private final Map<ResourceId, Resource> applied = new HashMap<>();
+
+    public LedgerChanges(Bookkeeper bookkeeper, Leftovers leftovers, List<Desired> desired) {
+        this.bookkeeper = bookkeeper;
+        this.leftovers = leftovers;
+        this.desired = desired;
+        this.declared = new Claims(desired).tracked();
+        desired.forEach(module -> module.resources().forEach(item -> applied.putIfAbsent(item.id(), item.applied())));
+    }
+
+    /** The facts that tell what the host has of the things of {@code resource}. */
+    public Set<Fact<?, ?>> reads(PlannedResource resource) {
+        Set<Fact<?, ?>> reads = new LinkedHashSet<>();
+        tracked(resource).forEach(claim -> reads.addAll(bookkeeper.thing(claim).reads()));
+        return reads;
+    }
+
+    /** Those {@link #reads} of a whole plan that its resources do not read themselves. */
+    public Set<Fact<?, ?>> moreReads(Stream<PlannedResource> resources) {
+        Set<Fact<?, ?>> more = new LinkedHashSet<>();
+        resources.forEach(resource -> {
+            Set<Fact<?, ?>> reads = reads(resource);
+            reads.removeAll(resource.reads());
+            more.addAll(reads);
+        });
+        return more;
+    }
+
+    /** Whether only the host knows what the change writes. It must then be read before anything else can touch it. */
+    public boolean isUnpredictable(PlannedResource resource) {
+        return tracked(resource).stream()
+                .anyMatch(claim -> bookkeeper.thing(claim) instanceof FileRemoval file && file.acceptsOthers());
+    }
+
+    /**
+     * The meaning of changes that are about to be sent together.
+     *
+     * @param facts those that their plans rest on
+     */
+    public Map<ResourceId, LedgerChange> expected(List<PlannedResource> resources, Facts facts) {
+        Map<ResourceId, LedgerChange> changes = new HashMap<>();
+        Facts then = facts;
+        for (PlannedResource resource : resources) {
+            Map<String, Before> before = new HashMap<>();
+            tracked(resource).forEach(claim -> before.put(claim.key(), Before.of(bookkeeper.thing(claim), facts)));
+            Map<Fact<?, ?>, Object> after = predicted(resource, then);
+            then = then.with(after);
+            changes.put(
+                    resource.id(),
+                    new LedgerChange(
+                            added(resource, before, then),
+                            leftovers.endedBy(resource.declared().resource(), claims(resource)),
+                            before,
+                            after));
+        }
+        return changes;
+    }
+
+    /**
+     * The meaning of a change that has ended. Unless it is done, only the things that may differ from before count.
+     *
+     * @param facts with its {@link #reads}, read just after it
+     */
+    public LedgerChange observed(PlannedResource resource, LedgerChange expected, boolean done, Facts facts) {
+        Map<String, Before> before = new HashMap<>(expected.before());
+        if (!done) {
+            for (Claims.Tracked claim : tracked(resource)) {
+                Before now = Before.of(bookkeeper.thing(claim), facts);
+                if (now.how() != Holding.Beginning.UNKNOWN) {
+                    before.remove(claim.key(), now);
+                }
+            }
+        }
+        Map<Fact<?, ?>, Object> after = new HashMap<>();
+        reads(resource).forEach(fact -> after.put(fact, facts.get(fact)));
+        return new LedgerChange(added(resource, before, facts), done ? expected.ended() : Set.of(), before, after);
+    }
+
+    private Ledger added(PlannedResource resource, Map<String, Before> before, Facts after) {
+        List<Holding> holdings = new ArrayList<>();
+        for (Claims.Tracked claim : tracked(resource)) {
+            Optional.ofNullable(before.get(claim.key()))
+                    .ifPresent(was -> holdings.add(bookkeeper.changed(claim, was, after)));
+        }
+        return bookkeeper.ledger(holdings, desired);
+    }
+
+    private Map<Fact<?, ?>, Object> predicted(PlannedResource resource, Facts facts) {
+        Resource wanted =
+                applied.getOrDefault(resource.id(), resource.declared().resource());
+        Map<Fact<?, ?>, Object> predicted = new HashMap<>();
+        try {
+            predicted.putAll(wanted.plan(facts, false).predicted());
+        } catch (PlanException | FactException e) {
+            // Without a prediction, the thing does not look as suil left it, so pruning only lists it.
+        }
+        predicted.keySet().retainAll(resource.reads());
+        return predicted;
+    }
+
+    /** Of several resources that claim one thing, the same one speaks for it as at the end of an apply. */
+    private List<Claims.Tracked> tracked(PlannedResource resource) {
+        return claims(resource).tracked().keySet().stream()
+                .flatMap(key -> Stream.ofNullable(declared.get(key)))
+                .toList();
+    }
+
+    private static Claims claims(PlannedResource resource) {
+        Desired.Item item =
+                new Desired.Item(resource.declared(), resource.declared().resource());
+        return new Claims(List.of(new Desired("", List.of(item), Map.of(), true, false)));
+    }
+}

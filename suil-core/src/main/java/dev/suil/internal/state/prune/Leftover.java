@@ -1,0 +1,60 @@
+package dev.suil.internal.state.prune;
+
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.removal.Removable;
+import dev.suil.internal.types.removal.Verdict;
+import dev.suil.plan.NodePlan;
+import java.util.Set;
+
+/**
+ * A thing that is no longer declared and still exists.
+ *
+ * @param givesAccess whether it lets a user log in or gives a right
+ * @param pruned whether this run carries out the verdict
+ * @param note why nothing is removed, if the verdict changes nothing and gives no reason; empty if the run has not asked
+ * @param waits whether only a doubt keeps this run from removing it
+ */
+public record Leftover(
+        Holding holding,
+        Removable thing,
+        Verdict verdict,
+        boolean givesAccess,
+        boolean pruned,
+        String note,
+        boolean waits) {
+
+    /** The kinds of things that are text in a file. */
+    private static final Set<String> CONTENT = Set.of("file", "path", "line", "block", "replace");
+
+    Leftover(Holding holding, Removable thing, Verdict verdict, boolean givesAccess, boolean pruned, String note) {
+        this(holding, thing, verdict, givesAccess, pruned, note, false);
+    }
+
+    /** Whether the host stops tracking it after this run. */
+    public boolean ends() {
+        return pruned && verdict.stays() == null;
+    }
+
+    /**
+     * As a plan shows it.
+     *
+     * @param secrets the resources that may have left a secret on the host
+     */
+    public NodePlan.Leftover shown(Set<String> secrets) {
+        String stays = verdict.stays();
+        if (stays != null
+                && secrets.contains(holding.resource())
+                && CONTENT.contains(holding.removal().kind())) {
+            stays = Messages.text("Leftovers.secret", stays);
+        }
+        boolean removable = verdict.changes() || stays == null && note.isEmpty();
+        String fate = removable ? pruned ? "pruned" : "prunable" : ends() ? "forgotten" : "kept";
+        return new NodePlan.Leftover(
+                holding.applied().module(),
+                holding.name(),
+                givesAccess,
+                fate,
+                removable || stays != null ? stays : note,
+                waits);
+    }
+}

@@ -1,0 +1,172 @@
+package dev.suil.internal.state.prune;
+
+import dev.suil.internal.plan.BuiltInHandlers;
+import dev.suil.internal.plan.Desired;
+import dev.suil.internal.state.undo.Undo;
+import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.RunHandlers;
+import dev.suil.internal.types.removal.Removable;
+import dev.suil.plan.HandlerRef;
+import dev.suil.resource.Backup;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.ResourceId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Decides at which point of a node's apply each removal happens: as late as the declared changes allow. */
+final class RemovalPlaces {
+
+    static final int FIRST = -1;
+    static final int LAST = Integer.MAX_VALUE;
+
+    /** A place in the apply: before a declared item, or at the end of a module if there is no item. */
+    record Slot(Desired module, Desired.@Nullable Item item) {}
+
+    private final List<Slot> slots = new ArrayList<>();
+    private final Set<ResourceId> changing;
+    private final Set<String> known;
+
+    /**
+     * @param changing the declared resources that the apply may change
+     * @param known the keys of the things that the host has from earlier applies
+     */
+    RemovalPlaces(List<Desired> desired, Set<ResourceId> changing, Set<String> known) {
+        this.changing = changing;
+        this.known = known;
+        for (Desired module : desired) {
+            module.resources().forEach(item -> slots.add(new Slot(module, item)));
+            slots.add(new Slot(module, null));
+        }
+    }
+
+    /** A place is an index of this list, or one of the constants. */
+    List<Slot> slots() {
+        return slots;
+    }
+
+    /** @param dismantled whether its module also loses a service or a package, which may use it until the end */
+    int of(Removing removal, boolean inTheWay, boolean dismantled) {
+        Holding holding = removal.holding();
+        Removable thing = removal.thing();
+        String module = holding.applied().module();
+        Optional<Integer> start = first(slot -> slot.module().module().equals(module));
+        // A part of a resource that is still declared goes just before it, when its server runs.
+        Optional<Integer> whole = first(item(item -> item.id().toString().equals(holding.resource())));
+        if (whole.isPresent() && !inTheWay && !thing.serves()) {
+            return whole.get();
+        } else if (removal.endsAccess()) {
+            return FIRST;
+        } else if (inTheWay) {
+            List<String> paths = paths(removal.footprint()).toList();
+            return first(item(item -> paths(footprint(item))
+                            .anyMatch(path -> paths.stream().anyMatch(own -> (path + "/").startsWith(own + "/")))))
+                    .orElse(FIRST);
+        } else if (goesLast(removal)) {
+            return LAST;
+        } else if (thing.serves()) {
+            return beforeServicesStart();
+        }
+        boolean file = !Undo.files(removal.footprint()).isEmpty();
+        return withItsHandlers(removal)
+                .or(() -> start.filter(own -> !file || !dismantled))
+                .orElse(file && (dismantled || !holding.notifies().isEmpty()) ? LAST : FIRST);
+    }
+
+    /** Packages, folders and releases. */
+    static boolean goesLast(Removing removal) {
+        return removal.holding().removal().kind().equals("directory")
+                || saves(removal.footprint(), Backup.Copy.PACKAGES)
+                || saves(removal.footprint(), Backup.Copy.TREE);
+    }
+
+    /** The last point at which no other service can have asked for a port or a name. */
+    int beforeServicesStart() {
+        Optional<Integer> starts = first(changed(
+                item -> saves(footprint(item), Backup.Copy.UNIT) || saves(footprint(item), Backup.Copy.PACKAGES)));
+        Optional<Integer> restarts =
+                first(changed(item -> !item.declared().notifies().isEmpty())).map(this::beforeHandlers);
+        return Math.min(starts.orElse(LAST), restarts.orElse(LAST));
+    }
+
+    private int beforeHandlers(int from) {
+        int at = from;
+        while (item(item -> !(item.applied() instanceof RunHandlers)).test(slots.get(at))) {
+            at++;
+        }
+        return at;
+    }
+
+    /**
+     * With the last change that shares a handler, so that the service never reads a file that refers to a removed one.
+     * A new file in the same folder may be the same one under another name, so the old one goes before it.
+     */
+    private Optional<Integer> withItsHandlers(Removing removal) {
+        List<String> folders = paths(removal.footprint()).map(Check::parent).toList();
+        Predicate<Slot> sharing = sharing(removal.holding());
+        Optional<Integer> renamed = first(sharing.and(item(item -> paths(footprint(item))
+                .anyMatch(path -> folders.contains(Check.parent(path))
+                        && Claims.OF_ONE_TYPE.stream().noneMatch(kind -> known.contains(kind + " " + path))))));
+        return renamed.or(() -> all(sharing).reduce((earlier, later) -> later));
+    }
+
+    /** Whether a change of the same type has notified its handlers already, as a new release does. */
+    boolean isReplaced(Holding holding) {
+        return first(sharing(holding)
+                        .and(item(
+                                item -> holding.resource().startsWith(item.id().type() + " "))))
+                .isPresent();
+    }
+
+    private Predicate<Slot> sharing(Holding holding) {
+        List<String> own = holding.notifies().stream()
+                .map(notify -> handler(holding.applied().module(), notify))
+                .toList();
+        return slot -> changed(item -> item.declared().notifies().stream()
+                        .anyMatch(notify -> own.contains(handler(slot.module().module(), notify))))
+                .test(slot);
+    }
+
+    /** Every reload and restart of a service counts as one handler, whichever module has it. */
+    private static String handler(String module, String notify) {
+        HandlerRef handler = HandlerRef.parse(notify).orElse(new HandlerRef(module, notify));
+        return Objects.requireNonNullElse(BuiltInHandlers.service(handler.name()), handler.toString());
+    }
+
+    private Optional<Integer> first(Predicate<Slot> wanted) {
+        return all(wanted).findFirst();
+    }
+
+    private Stream<Integer> all(Predicate<Slot> wanted) {
+        return IntStream.range(0, slots.size()).boxed().filter(at -> wanted.test(slots.get(at)));
+    }
+
+    private Predicate<Slot> changed(Predicate<Desired.Item> wanted) {
+        return item(item -> changing.contains(item.id()) && wanted.test(item));
+    }
+
+    private static Predicate<Slot> item(Predicate<Desired.Item> wanted) {
+        return slot -> Optional.ofNullable(slot.item()).filter(wanted).isPresent();
+    }
+
+    private static Footprint footprint(Desired.Item item) {
+        return item.declared().resource().footprint();
+    }
+
+    private static boolean saves(Footprint footprint, Backup backup) {
+        return footprint.claims().stream().anyMatch(claim -> claim.backup().equals(backup));
+    }
+
+    static Stream<String> paths(Footprint footprint) {
+        return footprint.claims().stream()
+                .filter(claim -> claim.kind().equals(Claim.PATH) && claim.name().startsWith("/"))
+                .map(Claim::name);
+    }
+}

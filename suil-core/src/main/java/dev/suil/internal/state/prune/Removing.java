@@ -1,0 +1,75 @@
+package dev.suil.internal.state.prune;
+
+import dev.suil.internal.plan.Desired;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.removal.Past;
+import dev.suil.internal.types.removal.Removable;
+import dev.suil.internal.types.removal.Verdict;
+import dev.suil.resource.Change;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Plan;
+import dev.suil.resource.PlanException;
+import dev.suil.resource.ResourceId;
+import dev.suil.resource.ResourceType;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The resource that prunes one leftover. Its plan shows no content, because a leftover may hold a secret. */
+public record Removing(Holding holding, Removable thing, Past past) implements BuiltInResource {
+
+    public static final String TYPE = "leftover";
+
+    public static boolean is(Desired.Item item) {
+        return item.applied() instanceof Removing;
+    }
+
+    @Override
+    public ResourceId id() {
+        return new ResourceId(TYPE, holding.name());
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        return Removables.reads(thing);
+    }
+
+    @Override
+    public Footprint footprint() {
+        return thing.footprint().shared();
+    }
+
+    /** Empty if the thing is gone. */
+    Optional<Verdict> verdict(Facts facts) {
+        try {
+            return thing.note(facts)
+                    .filter(note -> thing.exists(facts))
+                    .map(note -> note.equals(past.found()) ? Verdict.DONE : thing.prune(past, facts));
+        } catch (PlanException | ResourceType.BadResource e) {
+            return Optional.of(Verdict.keep(String.valueOf(e.getMessage())));
+        }
+    }
+
+    @Override
+    public Plan plan(Facts facts, boolean force) {
+        Plan plan = verdict(facts).orElse(Verdict.DONE).plan();
+        if (plan.operations().isEmpty()) {
+            return Plan.nothing();
+        }
+        List<Change> changes = plan.changes().stream()
+                .map(change -> change instanceof Change.Content
+                        ? new Change.Attribute(
+                                change.what(), Messages.text("Removing.with"), Messages.text("Removing.without"))
+                        : change)
+                .toList();
+        Plan shown = new Plan(changes, plan.operations(), plan.predicted(), plan.unforeseen(), plan.risks());
+        return endsAccess() ? shown.withRisk(Messages.text("Removing.accessEnds", holding.name())) : shown;
+    }
+
+    public boolean endsAccess() {
+        return holding.removal().access() || thing.givesAccess();
+    }
+}

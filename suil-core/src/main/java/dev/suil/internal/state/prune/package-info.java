@@ -1,0 +1,5 @@
+/** What a host remembers of the things that suil applied, and the removal of those that left the data. */
+@NullMarked
+package dev.suil.internal.state.prune;
+
+import org.jspecify.annotations.NullMarked;

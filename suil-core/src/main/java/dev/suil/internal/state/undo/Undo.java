@@ -1,0 +1,242 @@
+package dev.suil.internal.state.undo;
+
+import dev.suil.internal.state.StateFolder;
+import dev.suil.internal.support.text.Bundled;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.CommandCheck;
+import dev.suil.internal.types.base.CommandChecks;
+import dev.suil.internal.types.base.FolderScripts;
+import dev.suil.internal.types.base.OtherUsers;
+import dev.suil.internal.types.base.Trees;
+import dev.suil.internal.types.service.SystemdScripts;
+import dev.suil.internal.types.source.OwnFiles;
+import dev.suil.internal.types.source.TreeMerge;
+import dev.suil.plan.PlannedChange;
+import dev.suil.plan.PlannedResource;
+import dev.suil.resource.Backup;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Removal;
+import dev.suil.resource.Resource;
+import dev.suil.resource.Sh;
+import dev.suil.resource.Trigger;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Turns a footprint into the calls of {@code undo.sh} that save it on a host. */
+public final class Undo {
+
+    private static final String CAN_COPY = Bundled.script(Undo.class, "can-copy.sh");
+    private static final Set<String> ATTRIBUTES = Set.of("mode", "owner", "group");
+
+    private Undo() {}
+
+    /** The script that saves state and undoes changes on the host. */
+    public static String script() {
+        return FolderScripts.MAKE
+                + TreeMerge.FUNCTIONS
+                + OwnFiles.FUNCTIONS
+                + CAN_COPY
+                + OtherUsers.FOLLOW
+                + SystemdScripts.STATES
+                + StateFolder.functions()
+                + Bundled.script(Undo.class, "originals.sh")
+                + Bundled.script(Undo.class, "restore-path.sh")
+                + Bundled.script(Undo.class, "restore-folder.sh")
+                + Bundled.script(Undo.class, "restore.sh")
+                + Bundled.script(Undo.class, "unit-logs.sh")
+                + Bundled.script(Undo.class, "going-back.sh")
+                + Bundled.text(Undo.class, "undo.sh");
+    }
+
+    /** Asks whether the host can save a folder. */
+    public static Fact<CommandCheck, Boolean> canCopy(String folder) {
+        return CommandChecks.holds(
+                Messages.text("Undo.canCopy", folder),
+                CAN_COPY + "[ ! -d " + Sh.quote(folder) + " ] || { suil_can_copy " + Sh.quote(folder)
+                        + " && ! grep -qF -e " + Sh.quote(" " + folder + "/") + " -e " + Sh.quote(" " + folder + " ")
+                        + " /proc/self/mounts; }");
+    }
+
+    /**
+     * The calls that save what a change touches.
+     *
+     * @param originals whether the host also keeps for good each file that suil has not written before
+     */
+    public static Set<String> saving(PlannedResource change, boolean originals) {
+        Resource resource = change.declared().resource();
+        boolean builtIn = BuiltInResource.innermost(resource) instanceof BuiltInResource;
+        boolean content = change.changes().stream()
+                .anyMatch(one -> !ATTRIBUTES.contains(one.change().what()));
+        String ofFile = content
+                ? originals ? "original " : ""
+                : builtIn && !change.changes().isEmpty() ? "attributes " : "";
+        Set<String> calls = new LinkedHashSet<>();
+        for (Claim claim : resource.footprint().claims()) {
+            if (builtIn && claim.backup() == Backup.Copy.TREE) {
+                calls.add(onPath(howFilled(claim.removal()), claim.name()));
+            } else {
+                saving(claim).forEach(call -> calls.add(isFile(claim) ? ofFile + call : call));
+            }
+        }
+        if (!calls.isEmpty() && change.changes().stream().anyMatch(PlannedChange::secret)) {
+            calls.add("secret");
+        }
+        return calls;
+    }
+
+    /** suil's own types list the files that they put into a folder, or only remove from it. */
+    private static String howFilled(Removal removal) {
+        return !removal.kind().equals("tree")
+                ? "emptied"
+                : removal.arguments().contains(Trees.STAMP) ? "unpacked" : "checked_out";
+    }
+
+    /** The files, links and folders of {@code footprint}; none if restoring them would not take all of it back. */
+    public static List<Claim> files(Footprint footprint) {
+        List<Claim> changed = footprint.claims().stream()
+                .filter(claim -> claim.backup() != Backup.Copy.NOTHING)
+                .toList();
+        return changed.stream().allMatch(claim -> isFile(claim) || isFolder(claim)) ? changed : List.of();
+    }
+
+    private static boolean isFile(Claim claim) {
+        Backup backup = claim.backup();
+        return backup == Backup.Copy.PATH || backup == Backup.Copy.PATH_AND_FOLDER || backup == Backup.Copy.TARGET;
+    }
+
+    private static boolean isFolder(Claim claim) {
+        return claim.backup() == Backup.Copy.TREE || claim.backup() == Backup.Copy.OWNERS;
+    }
+
+    /**
+     * The input of {@code undo.sh back}.
+     *
+     * @param entries the entries of the journal to restore, each with whether the host keeps its rejected files
+     * @param logged the units whose log is wanted
+     * @param served the units to stop if they did not run before the apply
+     * @param more calls from {@link #halting} and {@link #returning}
+     */
+    public static String goingBack(
+            Map<Integer, Boolean> entries, Set<String> logged, Set<String> served, List<String> more) {
+        List<String> calls = new ArrayList<>(more);
+        logged.forEach(unit -> calls.add(call("logged", unit)));
+        served.forEach(unit -> calls.add(call("served", unit)));
+        entries.forEach((entry, kept) -> calls.add((kept ? "rejected " : "back ") + entry));
+        return String.join("\n", calls) + "\n";
+    }
+
+    /** The call that stops a unit which this apply has started. */
+    public static String halting(String unit, boolean disable) {
+        return disable ? call("halted", unit, "disabled") : call("halted", unit);
+    }
+
+    /** The calls that bring back the services and packages of something that was pruned. */
+    public static Stream<String> returning(Footprint footprint) {
+        return footprint.claims().stream()
+                .filter(claim -> claim.backup() == Backup.Copy.UNIT || claim.backup() == Backup.Copy.PACKAGES)
+                .map(claim -> claim.backup() == Backup.Copy.UNIT ? call("returned", claim.name()) : "reinstalled");
+    }
+
+    /** Returns the shell calls that back up {@code footprint}. Each call is one line. */
+    public static Set<String> saving(Footprint footprint) {
+        Set<String> calls = new LinkedHashSet<>();
+        for (Claim claim : footprint.claims()) {
+            calls.addAll(saving(claim));
+        }
+        return calls;
+    }
+
+    /** The call before those that save what one entry of the journal changes. */
+    public static String entry(int number) {
+        return "entry " + number;
+    }
+
+    /** The call for an entry that the undo does not take back, although something is saved for it. */
+    public static String staying() {
+        return "stays";
+    }
+
+    /** The call for a command that runs again if the files that it worked on are restored. */
+    public static String repeating(Trigger trigger) {
+        return call("trigger", Trigger.key(trigger.name()));
+    }
+
+    /** The call after which a handler prints the errors that {@code unit} logs meanwhile. */
+    public static String listening(String unit) {
+        return call("listen", unit);
+    }
+
+    /** The errors in the output of such a handler. */
+    public static List<String> loggedErrors(String output) {
+        return lines("logged error: ", output);
+    }
+
+    /** What the host says, in the output of an operation, about files of others that it has kept. */
+    public static List<String> setAside(String output) {
+        return lines("set aside: ", output);
+    }
+
+    private static List<String> lines(String start, String output) {
+        return output.lines()
+                .filter(line -> line.startsWith(start))
+                .map(line -> line.substring(start.length()))
+                .toList();
+    }
+
+    /** For a handler that the undo runs again. {@code service} is the service that it reloads or restarts, or null. */
+    public static Set<String> savingHandler(@Nullable String service) {
+        return service == null ? Set.of("handler") : saving(Footprint.of(Claim.unit(service)));
+    }
+
+    /** For a handler that is undone by restoring {@code footprint}, and so must not run again. */
+    public static Set<String> savingInsteadOfHandler(Footprint footprint) {
+        Set<String> calls = saving(footprint);
+        if (!calls.isEmpty()) {
+            calls.add("not_again");
+        }
+        return calls;
+    }
+
+    private static List<String> saving(Claim claim) {
+        String name = claim.name();
+        Backup backup = claim.backup();
+        if (backup instanceof Backup.Copy copy) {
+            return switch (copy) {
+                case NOTHING -> List.of();
+                case PATH -> List.of(onPath("file", name));
+                case PATH_AND_FOLDER -> List.of(onPath("file_and_folder", name));
+                case TARGET -> List.of(onPath("followed", name));
+                case TREE -> List.of(onPath("tree", name));
+                case OWNERS -> List.of(onPath("owners", name));
+                case UNIT -> List.of(call("service", name));
+                case ACCOUNTS -> List.of(call("accounts", name));
+                case PACKAGES -> List.of("packages");
+            };
+        } else if (backup instanceof Backup.NewUser user) {
+            return List.of(call("user", name, user.home()));
+        } else if (backup instanceof Backup.Script script) {
+            String what = claim.toString().replace('\n', ' ');
+            String code = "set -- " + Sh.words(script.arguments()) + "\n" + script.code();
+            String id = Bytes.of(what + "\n" + code).sha256();
+            return List.of(call("scripted", what, id, script.late() ? "late" : "early", code));
+        }
+        return List.of(call("other", ((Backup.Impossible) backup).what().replace('\n', ' ')));
+    }
+
+    private static String onPath(String function, String path) {
+        return path.startsWith("~") ? call("in_home", function, path) : call(function, path);
+    }
+
+    private static String call(String... words) {
+        return Sh.words(List.of(words)).replace("\n", "'\"$nl\"'");
+    }
+}

@@ -1,0 +1,86 @@
+package dev.suil.internal.support.data;
+
+import dev.suil.data.Entries;
+import dev.suil.data.LookupMarker;
+import dev.suil.data.Mapping;
+import dev.suil.data.Origin;
+import dev.suil.data.Sequence;
+import dev.suil.data.Tagged;
+import dev.suil.data.Value;
+import dev.suil.data.Written;
+import dev.suil.data.WrittenMapping;
+import dev.suil.data.WrittenSequence;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads mappings and lists of both types: resolved ones, and those with tags. */
+public final class Contents {
+
+    /** The maximum number of lists and mappings around a value. */
+    public static final int MAX_DEPTH = 200;
+
+    /** The maximum size to which aliases or references expand, in characters and values. */
+    public static final long MAX_EXPANDED = 16L * 1024 * 1024;
+
+    private Contents() {}
+
+    /** Creates a mapping. The result is a {@link Value} if every entry is one. */
+    @SuppressWarnings("unchecked") // every value is a Value, and entries are immutable
+    public static Written mapping(Entries<Written> entries, Origin origin) {
+        for (int i = 0; i < entries.size(); i++) {
+            if (!(entries.value(i) instanceof Value)) {
+                return new WrittenMapping(entries, origin);
+            }
+        }
+        return new Mapping((Entries<Value>) (Entries<?>) entries, origin);
+    }
+
+    /** Creates a list. The result is a {@link Value} if every item is one. */
+    @SuppressWarnings("unchecked") // every item is a Value, and the list is copied
+    public static Written list(List<? extends Written> items, Origin origin) {
+        for (Written item : items) {
+            if (!(item instanceof Value)) {
+                return new WrittenSequence(List.copyOf(items), origin);
+            }
+        }
+        return new Sequence((List<Value>) items, origin);
+    }
+
+    /** The entries of a mapping; null for anything else. */
+    public static @Nullable Entries<? extends Written> entries(@Nullable Written value) {
+        if (value instanceof Mapping mapping) {
+            return mapping.entries();
+        }
+        return value instanceof WrittenMapping mapping ? mapping.entries() : null;
+    }
+
+    /** The items of a list. Any other value is treated as a list of one item. */
+    public static List<? extends Written> items(Written value) {
+        if (value instanceof Sequence sequence) {
+            return sequence.items();
+        }
+        return value instanceof WrittenSequence sequence ? sequence.items() : List.of(value);
+    }
+
+    public static boolean isList(Written value) {
+        return value instanceof Sequence || value instanceof WrittenSequence;
+    }
+
+    /** Whether {@code value} merges like a list. A lookup marker does. */
+    public static boolean isListLike(Written value) {
+        return isList(value) || value instanceof LookupMarker;
+    }
+
+    /** The values in {@code value} that are neither a list nor a mapping, at any depth. */
+    public static Stream<Written> leaves(Written value) {
+        Entries<? extends Written> entries = entries(value);
+        if (value instanceof Tagged tagged) {
+            return leaves(tagged.value());
+        } else if (entries != null) {
+            return IntStream.range(0, entries.size()).boxed().flatMap(i -> leaves(entries.value(i)));
+        }
+        return isList(value) ? items(value).stream().flatMap(Contents::leaves) : Stream.of(value);
+    }
+}

@@ -1,0 +1,123 @@
+package dev.suil.internal.support.text;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+
+/**
+ * suil's own scripts and messages as releases had them. A stored digest covers these in place of today's, so today's can
+ * be edited. The archives in {@code /dev/suil/released} never change.
+ */
+public final class ReleasedText {
+    private static final String FOLDER = "/dev/suil/released/";
+    private static final String OLDER_SCRIPTS = "scripts-0.2.0.zip";
+    private static final Map<String, Map<String, String>> ARCHIVES = new ConcurrentHashMap<>();
+    private static final Map<String, String> DIGESTED =
+            properties(Bundled.text(ReleasedText.class, FOLDER + "digested.properties"));
+
+    private ReleasedText() {}
+
+    /** The form of {@code text} that a host's digests cover. It has the scripts of 0.3.0, and none that came later. */
+    public static String stable(String text) {
+        return withScripts("scripts-0.3.0.zip", text);
+    }
+
+    /** The form of {@code text} that the digests of 0.2.0 cover. */
+    public static String older(String text) {
+        return withScripts(OLDER_SCRIPTS, text);
+    }
+
+    /** The form of {@code text} that the digests of a saved plan cover. */
+    public static String withoutScripts(String text) {
+        return withMessages(Bundled.replacingScripts(text, name -> ""));
+    }
+
+    /** The messages of the plans up to 0.3.0, which do not list their own. */
+    public static Map<String, String> messages() {
+        return properties(Objects.requireNonNull(archive("messages-0.3.0.zip").get("messages.properties")));
+    }
+
+    private static String withScripts(String archive, String text) {
+        return withMessages(Bundled.replacingScripts(text, name -> {
+            String file = archive(archive).get(name);
+            file = file == null ? archive(OLDER_SCRIPTS).get(name) : file; // it was the same in both releases
+            return file == null ? "" : Bundled.sent(name, file);
+        }));
+    }
+
+    private static String withMessages(String text) {
+        String restored = text;
+        for (Map.Entry<String, String> message : DIGESTED.entrySet()) {
+            String now = Messages.text(message.getKey());
+            for (int depth = 0; depth < Bundled.QUOTE_DEPTHS && !now.equals(message.getValue()); depth++) {
+                restored = replace(restored, MessageTemplate.of(Bundled.quoted(now, depth)), message.getValue());
+                if (!now.contains("'")) {
+                    break;
+                }
+            }
+        }
+        return restored;
+    }
+
+    /** A value ends with the shell word that has the message. */
+    private static String replace(String text, MessageTemplate now, String released) {
+        if (!now.occursIn(text)) {
+            return text;
+        }
+        String value = now.words().get(now.values().size()).isEmpty() ? "([^'\n]*)" : "([^'\n]*?)";
+        return Pattern.compile(now.words().stream().map(Pattern::quote).collect(Collectors.joining(value)))
+                .matcher(text)
+                .replaceAll(found -> Matcher.quoteReplacement(filled(released, now, found)));
+    }
+
+    private static String filled(String released, MessageTemplate now, MatchResult found) {
+        String text = released;
+        for (int i = 0; i < now.values().size(); i++) {
+            text = text.replace("{" + now.values().get(i) + "}", found.group(i + 1));
+        }
+        return text;
+    }
+
+    private static Map<String, String> archive(String name) {
+        return ARCHIVES.computeIfAbsent(name, ReleasedText::unpack);
+    }
+
+    private static Map<String, String> unpack(String name) {
+        Map<String, String> files = new HashMap<>();
+        try (ZipInputStream zip =
+                new ZipInputStream(new ByteArrayInputStream(Bundled.bytes(ReleasedText.class, FOLDER + name)))) {
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                files.put(entry.getName(), new String(zip.readAllBytes(), StandardCharsets.UTF_8));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return files;
+    }
+
+    private static Map<String, String> properties(String file) {
+        Properties properties = new Properties();
+        try {
+            properties.load(new StringReader(file));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        Map<String, String> messages = new TreeMap<>();
+        properties.forEach((key, value) -> messages.put(key.toString(), value.toString()));
+        return messages;
+    }
+}

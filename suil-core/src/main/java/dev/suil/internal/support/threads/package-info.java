@@ -1,0 +1,5 @@
+/** The threads on which suil computes, and on which it calls the caller's code. */
+@NullMarked
+package dev.suil.internal.support.threads;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The threads on which suil computes, and on which it calls the caller's code. */
-@NullMarked
-package dev.suil.internal.threads;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Saves and restores footprints on a host. */
-@NullMarked
-package dev.suil.internal.undo;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,110 @@
+package dev.suil.internal.state.prune;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.suil.internal.types.ReferenceTest;
+import dev.suil.internal.types.packages.PackageNeeds;
+import dev.suil.internal.types.packages.PackageStatus;
+import dev.suil.internal.types.service.SystemdUnit;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.NodeContext;
+import dev.suil.resource.Removal;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** What a plan says of a service when its module leaves the node. */
+final class LeftoversTest {
+
+    @Test
+    void serviceIsNotSaidToStayIfItsPackageGoes() {
+        assertThat(listed(Holding.Beginning.CREATED)).containsExactly("package web");
+        assertThat(listed(Holding.Beginning.FOUND)).containsExactly("unit web.service", "package web");
+    }
+
+    /** A package starts its service, so suil finds that as it is declared. */
+    private static List<String> listed(Holding.Beginning ofPackage) {
+        Holding installed = holding("package web", Removal.of("package", "web"), ofPackage);
+        Holding unit = holding("unit web.service", Removal.of("unit", "web", "yy-"), Holding.Beginning.FOUND);
+        Map<Fact<?, ?>, Object> facts = new HashMap<>();
+        Removables.of(unit.removal(), ReferenceTest.DEBIAN)
+                .reads()
+                .forEach(fact -> facts.put(fact, new SystemdUnit("loaded", "active", "running", "enabled")));
+        Removables.of(installed.removal(), ReferenceTest.DEBIAN)
+                .reads()
+                .forEach(fact -> facts.put(fact, new PackageStatus(true, "1", null, null)));
+        Removables.of(installed.removal(), ReferenceTest.DEBIAN)
+                .readsToPrune()
+                .forEach(fact -> facts.put(fact, new PackageNeeds.Others(List.of(), List.of(), List.of())));
+        return new Leftovers(new Ledger(List.of(installed, unit), Map.of()), List.of(), new Pruning())
+                .judge(Facts.of(facts), List.of()).stream()
+                        .map(leftover -> leftover.holding().key())
+                        .toList();
+    }
+
+    private static Holding holding(String key, Removal removal, Holding.Beginning beginning) {
+        Applied applied = new Applied("web", "ours", ReferenceTest.DEBIAN.name(), List.of(), List.of(), List.of());
+        return new Holding(key, key, key, removal, List.of(), applied, beginning, "", "", List.of(), "", false);
+    }
+
+    private static final class Pruning implements Circumstances {
+
+        @Override
+        public NodeContext host() {
+            return ReferenceTest.DEBIAN;
+        }
+
+        @Override
+        public String workspace() {
+            return "ours";
+        }
+
+        @Override
+        public boolean prunes() {
+            return true;
+        }
+
+        @Override
+        public boolean isWhole() {
+            return true;
+        }
+
+        @Override
+        public boolean isOverridden() {
+            return false;
+        }
+
+        @Override
+        public List<String> dataOnly() {
+            return List.of();
+        }
+
+        @Override
+        public List<String> nullFacts(String module) {
+            return List.of();
+        }
+
+        @Override
+        public boolean isNarrowed(String module) {
+            return false;
+        }
+
+        @Override
+        public boolean overrules(String name) {
+            return false;
+        }
+
+        @Override
+        public Optional<String> mistake(String module) {
+            return Optional.empty();
+        }
+
+        @Override
+        public Revisions checkout() {
+            return Revisions.UNKNOWN;
+        }
+    }
+}

@@ -1,5 +1,0 @@
-/** Property tests for the merge laws, using generated layers. */
-@NullMarked
-package dev.suil.internal.merge;
-
-import org.jspecify.annotations.NullMarked;
