@@ -1,7 +1,7 @@
 package dev.suil.internal.module.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.suil.internal.module.template.JsonValues;
+import dev.suil.internal.json.JsonTrees;
 import dev.suil.internal.module.template.KnownKeys;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -30,7 +30,7 @@ record SchemaDefaults(Subschemas parts) {
                 if (!value.isMissingNode()) {
                     defaults.put(
                             property.getKey(),
-                            value.isTextual() ? value.textValue() : JsonValues.ofJson(value.toString()));
+                            value.isTextual() ? value.textValue() : JsonTrees.parse(value.toString()));
                 } else if (!defaults.containsKey(property.getKey())) {
                     defaults.put(property.getKey(), null);
                 }

@@ -2,10 +2,10 @@ package dev.suil.internal.module.yaml;
 
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
+import dev.suil.internal.json.JsonTrees;
 import dev.suil.internal.module.StandInSecrets;
 import dev.suil.internal.module.Texts;
 import dev.suil.internal.module.template.Expression;
-import dev.suil.internal.module.template.JsonValues;
 import dev.suil.internal.module.template.TemplateException;
 import dev.suil.internal.module.template.Variables;
 import dev.suil.internal.support.problem.Problems;
@@ -156,7 +156,7 @@ record NamedFact(
                 return switch (output) {
                     case TEXT -> text;
                     case LINES -> text.lines().toList();
-                    case JSON -> JsonValues.ofJson(text);
+                    case JSON -> JsonTrees.parse(text);
                 };
             }
             return answer;

@@ -2,13 +2,12 @@ package dev.suil.internal.state.prune;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
+import dev.suil.internal.json.JsonTrees;
 import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Removal;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -19,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The stored form of a {@link Ledger}: a list of groups, each with what its things have in common. Empty fields are left
- * out. The streaming parser reads it, because databind takes too long to load.
+ * out.
  */
 public final class LedgerJson {
 
@@ -96,7 +95,7 @@ public final class LedgerJson {
      * @throws IOException if it is not a ledger
      */
     public static Ledger read(JsonParser parser) throws IOException {
-        return ledger(as(Map.class, value(parser)));
+        return ledger(as(Map.class, JsonTrees.read(parser)));
     }
 
     /** One line of JSON. */
@@ -110,7 +109,7 @@ public final class LedgerJson {
     static LedgerChange change(String line) throws IOException {
         try (JsonParser parser = new JsonFactory().createParser(line)) {
             parser.nextToken();
-            Map<?, ?> stored = as(Map.class, value(parser));
+            Map<?, ?> stored = as(Map.class, JsonTrees.read(parser));
             return new LedgerChange(ledger(stored), Set.copyOf(texts(stored, "ended")), Map.of(), Map.of());
         }
     }
@@ -194,25 +193,5 @@ public final class LedgerJson {
             throw new IOException(Messages.text("LedgerJson.invalid"));
         }
         return type.cast(value);
-    }
-
-    private static Object value(JsonParser parser) throws IOException {
-        JsonToken token = as(JsonToken.class, parser.currentToken());
-        if (token == JsonToken.START_OBJECT) {
-            Map<String, Object> map = new HashMap<>();
-            while (parser.nextToken() == JsonToken.FIELD_NAME) {
-                String name = parser.currentName();
-                parser.nextToken();
-                map.put(name, value(parser));
-            }
-            return map;
-        } else if (token == JsonToken.START_ARRAY) {
-            List<Object> list = new ArrayList<>();
-            while (parser.nextToken() != JsonToken.END_ARRAY) {
-                list.add(value(parser));
-            }
-            return list;
-        }
-        return token == JsonToken.VALUE_STRING ? parser.getText() : token == JsonToken.VALUE_TRUE;
     }
 }

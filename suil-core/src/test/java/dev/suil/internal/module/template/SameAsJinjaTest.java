@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.suil.data.Secret;
+import dev.suil.internal.json.JsonTrees;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Tier;
 import java.io.IOException;
@@ -63,7 +64,7 @@ class SameAsJinjaTest {
 
     private static String suil(String source) {
         Map<String, @Nullable Object> data = new HashMap<>();
-        ((Map<?, ?>) Objects.requireNonNull(JsonValues.ofJson(RandomTemplates.DATA)))
+        ((Map<?, ?>) Objects.requireNonNull(JsonTrees.parse(RandomTemplates.DATA)))
                 .forEach((key, value) -> data.put(key.toString(), value));
         return new Templates("templates", file -> Optional.of(source), true)
                 .file("t")
