@@ -280,6 +280,7 @@
             <systemPropertyVariables>
               <jqwik.database>${project.build.directory}/jqwik-${surefire.forkNumber}</jqwik.database>
               <jqwik.reporting.onlyfailures>true</jqwik.reporting.onlyfailures>
+              <java.util.logging.config.file>${project.basedir}/../suil-core/src/test/resources/logging.properties</java.util.logging.config.file>
               <suil.record>${suil.record}</suil.record>
             </systemPropertyVariables>
           </configuration>

@@ -3,6 +3,7 @@ package dev.suil.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand.Result;
+import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import dev.suil.testkit.ssh.EmbeddedNode;
 import java.io.IOException;
@@ -22,7 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code deployment.bootstrap}: when it is used, which host keys it accepts, and that it confirms nothing. */
-@Tag(Tier.VERIFY)
+@Tag(Tier.CI)
+@Tag(Subject.ACCESS)
 final class BootstrapTest {
 
     private static final String PASSWORD = "from the provider";

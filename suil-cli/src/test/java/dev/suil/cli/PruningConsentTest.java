@@ -3,6 +3,7 @@ package dev.suil.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.process.ProcessContext;
+import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -16,7 +17,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a removal asks of the user: consent, or an answer to a doubt. */
-@Tag(Tier.VERIFY)
+@Tag(Tier.CI)
+@Tag(Subject.PRUNING)
 final class PruningConsentTest extends PruningHost {
 
     private static final String DRIFT = "apply --all --dry-run --detailed-exit-code";

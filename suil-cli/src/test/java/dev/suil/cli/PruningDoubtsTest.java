@@ -3,6 +3,7 @@ package dev.suil.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,7 +14,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** In each of these, a file is missing from the declarations, and pruning must leave it. */
-@Tag(Tier.VERIFY)
+@Tag(Tier.CI)
+@Tag(Subject.PRUNING)
 final class PruningDoubtsTest extends PruningHost {
 
     private static final String FILE = "{file: HOST/a, content: a}";

@@ -2,6 +2,7 @@ package dev.suil.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,7 +13,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What pruning leaves in place, because data or a limit of access depends on it. */
-@Tag(Tier.VERIFY)
+@Tag(Tier.CI)
+@Tag(Subject.PRUNING)
 final class PruningKeepsTest extends PruningHost {
 
     @Test

@@ -2,6 +2,7 @@ package dev.suil.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,7 +12,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** When pruning removes a thing, and what comes back if the apply fails. */
-@Tag(Tier.VERIFY)
+@Tag(Tier.CI)
+@Tag(Subject.PRUNING)
 final class RemovalOrderTest extends PruningHost {
 
     private static final String FAILS = "{command: 'false', creates: HOST/never}";

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.suil.cli.SuilCommand;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
@@ -21,7 +22,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag(Tier.VERIFY)
+@Tag(Tier.CI)
+@Tag(Subject.DOCUMENTS)
 final class DemoTest {
 
     /** Folders outside the demo where a host, or suil on a host, stores files. */

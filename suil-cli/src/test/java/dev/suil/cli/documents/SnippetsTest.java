@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.suil.cli.SuilCommand;
+import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import dev.suil.testkit.TestWorkspace;
 import java.io.IOException;
@@ -96,6 +97,8 @@ final class SnippetsTest {
     }
 
     @Test
+    @Tag(Tier.CI)
+    @Tag(Subject.DOCUMENTS)
     void loopWritesTheSchemasThatTheEditorReads() throws IOException {
         SuilCommand suil = in(shop());
 

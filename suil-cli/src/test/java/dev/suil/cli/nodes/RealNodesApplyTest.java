@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two bookworm hosts to which the example's role {@code web} was applied once. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag(Tier.SUBJECT)
+@Tag(Tier.CI)
 @Tag(Subject.APPLY)
 @Needs(hosts = {"web-01", "web-02"})
 final class RealNodesApplyTest {

@@ -256,6 +256,7 @@ final class RealNodesAptTest {
     }
 
     @Test
+    @Tag(Tier.CI)
     void aDeclaredPackageStaysWhenThePackageThatBroughtItIsRemoved() {
         nodes.shell(HOST, "apt-get update -q && apt-get install -y jq >/dev/null 2>&1");
 

@@ -194,6 +194,7 @@ final class RealNodesComposeEditsTest {
     }
 
     @Test
+    @Tag(Tier.CI)
     void serviceWithAProfileStops() {
         apply(0, IMAGE, IMAGE, "");
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A host with doas instead of sudo. */
-@Tag(Tier.SUBJECT)
+@Tag(Tier.CI)
 @Tag(Subject.CONNECTIONS)
 @Needs(hosts = "web-03@trixie")
 final class RealNodesDoasTest {

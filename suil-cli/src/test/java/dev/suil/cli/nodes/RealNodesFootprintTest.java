@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Purge keeps what a resource claims, and the undo restores it, for built-in types and for types in a jar. */
-@Tag(Tier.SUBJECT)
+@Tag(Tier.CI)
 @Tag(Subject.TYPES)
 @Needs(hosts = "web-01")
 final class RealNodesFootprintTest {

@@ -67,6 +67,7 @@ final class RealNodesGoingBackTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"{}", "{confirm: no}"})
+    @Tag(Tier.CI)
     void rejectedRestartBringsTheOldServiceBack(String deployment) {
         apply("good", "v1", deployment, 0);
 

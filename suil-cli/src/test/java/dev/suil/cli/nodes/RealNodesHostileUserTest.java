@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag(Tier.SUBJECT)
+@Tag(Tier.CI)
 @Tag(Subject.SECURITY)
 @Needs(hosts = "web-01")
 final class RealNodesHostileUserTest {

@@ -56,6 +56,7 @@ final class RealNodesInstallTest {
     }
 
     @Test
+    @Tag(Tier.CI)
     void archiveWithItsOwnJavaNeedsNoneOnTheHost() throws IOException {
         nodes.reset(HERE, THERE);
         assertThat(nodes.shell(HERE, "command -v java javac || true")).isEmpty();

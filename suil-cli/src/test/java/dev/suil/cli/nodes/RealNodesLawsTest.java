@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.Arguments;
  *
  * <p>The rows have names such as {@code sshd-socket trixie}.
  */
-@Tag(Tier.SUBJECT)
+@Tag(Tier.CI)
 @Tag(Subject.PASTS)
 @Needs(
         hosts = {"web-01", "web-03@trixie"},

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /** Changes that lock suil out. The host undoes them, and the next host is not changed. */
-@Tag(Tier.SUBJECT)
+@Tag(Tier.CI)
 @Tag(Subject.ACCESS)
 @Needs(hosts = {"web-01", "web-02"})
 final class RealNodesLockOutTest {

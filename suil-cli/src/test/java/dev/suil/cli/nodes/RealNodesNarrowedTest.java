@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Two hosts with different roles. Their module writes a file with the addresses of both. If an apply searches only one
  * of them, it must not write the file without the other, no matter where the apply is started.
  */
-@Tag(Tier.SUBJECT)
+@Tag(Tier.CI)
 @Tag(Subject.APPLY)
 @Needs(hosts = {"web-01", "web-02"})
 final class RealNodesNarrowedTest {

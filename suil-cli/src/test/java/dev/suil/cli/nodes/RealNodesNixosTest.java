@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RealNodesNixosTest extends NixHosts {
 
     @Test
+    @Tag(Tier.CI)
     void newVersionNeedsOneGenerationOneSwitchAndOneConnectionPlusConfirmation() throws IOException {
         int generations = generations(ONE);
         RealNodes.Traffic before = nodes.traffic(ONE);

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Cuts the power of a host whose disk loses what was not synced. Each cut is tried in two ways: as it is, and after the
  * file system has written its journal, so that names are on the disk but their content is not.
  */
-@Tag(Tier.SUBJECT)
+@Tag(Tier.CI)
 @Tag(Subject.FAILURES)
 @Needs(hosts = "power-01 disk=512M")
 final class RealNodesPowerCutTest {

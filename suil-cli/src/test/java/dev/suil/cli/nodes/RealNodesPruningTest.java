@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * History does not matter: one host gets a random sequence of data with pruning, another only the last data, and then both
  * are alike. What suil did not write is looked for after every run. {@code -Dsuil.seed=N} tries other histories.
  */
-@Tag(Tier.SUBJECT)
+@Tag(Tier.CI)
 @Tag(Subject.PRUNING)
 @Needs(
         hosts = {"web-01", "web-02"},

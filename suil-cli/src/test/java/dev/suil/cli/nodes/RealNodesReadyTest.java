@@ -28,7 +28,7 @@ import org.snakeyaml.engine.v2.nodes.Node;
  * Applies each built-in module on its own to new hosts running two OS releases, as specified in {@code nodes/ready}.
  * {@code -Dsuil.rows='nginx|redis'} tests only the named modules.
  */
-@Tag(Tier.SUBJECT)
+@Tag(Tier.CI)
 @Tag(Subject.MODULES)
 @Needs(
         hosts = {"web-01", "web-03@trixie"},

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests unusual services, which no distribution provides. */
-@Tag(Tier.SUBJECT)
+@Tag(Tier.CI)
 @Tag(Subject.TYPES)
 @Needs(hosts = "web-01")
 final class RealNodesServicesTest {

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Follows the tutorial and the tour on real hosts. */
-@Tag(Tier.SUBJECT)
+@Tag(Tier.CI)
 @Tag(Subject.DOCUMENTS)
 @Needs(
         hosts = {"web-01", "web-02", "web-03@trixie"},

@@ -8,6 +8,7 @@ import dev.suil.Suil;
 import dev.suil.cli.SuilCommand.Result;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.SkippedInput;
+import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import dev.suil.testkit.TestWorkspace;
 import java.io.IOException;
@@ -22,7 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A file that the releases skipped changes their hosts only with a reviewed plan. */
-@Tag(Tier.VERIFY)
+@Tag(Tier.CI)
+@Tag(Subject.PRUNING)
 final class NewlyReadFilesTest {
 
     @TempDir

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.SavedPlan;
 import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import java.io.File;
 import java.io.IOException;
@@ -33,10 +34,11 @@ import org.junit.jupiter.params.provider.EnumSource;
  * What a release stored for an item of any type stays valid: with today's suil, and with one whose messages and scripts
  * are all reworded.
  */
-@Tag(Tier.VERIFY)
 @Needs(
         linux = true,
         programs = {"bash", "hostname", "mount", "unshare"})
+@Tag(Tier.CI)
+@Tag(Subject.APPLY)
 final class ReleasedTypesTest {
     private static final String MODULE = "modules/types/module.yaml";
     private static final String HTTP = "http http://localhost/health";

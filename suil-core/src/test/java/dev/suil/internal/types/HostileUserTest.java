@@ -523,6 +523,7 @@ class HostileUserTest {
 
     @ParameterizedTest
     @MethodSource("works")
+    @Tag(Tier.CI)
     void userOwnedLinkInThePathIsRefused(Work work) throws IOException {
         prepare(work, "home/link");
         shell("mv home/* etc/ 2>/dev/null || :; chown -R root etc; ln -s $PWD/etc home/link; chown -h " + USER
@@ -584,6 +585,7 @@ class HostileUserTest {
      */
     @ParameterizedTest
     @MethodSource("readings")
+    @Tag(Tier.CI)
     void rootOwnedFilesAreNotRead(Work work) throws IOException {
         for (FactBatch<?, ?> batch :
                 FactBatch.of(work.resource().apply(home.toString()).reads())) {

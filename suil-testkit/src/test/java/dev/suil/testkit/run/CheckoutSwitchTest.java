@@ -19,6 +19,7 @@ import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SuilRun;
 import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import dev.suil.testkit.TestWorkspace;
 import dev.suil.testkit.ssh.EmbeddedNode;
@@ -39,7 +40,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Git switches the checkout while a program opens and applies it. A result is wholly one revision, or a refusal. */
 @Needs(programs = "git")
-@Tag(Tier.VERIFY)
+@Tag(Tier.CI)
+@Tag(Subject.APPLY)
 class CheckoutSwitchTest {
 
     @TempDir

@@ -11,6 +11,7 @@ import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.transport.Transport;
 import dev.suil.ssh.internal.transport.mina.MinaConnector;
+import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -86,6 +87,8 @@ abstract class ConnectorContract {
     }
 
     @Test
+    @Tag(Tier.CI)
+    @Tag(Subject.CONNECTIONS)
     void everyByteIsTransferredInBothDirections() throws Exception {
         byte[] bytes = new byte[LARGE];
         new Random(1).nextBytes(bytes);
@@ -144,6 +147,8 @@ abstract class ConnectorContract {
 
     /** A server ends the connection if the client refers to a channel that both sides have closed. */
     @Test
+    @Tag(Tier.CI)
+    @Tag(Subject.CONNECTIONS)
     void connectionSurvivesCommandsThatEndWhileBeingClosed() throws Exception {
         try (Connection connection = connect(way())) {
             for (int i = 0; i < 300; i++) {

@@ -6,6 +6,8 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunResult;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.List;
@@ -13,12 +15,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the effect of a failed node on the rest of the run. */
+@Tag(Tier.CI)
+@Tag(Subject.FAILURES)
 final class RunEngineFailuresTest extends RunEngineFixture {
 
     @BeforeEach

@@ -21,6 +21,7 @@ import dev.suil.ssh.RunEvent.RunEnded;
 import dev.suil.ssh.RunEvent.RunStarted;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.SuilRun;
+import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -179,6 +180,8 @@ final class SuilRunTest extends WorkspaceFixture {
     }
 
     @Test
+    @Tag(Tier.CI)
+    @Tag(Subject.APPLY)
     void immediateStopDoesNotWaitForOperations() {
         SuilRun run = SuilRun.of(open(), Run.role("web").set("site.wait=sleep 600"), settings);
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.launcher.core.LauncherFactory;
 
-final class RunRecordTest {
+final class OutcomeListsTest {
 
     @Test
     void skippedTestsAreListedWithTheirReasons(@TempDir Path record) {

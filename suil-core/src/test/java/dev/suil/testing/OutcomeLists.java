@@ -14,7 +14,7 @@ import org.junit.platform.launcher.TestPlan;
  * Records what became of each test, in files that the build checks at its end: {@code ran} lists the tests that ran, and
  * {@code skipped} the others, with the reason. This covers every engine, and every way to skip a test.
  */
-public final class RunRecord implements TestExecutionListener {
+public final class OutcomeLists implements TestExecutionListener {
 
     private Path folder;
 
