@@ -275,7 +275,7 @@
           <version>3.6.1</version>
           <configuration>
             <forkCount>${suil.forks}</forkCount>
-            <!-- A test that -Dtest names is in one module only. suil-cli checks that some module had it. -->
+            <!-- A test that -Dtest names is in one module only. suil-core checks that some module has it. -->
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <systemPropertyVariables>
               <jqwik.database>${project.build.directory}/jqwik-${surefire.forkNumber}</jqwik.database>

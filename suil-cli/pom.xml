@@ -168,41 +168,6 @@
   </build>
   <profiles>
     <profile>
-      <!-- This module is the last, so it knows whether -Dtest ran anything. -->
-      <id>named-tests</id>
-      <activation>
-        <property>
-          <name>test</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-enforcer-plugin</artifactId>
-            <version>3.6.2</version>
-            <executions>
-              <execution>
-                <phase>test</phase>
-                <goals>
-                  <goal>enforce</goal>
-                </goals>
-                <configuration>
-                  <rules>
-                    <requireFilesExist>
-                      <files>
-                        <file>${suil.record}/ran</file>
-                      </files>
-                      <message>-Dtest=${test} ran no test. Check the name. If the test was skipped, ${suil.record}/skipped says why.</message>
-                    </requireFilesExist>
-                  </rules>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
       <id>coverage</id>
       <build>
         <plugins>

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 public @interface Needs {
 
     /**
-     * Real hosts, which need root. They are new when the class starts, and its tests share them. The form is
+     * Real hosts of a class. They need root. They are new when the class starts, and its tests share them. The form is
      * {@code NAME[@SUITE]}, and then optionally {@code tmpfs=SIZE}, {@code disk=SIZE} or {@code vm=KIND}: see the
      * settings of the {@code nodes} script.
      */

@@ -11,7 +11,7 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
 /**
- * Records what became of each test, in files that the build checks at its end: {@code ran} lists the tests that ran, and
+ * Records what became of each test, in files that {@code .ci/run} checks: {@code ran} lists the tests that ran, and
  * {@code skipped} the others, with the reason. This covers every engine, and every way to skip a test.
  */
 public final class OutcomeLists implements TestExecutionListener {
@@ -25,6 +25,7 @@ public final class OutcomeLists implements TestExecutionListener {
 
     @Override
     public void executionSkipped(TestIdentifier test, String reason) {
+        System.out.println("Skipped " + test.getDisplayName() + ": " + reason);
         append(reason.endsWith(Corpora.MISSING) ? "without-corpora" : "skipped", test.getUniqueId() + ": " + reason);
     }
 

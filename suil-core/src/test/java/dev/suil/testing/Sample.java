@@ -70,8 +70,8 @@ public final class Sample {
         List<T> found =
                 rows.stream().filter(row -> pattern.matcher(name(row)).find()).toList();
         if (found.isEmpty()) {
-            throw new IllegalArgumentException("-Dsuil.rows=" + pattern + " matches none of "
-                    + rows.stream().map(Sample::name).toList());
+            throw new IllegalArgumentException("-Dsuil.rows=" + pattern + " matches no row. The first rows are "
+                    + rows.stream().limit(10).map(Sample::name).toList());
         }
         return found;
     }

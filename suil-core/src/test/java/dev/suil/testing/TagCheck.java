@@ -38,8 +38,8 @@ public final class TagCheck implements PostDiscoveryFilter {
                 return Optional.of("has the unknown tag '" + tag + "': use the constants of Tier and Subject");
             }
         }
-        if (needsHosts(method)) {
-            return Optional.of("declares hosts: declare them on its class");
+        if (needsHosts(method) || needsPackages(method) || needsPackages(type) && !needsHosts(type)) {
+            return Optional.of("has misplaced needs: declare hosts and their packages together, on its class");
         } else if (needsHosts(type) && !beyondVerify) {
             return Optional.of("needs hosts: tag it with Tier.CI, Tier.SUBJECT or Tier.LONG, and a Subject");
         } else if (!tags.isEmpty() && Collections.disjoint(tags, TIERS)) {
@@ -53,6 +53,11 @@ public final class TagCheck implements PostDiscoveryFilter {
     private static boolean needsHosts(AnnotatedElement element) {
         Needs needs = element.getAnnotation(Needs.class);
         return needs != null && needs.hosts().length > 0;
+    }
+
+    private static boolean needsPackages(AnnotatedElement element) {
+        Needs needs = element.getAnnotation(Needs.class);
+        return needs != null && needs.packages().length > 0;
     }
 
     private static List<String> constants(Class<?> type) {

@@ -12,6 +12,17 @@ final class TagCheckTest {
     @Needs(hosts = "web-01")
     private static final class OnHosts {}
 
+    @Needs(packages = "socat")
+    private static final class OnlyPackages {}
+
+    @Test
+    void packagesApartFromTheirHostsAreAMistake() {
+        Set<String> tags = Set.of(Tier.SUBJECT, Subject.TYPES);
+
+        assertThat(TagCheck.mistake(tags, OnHosts.class, OnlyPackages.class)).isPresent();
+        assertThat(TagCheck.mistake(tags, OnlyPackages.class, Object.class)).isPresent();
+    }
+
     @ParameterizedTest
     @CsvSource({"slow, unknown tag 'slow'", "nixos, belongs to no tier", "ci, has no subject", "long, has no subject"})
     void testThatNoCommandWouldRunIsAMistake(String tag, String message) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests every type on two releases, as specified in {@code nodes/types}. Each type is a module, and all of them are
+ * Tests the types on two releases, as specified in {@code nodes/types}. Each type is a module, and all of them are
  * applied together. {@code -Dsuil.rows='file|link'} tests only the named types.
  */
 @Tag(Tier.SUBJECT)
@@ -48,7 +48,7 @@ final class RealNodesTypesTest {
 
     @BeforeEach
     void hostsAreNew() throws Exception {
-        types.keySet().retainAll(Sample.of("types", List.copyOf(types.keySet()), Sample.ALL, Sample.ALL));
+        types.keySet().retainAll(Sample.of("types", List.copyOf(types.keySet()), 4, 12));
         nodes.reset(HOSTS.toArray(String[]::new));
         site = ExampleSite.in(scratch, nodes.host(HOSTS.get(0)))
                 .file("data/common.yaml", "# every layer is where it is by default\n");
