@@ -66,6 +66,8 @@
     <!-- Lists the tests that ran, and those that were skipped. -->
     <suil.record>${maven.multiModuleProjectDirectory}/target/tests</suil.record>
     <suil.forks>2</suil.forks>
+    <!-- How a test without tags starts a process: see the profile no-process. -->
+    <suil.launch>POSIX_SPAWN</suil.launch>
     <!-- Most tests are short, so the optimizing compiler costs more than it saves. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
   </properties>
@@ -436,8 +438,7 @@
                 <configuration>
                   <excludedGroups>any()</excludedGroups>
                   <systemPropertyVariables>
-                    <!-- Java then starts no process, and quotes this text in its error. -->
-                    <jdk.lang.Process.launchMechanism>'a test that starts a process needs @Tag(Tier.VERIFY)'</jdk.lang.Process.launchMechanism>
+                    <jdk.lang.Process.launchMechanism>${suil.launch}</jdk.lang.Process.launchMechanism>
                   </systemPropertyVariables>
                 </configuration>
               </execution>
@@ -457,6 +458,17 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- With an unknown mechanism, Java 17 starts no process, and quotes the text in its error. Java 25 would also
+           fail to read the environment. -->
+      <id>no-process</id>
+      <activation>
+        <jdk>17</jdk>
+      </activation>
+      <properties>
+        <suil.launch>'a test that starts a process needs @Tag(Tier.VERIFY)'</suil.launch>
+      </properties>
     </profile>
     <profile>
       <!-- -Dgroups chooses the tests of 'mvn verify' by their tags. -->
