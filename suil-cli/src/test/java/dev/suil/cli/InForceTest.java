@@ -115,7 +115,8 @@ final class InForceTest {
         Files.writeString(host.resolve("override"), "small");
         write("modules/z/module.yaml", "resources: [{command: exit 1, unless: exit 2}]");
         write("data/roles/web.yaml", "modules: [m, z]\nm: {size: large, note: one}");
-        assertThat(run(1, "--confirm")).doesNotContain("does not hold");
+        assertThat(run(1, "--confirm")).contains("does not hold", "went back");
+        assertThat(run(1, "--confirm --set deployment.on_failure=keep")).doesNotContain("does not hold");
 
         data("large", "one");
 

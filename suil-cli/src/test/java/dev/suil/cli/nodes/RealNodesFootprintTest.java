@@ -159,6 +159,18 @@ final class RealNodesFootprintTest {
     }
 
     @Test
+    void typeWithItsOwnBackupGoesBack() throws IOException {
+        jar(Map.of("MtuType", SCRIPTED));
+        site.file("modules/first/module.yaml", """
+                resources: [{mtu: lo, notify: restart broker}]
+                handlers: {restart broker: {command: "! ip link show lo | grep 1400 && touch /serves"}}
+                """);
+
+        assertThat(site.suil().run(ExampleSite.applyArguments("--all")).all()).contains("went back to the old mtu lo");
+        assertThat(nodes.shell(ONE, "ls /serves")).isEqualTo("/serves");
+    }
+
+    @Test
     void typeThatOnlyFillsAPathIsUndone() throws IOException {
         jar(Map.of("NoteType", FILLING));
         nodes.shell(ONE, "mkdir /srv/notes; echo old >/srv/notes/a");

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param acceptUnknownHosts whether the key of a new host is accepted and saved; a changed key is never accepted
  * @param sudo whether commands run through sudo
  * @param confirm how long a host waits before undoing an unconfirmed apply; zero if applies need no confirmation
+ * @param watch how long a service that an apply has started must run; zero for no wait
  * @param goesBack whether the files that a service rejects are restored
  * @param bootstrap the settings to use if these do not get in; null for none
  */
@@ -50,6 +51,7 @@ public record Deployment(
         @Nullable String sudoUser,
         @Nullable Credential sudoPassword,
         Duration confirm,
+        Duration watch,
         boolean goesBack,
         @Nullable Deployment bootstrap) {
 

@@ -32,6 +32,7 @@ public enum DeploymentKey {
     SUDO_PASSWORD(Takes.CREDENTIAL),
     BOOTSTRAP(Takes.LOGIN),
     CONFIRM(Takes.WAIT),
+    WATCH(Takes.WAIT),
     ON_FAILURE(Takes.FAILURE),
     WORKSPACE(Takes.TEXT),
     PRUNE(Takes.PRUNING);

@@ -219,7 +219,8 @@ public final class DeploymentReader {
                 reader.sudo(),
                 reader.text(DeploymentKey.SUDO_USER),
                 reader.credential(DeploymentKey.SUDO_PASSWORD),
-                reader.confirm(),
+                reader.waiting(DeploymentKey.CONFIRM, 60),
+                reader.waiting(DeploymentKey.WATCH, 3),
                 !"keep".equals(reader.word(DeploymentKey.ON_FAILURE)),
                 reader.value(DeploymentKey.BOOTSTRAP) instanceof Mapping login
                                 && login.entries().size() > 0
@@ -308,13 +309,13 @@ public final class DeploymentReader {
                 : Duration.ofMillis(new BigDecimal(text).movePointRight(3).longValue());
     }
 
-    private Duration confirm() {
-        String text = text(DeploymentKey.CONFIRM);
+    private Duration waiting(DeploymentKey key, int usualSeconds) {
+        String text = text(key);
         Boolean word = text == null ? Boolean.TRUE : Truth.ofWord(text);
         if (word == null) {
-            return seconds(DeploymentKey.CONFIRM, 0);
+            return seconds(key, 0);
         }
-        return word ? Duration.ofSeconds(60) : Duration.ZERO;
+        return word ? Duration.ofSeconds(usualSeconds) : Duration.ZERO;
     }
 
     private Sudo sudo() {

@@ -31,9 +31,6 @@ resources:
     assert: unbound listens on its port
     unit: unbound
     listens: "{{ settings.port }}"
-  - assert: unbound runs
-    when: settings.interface
-    command: "! systemctl is-active unbound | grep -vx active"
 
   # Another port means that another program answers the host's queries.
   - when: settings.port == 53

@@ -163,6 +163,7 @@ final class TestSettings {
                 null,
                 null,
                 Duration.ZERO,
+                Duration.ZERO,
                 true,
                 null);
     }

@@ -80,9 +80,10 @@ final class RemovalPlaces {
                 .orElse(file && (dismantled || !holding.notifies().isEmpty()) ? LAST : FIRST);
     }
 
-    /** Packages, folders and releases. */
+    /** Packages, folders, releases and the accounts of services. */
     static boolean goesLast(Removing removal) {
         return removal.holding().removal().kind().equals("directory")
+                || removal.thing().isOfService()
                 || saves(removal.footprint(), Backup.Copy.PACKAGES)
                 || saves(removal.footprint(), Backup.Copy.TREE);
     }

@@ -108,6 +108,14 @@ public final class Undo {
         return changed.stream().allMatch(claim -> isFile(claim) || isFolder(claim)) ? changed : List.of();
     }
 
+    /** Whether a script restores a part of {@code footprint}, and the rest of it is files. */
+    public static boolean isScripted(Footprint footprint) {
+        List<Claim> others = footprint.claims().stream()
+                .filter(claim -> claim.backup() != Backup.Copy.NOTHING && !isFile(claim) && !isFolder(claim))
+                .toList();
+        return !others.isEmpty() && others.stream().allMatch(claim -> claim.backup() instanceof Backup.Script);
+    }
+
     private static boolean isFile(Claim claim) {
         Backup backup = claim.backup();
         return backup == Backup.Copy.PATH || backup == Backup.Copy.PATH_AND_FOLDER || backup == Backup.Copy.TARGET;
@@ -175,7 +183,12 @@ public final class Undo {
         return call("listen", unit);
     }
 
-    /** The errors in the output of such a handler. */
+    /** The call that clears the start limit of {@code unit}, for a handler that does not do so itself. */
+    public static String allowingStart(String unit) {
+        return call("allow_start", unit);
+    }
+
+    /** The errors in the output of a handler after {@link #listening}. */
     public static List<String> loggedErrors(String output) {
         return lines("logged error: ", output);
     }

@@ -20,11 +20,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Takes a user out of a group into which suil put it. */
-public record MembershipRemoval(String user, String group) implements Removable {
+/**
+ * Takes a user out of a group into which suil put it.
+ *
+ * @param isOfService whether the user is the account of a service, and a leftover too
+ */
+public record MembershipRemoval(String user, String group, boolean isOfService) implements Removable {
 
     /** The usual names of the groups that may use sudo or SSH. */
     private static final String FOR_LOGIN = ".*(sudo|wheel|admin|ssh).*";
+
+    public MembershipRemoval(String user, String group) {
+        this(user, group, false);
+    }
 
     static Claim claim(String user, String group) {
         return Claim.thing("membership of", Claim.user(user) + " in " + group, Removal.of("membership", user, group));
@@ -56,7 +64,10 @@ public record MembershipRemoval(String user, String group) implements Removable 
 
     @Override
     public Removable pinned(Facts facts) {
-        return new MembershipRemoval(user, GroupNames.of(group, facts));
+        return new MembershipRemoval(
+                user,
+                GroupNames.of(group, facts),
+                new UserRemoval(user).pinned(facts).service());
     }
 
     @Override
@@ -88,12 +99,12 @@ public record MembershipRemoval(String user, String group) implements Removable 
 
     @Override
     public Footprint footprint() {
-        return Footprint.of(Claim.user(user));
+        return Footprint.of(new UserRemoval(user, isOfService).account());
     }
 
     @Override
     public boolean givesAccess() {
-        return true;
+        return !isOfService;
     }
 
     @Override

@@ -11,6 +11,7 @@ import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.SuilLogin;
 import dev.suil.internal.types.removal.Verdict;
+import dev.suil.resource.Backup;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
@@ -26,6 +27,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -33,8 +35,10 @@ import java.util.stream.Stream;
 /**
  * Closes an account that suil created. It is not deleted, because its files need their owner. Its comment marks it, so
  * that {@link UserResource} opens it again.
+ *
+ * @param service whether it is a system account in whose name nobody can log in
  */
-public record UserRemoval(String name) implements Removable {
+public record UserRemoval(String name, boolean service) implements Removable {
 
     /** Hosts store this, so it must not change. */
     private static final String MARK = "closed by suil";
@@ -42,8 +46,14 @@ public record UserRemoval(String name) implements Removable {
     private static final String CLOSED = "closed";
     private static final String NO_PASSWORD = Bytes.of("!").sha256();
 
+    private static final long FIRST_PERSON = 1000;
+
     public UserRemoval {
         Check.account(Messages.text("Check.user"), name);
+    }
+
+    public UserRemoval(String name) {
+        this(name, false);
     }
 
     static boolean isClosed(UserAccount account) {
@@ -177,7 +187,7 @@ public record UserRemoval(String name) implements Removable {
 
     @Override
     public Footprint footprint() {
-        List<Claim> claims = new ArrayList<>(List.of(Claim.user(name)));
+        List<Claim> claims = new ArrayList<>(List.of(account()));
         keyFiles().forEach(file -> claims.addAll(file.footprint().claims()));
         jobs().forEach(path -> claims.add(Claim.path(path)));
         return new Footprint(claims);
@@ -185,11 +195,38 @@ public record UserRemoval(String name) implements Removable {
 
     @Override
     public boolean givesAccess() {
-        return true;
+        return !service;
+    }
+
+    @Override
+    public UserRemoval pinned(Facts facts) {
+        if (!readsToPrune().stream().allMatch(facts::has)) {
+            return this;
+        }
+        UserAccount is = facts.get(UsersSource.of(name, true));
+        long uid = Objects.requireNonNullElse(is.uid(), 0L);
+        boolean password = facts.get(ShadowSource.of(name)).password() == ShadowSource.Password.OPEN
+                && !Bytes.of("*").sha256().equals(is.passwordDigest());
+        boolean keys = keyFiles().stream()
+                .map(file -> facts.get(SshFiles.of(name, file.path())))
+                .anyMatch(content -> content.link() || content.bytes().size() > 0);
+        return new UserRemoval(name, uid > 0 && uid < FIRST_PERSON && !password && !keys);
     }
 
     @Override
     public boolean givesAccess(Facts facts) {
         return !isClosed(facts.get(UsersSource.of(name, false)));
+    }
+
+    @Override
+    public boolean isOfService() {
+        return service;
+    }
+
+    /** A service's account has its own backup, because the copies of the account files would also bring people back. */
+    Claim account() {
+        return service
+                ? Claim.user(name).saved(Backup.script(Bundled.script(UserRemoval.class, "user-backup.sh"), name))
+                : Claim.user(name);
     }
 }

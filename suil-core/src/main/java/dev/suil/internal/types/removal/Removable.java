@@ -70,7 +70,7 @@ public interface Removable {
      */
     Verdict prune(Past past, Facts facts);
 
-    /** The same thing under a name that the changes of this apply leave alone. The facts are those of {@link #reads}. */
+    /** The same thing as it is before the apply, under a name that no change affects. The facts include {@link #readsToPrune}. */
     default Removable pinned(Facts facts) {
         return this;
     }
@@ -91,6 +91,11 @@ public interface Removable {
     /** Whether it stays listed after pruning even if it is as suil found it, because it gives access or holds data. */
     default boolean staysListed() {
         return givesAccess();
+    }
+
+    /** Whether it belongs to an account that only services and jobs use. They need it until the end of the apply. */
+    default boolean isOfService() {
+        return false;
     }
 
     /** Whether it is a service or brings one, and so can hold a port or a name. */

@@ -8,14 +8,17 @@ import dev.suil.resource.Sh;
 public final class SystemdScripts {
 
     /** The functions that the undo needs too. */
-    public static final String STATES = Bundled.script(SystemdScripts.class, "unit-states.sh");
+    public static final String STATES = Bundled.script(SystemdScripts.class, "unit-states.sh") + UnitHealth.JUDGE;
+
+    /** The functions that find crashes. They need the judge. */
+    static final String WATCH = Bundled.script(SystemdScripts.class, "unit-watch.sh");
 
     /**
      * {@code suil_unit VERB} runs systemctl for {@code $unit}. If the unit file has changed since systemd read it,
      * systemd reads it again first. If the unit fails, the output ends with the unit's own log. This includes a unit
      * that fails immediately after starting: for a simple service, systemctl does not wait to see that.
      */
-    private static final String COMMON = STATES + Bundled.script(SystemdScripts.class, "unit-control.sh");
+    private static final String COMMON = STATES + WATCH + Bundled.script(SystemdScripts.class, "unit-control.sh");
 
     private SystemdScripts() {}
 

@@ -98,11 +98,20 @@ public record SystemdServiceResource(
 
     @Override
     public List<String> warnings(Facts facts) {
-        boolean unwanted = facts.has(SystemdUnits.of(unit))
-                && facts.get(SystemdUnits.of(unit)).file().equals("generated-unwanted");
-        return unwanted && Boolean.TRUE.equals(enabled)
-                ? List.of(Messages.text("SystemdServiceResource.notAtBoot"))
-                : List.of();
+        if (!facts.has(SystemdUnits.of(unit))) {
+            return List.of();
+        }
+        SystemdUnit is = facts.get(SystemdUnits.of(unit));
+        List<String> warnings = new ArrayList<>();
+        if (is.file().equals("generated-unwanted") && Boolean.TRUE.equals(enabled)) {
+            warnings.add(Messages.text("SystemdServiceResource.notAtBoot"));
+        }
+        for (String part : Boolean.TRUE.equals(running) ? is.otherFailedParts(facts) : List.<String>of()) {
+            if (!facts.has(SystemdUnits.of(part))) {
+                warnings.add(Messages.text("SystemdServiceResource.failedPart", part));
+            }
+        }
+        return warnings;
     }
 
     @Override
@@ -118,7 +127,7 @@ public record SystemdServiceResource(
         }
         // This comes first because it may fail, in which case the unit is not enabled either.
         if (running != null) {
-            boolean differs = running != steps.unit.running();
+            boolean differs = running ? !before.works(facts) : before.running();
             steps.step("running", running, differs, running ? "start" : "stop", this::startedOrStopped);
         }
         if (enabled != null) {
@@ -157,7 +166,7 @@ public record SystemdServiceResource(
     }
 
     private static SystemdUnit with(SystemdUnit is, String load, String file) {
-        return new SystemdUnit(load, is.active(), is.sub(), file);
+        return new SystemdUnit(load, is.active(), is.sub(), file, is.health());
     }
 
     /** Collects the operations, and the state of the unit after them. */

@@ -1,5 +1,8 @@
 package dev.suil.internal.types.service;
 
+import dev.suil.resource.Facts;
+import java.util.List;
+
 /**
  * A unit as systemd reports it.
  *
@@ -9,14 +12,43 @@ package dev.suil.internal.types.service;
  * @param sub the detailed state, which depends on the unit's type: {@code running}, {@code auto-restart}
  * @param file the state of its unit file: {@code enabled}, {@code disabled}, {@code static}, {@code masked}, ...; empty
  *     if it has no file
+ * @param health of the unit and of its parts; empty for a predicted state
  */
-public record SystemdUnit(String load, String active, String sub, String file) {
+public record SystemdUnit(String load, String active, String sub, String file, List<UnitHealth> health) {
 
     /** The state of a unit that does not exist. */
     public static final SystemdUnit NOT_FOUND = new SystemdUnit("not-found", "inactive", "dead", "");
 
     /** A unit that does not exist, but may come with a package, which usually starts and enables it. */
     public static final SystemdUnit TO_COME = new SystemdUnit("loaded", "active", "to-come", "enabled");
+
+    public SystemdUnit(String load, String active, String sub, String file) {
+        this(load, active, sub, file, List.of());
+    }
+
+    /** Whether it does its job. {@link #running} only says what systemd calls it. */
+    public boolean works(Facts facts) {
+        List<String> others = otherFailedParts(facts);
+        return (running() || health.stream().anyMatch(one -> !one.isPart() && one.isIdle()))
+                && health.stream().noneMatch(one -> one.isDown() && !others.contains(one.unit()));
+    }
+
+    /**
+     * The failed parts that suil does not try to start: those that do not start with the unit, or all if the data names
+     * services among the parts itself, such as one of several database clusters.
+     */
+    public List<String> otherFailedParts(Facts facts) {
+        boolean named = health.stream()
+                .anyMatch(one -> one.isPart()
+                        && one.startsWithUnit()
+                        && one.unit().endsWith(".service")
+                        && facts.has(SystemdUnits.of(one.unit())));
+        return health.stream()
+                .filter(one -> one.isPart() && one.isDown() && (named || !one.startsWithUnit()))
+                .map(UnitHealth::unit)
+                .distinct()
+                .toList();
+    }
 
     /** True if the unit is enabled, even if only until the next boot or only in part. */
     public boolean mayBeEnabled() {

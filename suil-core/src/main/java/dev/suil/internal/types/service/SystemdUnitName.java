@@ -13,6 +13,15 @@ public final class SystemdUnitName {
 
     private SystemdUnitName() {}
 
+    /** Whether {@link #full} accepts {@code name}. */
+    public static boolean isValid(String name) {
+        try {
+            return !full(name).isEmpty();
+        } catch (BadResource e) {
+            return false;
+        }
+    }
+
     /** The full name of a unit: {@code nginx.service} for {@code nginx}. */
     public static String full(String name) {
         // A name must not look like a pattern or an option to a shell or systemctl.

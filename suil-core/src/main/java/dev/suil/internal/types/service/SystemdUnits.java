@@ -7,6 +7,7 @@ import dev.suil.resource.FactSource;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,22 +43,29 @@ public final class SystemdUnits implements FactSource<String, SystemdUnit> {
 
     @Override
     public String script(List<String> keys) {
-        return "set -- " + Sh.words(keys) + "\n" + Bundled.script(SystemdUnits.class, "systemd-units.sh");
+        return "set -- " + Sh.words(keys) + "\n" + UnitHealth.JUDGE
+                + Bundled.script(SystemdUnits.class, "systemd-units.sh");
     }
 
-    /** Parses {@code Name=value} lines and an empty line for each unit, in the order of {@code keys}. */
+    /** Parses the judge's lines, then {@code Name=value} lines and an empty line for each of {@code keys}. */
     @Override
     public Map<String, SystemdUnit> parse(byte[] output, List<String> keys) {
         AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
         Map<String, SystemdUnit> units = new LinkedHashMap<>();
+        Map<String, List<UnitHealth>> health = new HashMap<>();
         for (String key : keys) {
             Map<String, String> properties = new HashMap<>();
             for (String line = answer.next(); !line.isEmpty(); line = answer.next()) {
                 int equals = line.indexOf('=');
-                if (equals < 0) {
+                String[] judged = line.split("\\|", -1);
+                if (judged.length == 8 && judged[0].equals("unit")) {
+                    health.computeIfAbsent(judged[1], any -> new ArrayList<>())
+                            .add(new UnitHealth(judged[2], judged[3], judged[4]));
+                } else if (equals < 0) {
                     throw answer.wrong();
+                } else {
+                    properties.put(line.substring(0, equals), line.substring(equals + 1));
                 }
-                properties.put(line.substring(0, equals), line.substring(equals + 1));
             }
             if (!properties.containsKey("LoadState") || !properties.containsKey("ActiveState")) {
                 throw answer.wrong();
@@ -68,7 +76,10 @@ public final class SystemdUnits implements FactSource<String, SystemdUnit> {
                             properties.getOrDefault("LoadState", ""),
                             properties.getOrDefault("ActiveState", ""),
                             properties.getOrDefault("SubState", ""),
-                            properties.getOrDefault("UnitFileState", "")));
+                            properties.getOrDefault("UnitFileState", ""),
+                            "not-found".equals(properties.get("LoadState"))
+                                    ? List.of()
+                                    : List.copyOf(health.getOrDefault(key, List.of()))));
         }
         answer.end();
         return units;

@@ -29,7 +29,7 @@ go_back() {
   return 0
 }
 
-# Restores what the selected entries have changed besides paths. Only entries of pruning have such things.
+# Restores what the selected entries have changed besides paths: what pruning took, and the things of custom types.
 put_pruned() {
   if [ -n "$packages" ] && [ -s "$undo/packages" ]; then
     # shellcheck disable=SC2046 # a list of names

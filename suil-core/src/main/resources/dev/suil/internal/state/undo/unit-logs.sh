@@ -12,12 +12,17 @@ log_since() {
 # Prints the last lines of the unit $1 as "log LINE".
 logged() {
   has_systemd || return 0
+  logged_unit=$1
   journalctl -q --sync
   # Beside --since, -n can select the first lines.
-  log_since "$0" -u "$(suil_property Id "$1")" | tail -n 15 | sed 's/^/log /'
-  # A unit that failed too often refuses to start.
-  systemctl reset-failed -- "$1"
+  # shellcheck disable=SC2046 # a list of options
+  set -- $(suil_judge "$1" | awk -F '|' '$3 != "other" { print "--unit=" $4 }')
+  [ $# = 0 ] || log_since "$0" "$@" | tail -n 15 | sed 's/^/log /'
+  allow_start "$logged_unit"
 } 2>/dev/null
+
+# Called before a module's own handler, which may start the unit $1.
+allow_start() { ! has_systemd || suil_allow_start "$1"; }
 
 # Called before a handler that makes the unit $1 read its files.
 listen() { ! has_systemd || printf '%s\n' "$1" >>"$undo/$n.listens"; }

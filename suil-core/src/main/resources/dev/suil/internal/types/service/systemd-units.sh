@@ -1,5 +1,6 @@
 # Prints the state of each unit in the arguments. systemctl show reports a script in /etc/init.d as generated; only
 # is-enabled reports if it starts at boot. An indirect unit starts at boot if the units in its Also= do.
+# The lines of unit-judge.sh come first.
 # shellcheck shell=sh
 LC_ALL=C; export LC_ALL
 suil_also() {
@@ -43,7 +44,8 @@ suil_lacks_link() {
   done
   systemctl cat -- "$1" 2>/dev/null | grep '^WantedBy=' | tail -n 1 | grep -q '=[[:space:]]*[[:alnum:]]'
 }
-units=$(systemctl show --no-pager -p LoadState,ActiveState,SubState,UnitFileState -- "$@") || exit 1
+units=$(suil_show "$@") || exit 1
+printf '%s\n\n' "$units" | suil_judge_shown "$@"
 printf '%s\n\n' "$units" | while IFS= read -r line; do
   case $line in
     '') shift;;
@@ -53,6 +55,8 @@ printf '%s\n\n' "$units" | while IFS= read -r line; do
       ! suil_is_unwanted "$1" || line=UnitFileState=generated-unwanted;;
     UnitFileState=enabled) ! suil_lacks_link "$1" || line=UnitFileState=enabled-partly;;
     UnitFileState=indirect) line=UnitFileState=$(suil_also "$1");;
+    *State=*) ;;
+    *) continue;;
   esac
   printf '%s\n' "$line"
 done

@@ -1,21 +1,18 @@
-# Runs systemctl for $unit. Needs unit-states.sh. See SystemdScripts.
-# shellcheck disable=SC2154
+# Runs systemctl for $unit. Needs unit-states.sh, unit-judge.sh and unit-watch.sh. See SystemdScripts.
+# shellcheck disable=SC2154,SC2034,SC2030,SC2031
 # shellcheck shell=sh
 # Only lines from now on can explain a failure. Not every date knows fractions of a second.
 suil_since=$(date +%s.%N)
 case $suil_since in *.?????????) suil_since=${suil_since%???} ;; *) suil_since=${suil_since%.*} ;; esac
+# Fails with the log of the units that have crashed, or else of $unit.
 suil_said() {
-  # The journal may still be reading the last lines, which have the reason.
-  said=
-  for try in 1 2 3 4 5 6 7 8 9 10; do
-    journalctl -q --sync 2>/dev/null || :
-    earlier=$said said=$(journalctl -q --no-pager -o cat --since "@$suil_since" _SYSTEMD_UNIT="$unit" 2>/dev/null | tail -n 10)
-    [ "$said" != "$earlier" ] || [ "$said$try" = 1 ] || break
-    sleep 0.2
-  done
-  [ -z "$said" ] || printf '%s\n' "$said"
+  : "${crashed:=$(suil_watch 0 "$unit")}"
+  printf '%s\n' "${crashed:-- $unit}" | while read -r _ part; do suil_reason "$part"; done
   # It did not run before, and would be started again and again.
-  [ "${verb:-}" != start ] || systemctl --no-ask-password stop -- "$unit" 2>/dev/null </dev/null || :
+  case ${verb:-}:${known:-} in
+    *=active*) ;;
+    start:*) systemctl --no-ask-password stop -- "$unit" 2>/dev/null </dev/null || : ;;
+  esac
   exit 1
 }
 # Prints the running units that a property of $unit names.
@@ -93,28 +90,45 @@ suil_haproxy_reloaded() {
 suil_other_reloaded() {
   suil_await_status 10 '^(State:.S|ShdPnd:.0+$)' 2 || :
   sleep 0.3
-  case $(systemctl show -p ActiveState,SubState -- "$unit") in *=failed* | *=inactive* | *=deactivating* | *=auto-restart*)
+  crashed=$(suil_daemons=$unit; suil_watch 0 "$unit")
+  if [ -n "$crashed" ]; then
     echo "$unit ended when it was reloaded" >&2
     suil_said
-  esac
+  fi
 }
 suil_quadlet_errors() {
   generator=/usr/lib/systemd/system-generators/podman-system-generator
   [ -x "$generator" ] && [ "$(suil_property LoadState "$unit")" = not-found ] || return 0
   "$generator" --dryrun 2>&1 >/dev/null | grep -v 'Loading source' >&2 || :
 }
-# A unit that systemd keeps restarting is active for a moment each time, with another invocation ID.
-suil_fails_at_once() {
-  began=$(systemctl show -p Type,InvocationID -- "$unit") || :
-  case $began in *Type=simple* | *Type=exec*) sleep 0.2 ;; *) began= ;; esac
-  went=$(systemctl show -p ActiveState,SubState,InvocationID -- "$unit") || :
-  case $went in *=failed* | *=auto-restart*) return 0 ;; esac
-  began=${began#*InvocationID=} went=${went#*InvocationID=}
-  began=${began%%[!0-9a-f]*} went=${went%%[!0-9a-f]*}
-  [ -n "$began" ] && [ -n "$went" ] && [ "$began" != "$went" ]
+# Sets $action to the verb that does $1 to the unit as it is now, and prepares the unit for it.
+suil_prepare_start() {
+  judged=$(suil_since=; suil_judge "$unit") action=$1
+  if ! printf '%s\n' "$judged" | grep -q '|running|'; then
+    # systemd calls an init script or a wrapper active although its daemon is gone.
+    if printf '%s\n' "$judged" | grep -qE '\|(self|wanted)\|[^|]*\|(failed|ended|restarting)\|'; then action=restart; fi
+  fi
+  case $action:$known in
+    reload*=active*) unstarted='other|wanted'; systemctl reset-failed -- "$unit" 2>/dev/null || : ;;
+    *) unstarted=other; suil_allow_start "$unit" "$judged" ;;
+  esac
+  suil_excused=$(printf '%s\n' "$judged" | grep -E "\|($unstarted)\|[^|]*\|(failed|ended|restarting)\|" | cut -d '|' -f 4 | tr '\n' ' ')
+}
+# systemctl waits neither for the parts of a unit, nor for the first steps of a simple service.
+suil_check_start() {
+  case $judged in *'|wanted|'* | *'|other|'*)
+    while suil_judge "$unit" | grep -qE '\|(wanted|other)\|[^|]*\|starting\|'; do sleep 0.1; done
+  esac
+  [ "$1" != start ] || suil_daemons=$unit
+  case $known in *Type=simple* | *Type=exec* | *=not-found*) age=200 ;; *) age=0 ;; esac
+  crashed=$(suil_watch "$age" "$unit")
+  if [ -n "$crashed" ]; then
+    printf '%s was started and failed at once\n' "${crashed##* }" >&2
+    suil_said
+  fi
 }
 suil_unit() {
-  known=$(systemctl show -p NeedDaemonReload,LoadState,UnitFileState,ActiveState,ControlGroup,TriggeredBy -- "$unit") || :
+  known=$(systemctl show -p NeedDaemonReload,LoadState,UnitFileState,ActiveState,ControlGroup,TriggeredBy,Type,SourcePath -- "$unit") || :
   # systemd does not notice a new file for a generator, such as a quadlet of podman or one of its drop-ins.
   case $1:$known in *NeedDaemonReload=yes* | *start:*=generated*) systemctl daemon-reload ;; *mask:*) ;;
     *=not-found*) systemctl daemon-reload; suil_quadlet_errors ;;
@@ -133,15 +147,13 @@ suil_unit() {
       set -- restart
     fi
   esac
-  server=
-  case $1:$known in reload*:*=active*) suil_before_reload ;; esac
-  systemctl --no-ask-password "$1" -- "$unit" </dev/null || suil_said
+  server='' action=$1
+  case $1 in *start) suil_prepare_start "$1" ;; esac
+  # An init script can report success although it has not stopped its daemon, which then keeps the old settings.
+  case $action:$known in restart:*SourcePath=*/init.d/*) suil_pause "$unit" || :; suil_end_orphans "$unit" ;; esac
+  case $action:$known in reload*:*=active*) suil_before_reload ;; esac
+  systemctl --no-ask-password "$action" -- "$unit" </dev/null || suil_said
   # A unit without a reload was restarted.
   [ -z "$server" ] || [ "$(suil_property CanReload "$unit")" != yes ] || "suil_${server}_reloaded"
-  case $1 in start|restart|reload-or-restart)
-    if suil_fails_at_once; then
-      echo "$unit was started and failed at once" >&2
-      suil_said
-    fi
-  esac
+  case $1 in *start) suil_check_start "$1" ;; esac
 }

@@ -14,7 +14,13 @@ suil_orphans() (
   program=$(readlink -f "$(suil_program "$1")") || exit 0
   listening=$(cat /proc/net/tcp /proc/net/tcp6 | awk '$4 == "0A" { print "socket:[" $10 "]" }')
   cat "/sys/fs/cgroup$group/cgroup.procs" "/sys/fs/cgroup/systemd$group/cgroup.procs" | while read -r pid; do
-    case $(readlink "/proc/$pid/exe") in "$program" | "$program (deleted)") ;; *) continue ;; esac
+    runs=$(readlink "/proc/$pid/exe") || continue
+    runs=${runs% (deleted)}
+    case $program in
+      "$runs") ;;
+      */init.d/*) sed 's/#.*//' "$program" | grep -qwF -e "$runs" || continue ;;
+      *) continue ;;
+    esac
     if grep -q '^PPid:.1$' "/proc/$pid/status" && readlink "/proc/$pid/fd/"* | grep -qxF -e "$listening"; then
       echo "$pid"
     fi

@@ -1,6 +1,5 @@
 # Restarts fail2ban. It reads its jails only after it has started, and writes its reason for ending to its own log.
 # shellcheck shell=sh
-systemctl reset-failed fail2ban.service 2>/dev/null || :
 systemctl restart fail2ban.service
 started=$(systemctl show -p InvocationID --value fail2ban.service) tries=0
 # It prints this after its jails, and then stops answering at once if it has rejected one.

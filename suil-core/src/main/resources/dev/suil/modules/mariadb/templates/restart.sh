@@ -13,7 +13,6 @@ case $log in '' | /*) ;; *) log=${data:-/var/lib/mysql}/$log ;; esac
 size=$(stat -Lc %s "$log" 2>/dev/null) || size=0
 since=$(date '+%F %T')
 systemctl daemon-reload
-systemctl reset-failed mariadb 2>/dev/null
 systemctl restart mariadb && exit
 { tail -c "+$((size + 1))" "$log" 2>/dev/null; journalctl -q -o cat -u mariadb --since "$since"; } |
   grep -vF '[Note]' | tail -n 15 >&2

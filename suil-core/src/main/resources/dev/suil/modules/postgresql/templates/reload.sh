@@ -32,7 +32,6 @@ check() {
 
 restart() {
   mark
-  systemctl reset-failed "$unit" 2>/dev/null
   if ! systemctl restart "$unit" 2>/dev/null; then
     reason=$(news | grep -vE ' LOG: +(received|aborting|background|shutting|checkpoint|database system|starting)' | tail -n 12)
     refuse "${reason:-$(journalctl -q -o cat -n 12 -u "$unit")}"

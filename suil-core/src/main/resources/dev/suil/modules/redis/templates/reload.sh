@@ -58,7 +58,6 @@ restart() {
   file=$(setting logfile)
   size=$(stat -Lc %s "$file" 2>/dev/null) || size=0
   since=$(date '+%F %T')
-  systemctl reset-failed redis-server 2>/dev/null
   systemctl start redis-server && return
   systemctl stop redis-server
   { tail -c "+$((size + 1))" "$file" 2>/dev/null | tail -n 5; journalctl -q -o cat -n 8 -t redis-server --since "$since"; } |

@@ -265,6 +265,16 @@ public final class ApplyChannel implements AutoCloseable {
         }
     }
 
+    /** Makes a handler pending again, like {@link #forget}. */
+    public void makePending(HandlerRef handler) throws TransportException, ApplyRefusedException {
+        keep("keep add_pending " + Sh.quote(handler.toString()));
+    }
+
+    /** Lets the host run the operations of resources again, after one has failed. */
+    public void resume() throws TransportException {
+        send("failed=\n");
+    }
+
     /**
      * Replaces the host's stored {@link HostMemory}. Call this only while no operation is running.
      *

@@ -87,7 +87,7 @@ protect() {
 save() {
   [ -n "$undo" ] || protect
   [ -n "$undo" ] || { unsaved=$unsaved$b$nl; return 0; }
-  [ -z "$unsaved" ] || printf '%s' "$unsaved" | sed '/^not_again$/d; /^stays$/d; /^secret$/d; /^entry /d; /^trigger /d; /^listen /d; s/^original //; s/^attributes //; s/^scripted \(.*\) [0-9a-f]\{64\} .*/\1/; s/$/: there was no room for a copy/' >>"$undo/others"
+  [ -z "$unsaved" ] || printf '%s' "$unsaved" | sed '/^not_again$/d; /^stays$/d; /^secret$/d; /^entry /d; /^trigger /d; /^listen /d; /^allow_start /d; s/^original //; s/^attributes //; s/^scripted \(.*\) [0-9a-f]\{64\} .*/\1/; s/$/: there was no room for a copy/' >>"$undo/others"
   unsaved=
   saves=$((saves + 1)) saved_for=${entries:-none}
   if [ "$k" = handler ] && [ "$c" != 0 ]; then

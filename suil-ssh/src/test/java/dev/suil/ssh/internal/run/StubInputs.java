@@ -215,6 +215,7 @@ final class StubInputs implements RunInputs {
                 null,
                 null,
                 confirm,
+                Duration.ZERO,
                 true,
                 null);
     }

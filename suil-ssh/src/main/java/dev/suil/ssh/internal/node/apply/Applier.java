@@ -13,7 +13,9 @@ import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedHandler;
 import dev.suil.plan.PlannedResource;
+import dev.suil.resource.Backup;
 import dev.suil.resource.Fact;
+import dev.suil.resource.Removal;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.NodeFailure;
@@ -33,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -45,6 +48,7 @@ final class Applier {
     private final Journal journal;
     private final NodeSteps steps;
     private final HandlerUnits units;
+    private final ServiceWatch watch;
     private final LedgerChanges ledger;
 
     /** The resources that wait for their turn and whose plan still holds, each with the facts that it rests on. */
@@ -53,12 +57,16 @@ final class Applier {
     /** The parts whose reboots wait until the ordinary login can confirm the apply. */
     private final List<ModulePlan> postponed = new ArrayList<>();
 
-    Applier(NodeSession session, OperationRunner runner, NodeSteps steps, List<Desired> desired, LedgerChanges ledger) {
-        this.session = session;
-        this.runner = runner;
+    /** The starts that have failed once, and were moved behind the changes that may repair their service. */
+    private final Set<ResourceId> secondStarts = new HashSet<>();
+
+    Applier(ServiceWatch watch, NodeSteps steps, LedgerChanges ledger) {
+        this.session = watch.session();
+        this.runner = watch.runner();
         this.journal = runner.journal();
         this.steps = steps;
-        this.units = new HandlerUnits(desired);
+        this.units = watch.units();
+        this.watch = watch;
         this.ledger = ledger;
     }
 
@@ -73,14 +81,24 @@ final class Applier {
         runner.confirmation().protect(runner.channel());
         runner.channel().forget(plan.forgotten());
         steps.starting(runner.channel());
-        for (ModulePlan module : plan.modules()) {
+        List<ModulePlan> parts = plan.modules();
+        while (!parts.isEmpty()) {
+            ModulePlan module = parts.get(0);
             Optional<ApplyFailure> failure = resources(module);
             if (failure.isEmpty() && !session.isInterrupted()) {
                 failure = handlers(module);
             }
-            if (failure.isPresent() || session.isInterrupted()) {
+            if (session.isInterrupted()) {
+                return failure;
+            } else if (failure.isEmpty()) {
+                parts = parts.subList(1, parts.size());
+                continue;
+            }
+            Optional<List<ModulePlan>> reordered = withSecondStart(failure.get(), parts);
+            if (reordered.isEmpty()) {
                 return failure;
             }
+            parts = reordered.get();
         }
         for (ModulePlan module : postponed) {
             rebootAndCheck(module);
@@ -88,11 +106,59 @@ final class Applier {
         return Optional.empty();
     }
 
+    /** The rest of the plan in a new order, if a later change may repair the service whose absence caused the failure. */
+    private Optional<List<ModulePlan>> withSecondStart(ApplyFailure failure, List<ModulePlan> parts)
+            throws TransportException, NodeFailure {
+        for (SecondStart second : SecondStart.after(failure, parts, journal, units)) {
+            PlannedResource start = second.start().resource();
+            if (!secondStarts.contains(start.id()) && isDown(start)) {
+                secondStarts.add(start.id());
+                session.notice(Messages.text(
+                        "Applier.secondStart", second.service(), second.repair().id()));
+                failure.resources().forEach(id -> journal.set(id, ChangeStatus.PLANNED));
+                Optional.ofNullable(failure.handler()).ifPresent(journal::postponed);
+                settled.clear();
+                runner.channel().resume();
+                return Optional.of(second.reorder(parts));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean isDown(PlannedResource start) throws TransportException, NodeFailure {
+        return start
+                .declared()
+                .resource()
+                .plan(session.reader().again(start.reads(), runner.channel()), false)
+                .changes()
+                .stream()
+                .anyMatch(change -> change.what().equals("running"));
+    }
+
+    /** Watches the services of the earlier handlers that {@code related} selects, before a step that they cannot go back on. */
+    private Optional<ApplyFailure> watchFirst(ModulePlan module, Predicate<PlannedHandler> related)
+            throws TransportException, NodeFailure {
+        return watch.failure(
+                watch.after(watch.succeeded().stream().filter(related).toList()), module);
+    }
+
+    private static boolean removes(PlannedResource resource) {
+        return resource.declared().resource().footprint().claims().stream()
+                .anyMatch(claim -> claim.removal().equals(Removal.CLEARED) && claim.backup() != Backup.Copy.NOTHING);
+    }
+
     private Optional<ApplyFailure> resources(ModulePlan module) throws TransportException, NodeFailure {
         Deque<PlannedResource> left = new ArrayDeque<>(module.resources());
         while (!left.isEmpty() && !session.isInterrupted()) {
             List<PlannedResource> next = next(left);
             if (isSettled(next.get(0))) {
+                Optional<ApplyFailure> crash = next.stream().anyMatch(Applier::removes)
+                        ? watchFirst(
+                                module, earlier -> earlier.handler().module().equals(module.module()))
+                        : Optional.empty();
+                if (crash.isPresent()) {
+                    return crash;
+                }
                 Optional<NodeFailure> failure = change(module.module(), next);
                 if (failure.isPresent()) {
                     return Optional.of(blame(failure.get(), next, module));
@@ -117,6 +183,8 @@ final class Applier {
             PlannedResource resource = left.element();
             if (resource.with() == null
                     && (isSettled(resource) != first
+                            || secondStarts.contains(resource.id())
+                            || secondStarts.contains(next.get(0).id())
                             || !Collections.disjoint(resource.reads(), unsettled)
                             || first && ledger.isUnpredictable(next.get(next.size() - 1)))) {
                 break;
@@ -186,7 +254,7 @@ final class Applier {
                 .filter(entry -> entry.status() == ChangeStatus.FAILED)
                 .toList();
         boolean before = failed.stream()
-                .allMatch(entry -> entry.footprint().claims().isEmpty()
+                .allMatch(entry -> entry.isCheck()
                         && entry.round() == 0
                         && !entry.resource().changes().isEmpty());
         return ApplyFailure.ofResources(
@@ -206,6 +274,17 @@ final class Applier {
         List<PlannedHandler> due = module.due(done);
         for (PlannedHandler handler : due) {
             settled.clear();
+            // Such a handler may delete the old release, or announce the new one.
+            Optional<ApplyFailure> crash = units.serves(handler.handler())
+                    ? Optional.empty()
+                    : watchFirst(
+                            module,
+                            earlier -> isReboot(handler)
+                                    || handler.pending()
+                                    || !Collections.disjoint(earlier.notifiedBy(), handler.notifiedBy()));
+            if (crash.isPresent()) {
+                return crash;
+            }
             Optional<NodeFailure> failure =
                     units.isOrdinary(handler) ? runner.run(module, handler, units) : Optional.empty();
             if (failure.isPresent()) {

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param checked the modules whose assertions do not hold
  * @param failedBefore whether only checks have failed, and they did so before the apply too
  * @param unfinished the part of the plan whose handlers may still have to run; null for none
+ * @param hasLog whether the cause already shows the service's log
  */
 public record ApplyFailure(
         NodeFailure cause,
@@ -23,7 +24,8 @@ public record ApplyFailure(
         @Nullable PlannedHandler handler,
         Set<String> checked,
         boolean failedBefore,
-        @Nullable ModulePlan unfinished) {
+        @Nullable ModulePlan unfinished,
+        boolean hasLog) {
 
     /** A failure for which no change is to blame. */
     public static ApplyFailure of(Throwable cause) {
@@ -32,10 +34,19 @@ public record ApplyFailure(
 
     static ApplyFailure ofResources(
             NodeFailure cause, List<ResourceId> resources, boolean failedBefore, @Nullable ModulePlan unfinished) {
-        return new ApplyFailure(cause, resources, null, Set.of(), failedBefore, unfinished);
+        return new ApplyFailure(cause, resources, null, Set.of(), failedBefore, unfinished, false);
     }
 
-    public static ApplyFailure ofHandler(NodeFailure cause, PlannedHandler handler, ModulePlan module) {
-        return new ApplyFailure(cause, List.of(), handler, Set.of(), false, module);
+    public static ApplyFailure ofHandler(NodeFailure cause, PlannedHandler handler, @Nullable ModulePlan module) {
+        return new ApplyFailure(cause, List.of(), handler, Set.of(), false, module, false);
+    }
+
+    /** A failure of the checks of {@code module}. */
+    public static ApplyFailure ofCheck(NodeFailure cause, String module) {
+        return new ApplyFailure(cause, List.of(), null, Set.of(module), false, null, false);
+    }
+
+    ApplyFailure logged() {
+        return new ApplyFailure(cause, resources, handler, checked, failedBefore, unfinished, true);
     }
 }

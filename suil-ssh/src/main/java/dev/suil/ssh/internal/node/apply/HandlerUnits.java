@@ -2,11 +2,20 @@ package dev.suil.ssh.internal.node.apply;
 
 import dev.suil.internal.plan.BuiltInHandlers;
 import dev.suil.internal.plan.Desired;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.service.OpenRcServiceResource;
+import dev.suil.internal.types.service.SystemdServiceResource;
+import dev.suil.internal.types.service.SystemdUnitName;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.PlannedHandler;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Footprint;
+import dev.suil.resource.Resource;
+import dev.suil.ssh.internal.node.journal.JournalEntry;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What the handlers of a node have to do with its services. */
@@ -41,6 +50,50 @@ public record HandlerUnits(List<Desired> desired) {
                         .filter(module -> module.module().equals(handler.module()))
                         .flatMap(module -> module.resources().stream())
                         .flatMap(item -> units(item.declared().resource().footprint()));
+    }
+
+    /** Whether it reloads or restarts a service, even if suil must not go back for it. */
+    public boolean serves(HandlerRef handler) {
+        return (goesBack(handler) || BuiltInHandlers.goesBack(handler.name()))
+                && Desired.owner(desired, handler).isEmpty();
+    }
+
+    /** The services that must work after a handler: the one in its name, and those of its units that the data wants running. */
+    public Stream<String> startedBy(HandlerRef handler) {
+        return !serves(handler)
+                ? Stream.empty()
+                : Stream.concat(
+                                Stream.ofNullable(BuiltInHandlers.service(handler.name()))
+                                        .filter(SystemdUnitName::isValid),
+                                units(handler).filter(running()::containsKey))
+                        .distinct();
+    }
+
+    /** The services that the data wants running, each with its module. */
+    Map<String, String> running() {
+        Map<String, String> running = new LinkedHashMap<>();
+        for (Desired module : desired) {
+            if (module.touched()) {
+                module.resources()
+                        .forEach(item -> running(item.applied())
+                                .ifPresent(service -> running.putIfAbsent(service, module.module())));
+            }
+        }
+        return running;
+    }
+
+    /** The service that a change starts, because it was down. */
+    static Optional<String> started(JournalEntry entry) {
+        return running(entry.resource().declared().resource())
+                .filter(service -> entry.resource().changes().stream()
+                        .anyMatch(one -> one.change().what().equals("running")));
+    }
+
+    private static Optional<String> running(Resource declared) {
+        Resource resource = BuiltInResource.innermost(declared);
+        boolean runs = resource instanceof SystemdServiceResource unit && Boolean.TRUE.equals(unit.running())
+                || resource instanceof OpenRcServiceResource script && Boolean.TRUE.equals(script.running());
+        return runs ? units(resource.footprint()).findFirst() : Optional.empty();
     }
 
     public static Stream<String> units(Footprint footprint) {

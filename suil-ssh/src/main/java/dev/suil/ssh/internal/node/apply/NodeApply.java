@@ -11,6 +11,7 @@ import dev.suil.internal.state.memory.RunElsewhere;
 import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.state.prune.LedgerChanges;
 import dev.suil.internal.state.prune.RemovalOrder;
+import dev.suil.internal.types.service.UnitWatch;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Facts;
@@ -44,9 +45,6 @@ import org.jspecify.annotations.Nullable;
 public final class NodeApply {
     /** How many times modules may declare their resources again. A module could keep changing its own facts. */
     private static final int DECLARATIONS = 5;
-
-    /** How often an assertion is asked after an apply, with a second in between. */
-    private static final int TRIES = 10;
 
     private final NodeSession session;
     private final CheckedPlan plan;
@@ -132,7 +130,17 @@ public final class NodeApply {
             } else if (journal.operations().size() == before) {
                 break;
             }
-            List<Desired> checked = readAgain(round == 0 ? plan.planned().due() : due, round);
+            NodePlan applied = round == 0 ? plan.planned().due() : due;
+            List<Desired> read = readAgain(applied, round, List.of());
+            ServiceWatch watch = new ServiceWatch(session, plan, runner, new HandlerUnits(desired));
+            List<UnitWatch.Crash> crashes = watch.all();
+            failure = watch.failure(crashes, null);
+            if (failure.isPresent()) {
+                return failed(failure.get(), List.of());
+            }
+            // A package or a command has started these, maybe before their files were ready. The next round starts
+            // them.
+            List<Desired> checked = crashes.isEmpty() ? read : readAgain(applied, round, crashes);
             NodePlan left = session.timeline()
                     .step(
                             Step.CHECK,
@@ -152,7 +160,8 @@ public final class NodeApply {
         return session.timeline().step(Step.APPLY, () -> {
             LedgerChanges ledger = plan.ledgerChanges(declared, desired);
             try {
-                return new Applier(session, runner, steps, wanted, ledger).apply(due);
+                return new Applier(new ServiceWatch(session, plan, runner, new HandlerUnits(wanted)), steps, ledger)
+                        .apply(due);
             } catch (ApplyRefusedException e) {
                 throw NodeFailure.of(e);
             }
@@ -160,8 +169,12 @@ public final class NodeApply {
     }
 
     /** Declares the modules again, and rereads the facts of those that the round affects. Returns what to check. */
-    private List<Desired> readAgain(NodePlan applied, int round) throws NodeFailure, TransportException {
+    private List<Desired> readAgain(NodePlan applied, int round, List<UnitWatch.Crash> crashes)
+            throws NodeFailure, TransportException {
         Set<String> changed = AffectedModules.of(declared.node(), applied);
+        crashes.forEach(
+                crash -> Optional.ofNullable(new HandlerUnits(desired).running().get(crash.service()))
+                        .ifPresent(changed::add));
         changed.addAll(plan.found().changedCode());
         changed.addAll(changedModules(journal.entries().filter(entry -> entry.round() == round)));
         session.timeline()
@@ -241,7 +254,7 @@ public final class NodeApply {
                     desired,
                     judgement.remembered(),
                     List.of(),
-                    new ApplyFailure(cause, List.of(), null, modules(failing), before, null));
+                    new ApplyFailure(cause, List.of(), null, modules(failing), before, null, false));
         }
         boolean changed = !journal.done().isEmpty() || !journal.handlers().isEmpty();
         return new ApplyResult(
@@ -263,7 +276,7 @@ public final class NodeApply {
 
     /** Waits before an assertion is asked again; false if the usual tries and its retries are over. */
     private boolean awaitTry(int tries) throws TransportException {
-        if (tries < TRIES) {
+        if (tries < Assertions.TRIES) {
             return Interruption.pause();
         }
         Retries retries = verdicts().stream()
@@ -271,7 +284,7 @@ public final class NodeApply {
                 .map(verdict -> verdict.declared().retries())
                 .max(Comparator.comparingInt(Retries::times))
                 .orElse(Retries.NONE);
-        return tries - TRIES < retries.times()
+        return tries - Assertions.TRIES < retries.times()
                 && session.context().pause(retries.delay().toSeconds(), runner.channel());
     }
 

@@ -10,6 +10,7 @@ import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.PlannedHandler;
 import dev.suil.plan.PlannedResource;
+import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
 import dev.suil.ssh.TransportException;
@@ -105,7 +106,16 @@ public final class OperationRunner implements AutoCloseable {
      */
     public String recover(HandlerRef name, Operation operation, List<String> completed)
             throws NodeFailure, TransportException {
-        Task task = tasks.of(name, operation, completed);
+        return recover(tasks.of(name, operation, completed));
+    }
+
+    /** Runs the operation of a check for the recovery, and throws its failure. */
+    public void check(String module, DeclaredResource check, Operation operation)
+            throws NodeFailure, TransportException {
+        recover(tasks.ofCheck(module, check, operation));
+    }
+
+    private String recover(Task task) throws NodeFailure, TransportException {
         channel.send(task.request());
         Outcome outcome = channel.await(number -> log.started(task));
         String output = log.ended(task, outcome);
@@ -171,7 +181,7 @@ public final class OperationRunner implements AutoCloseable {
                         (bytes, total) -> log.sent(first, bytes, total));
                 sent.remove();
                 if (outcome.status() == Outcome.SKIPPED) {
-                    move(first, ChangeStatus.SENT, ChangeStatus.SKIPPED);
+                    move(first, ChangeStatus.SENT, ChangeStatus.PLANNED);
                 } else if (outcome.status() == 0) {
                     succeeded(first, outcome);
                 } else if (first.retries().times() > 0 && log.awaitRetry(first, outcome, channel)) {

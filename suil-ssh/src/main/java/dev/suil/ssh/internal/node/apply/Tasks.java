@@ -11,6 +11,7 @@ import dev.suil.plan.ModulePlan;
 import dev.suil.plan.PlannedHandler;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Backup;
+import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Operation;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.Retries;
@@ -145,6 +146,12 @@ final class Tasks {
                 new Request(number++, Request.Kind.HANDLER, operation, timeout, List.of(), completed));
     }
 
+    /** A check that the recovery repeats. It is no change, so the journal has no entry for it. */
+    Task ofCheck(String module, DeclaredResource check, Operation operation) {
+        Request request = new Request(number++, Request.Kind.HANDLER, operation, timeout, List.of(), List.of());
+        return new Task(module, check.resource().id().toString(), check.place(), List.of(), request, Retries.NONE);
+    }
+
     private static Set<String> saving(HandlerRef handler, HandlerUnits units) {
         if (Desired.isCheck(units.desired(), handler)) {
             return Set.of();
@@ -156,6 +163,9 @@ final class Tasks {
         if (units.goesBack(handler) || named != null) {
             Stream.concat(Stream.ofNullable(named), units.units(handler))
                     .forEach(unit -> calls.add(Undo.listening(unit)));
+        }
+        if (Desired.handler(units.desired(), handler).isPresent()) {
+            units.startedBy(handler).forEach(unit -> calls.add(Undo.allowingStart(unit)));
         }
         return calls;
     }

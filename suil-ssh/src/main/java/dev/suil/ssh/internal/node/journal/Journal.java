@@ -67,6 +67,16 @@ public final class Journal {
         handlers.add(new HandlerRun(handler, status));
     }
 
+    /** Notes that the service of a handler has crashed after the handler had succeeded. */
+    public void crashed(PlannedHandler handler) {
+        handlers.replaceAll(run -> run.handler().equals(handler) ? new HandlerRun(handler, ChangeStatus.FAILED) : run);
+    }
+
+    /** Forgets the failure of a handler that will run again. */
+    public void postponed(PlannedHandler handler) {
+        handlers.remove(new HandlerRun(handler, ChangeStatus.FAILED));
+    }
+
     public void ran(NodeRecord.Operation operation) {
         operations.add(operation);
     }
@@ -78,6 +88,7 @@ public final class Journal {
                 .flatMap(line -> Stream.of(line.group(1).split(" ")))
                 .collect(Collectors.toSet());
         entries.replaceAll(entry -> numbers.contains(Integer.toString(entry.number()))
+                        && entry.status().canBecome(ChangeStatus.RESTORED)
                 ? entry.with(ChangeStatus.RESTORED, LedgerChange.NONE)
                 : entry);
         return RESTORED.matcher(output).replaceAll("");
@@ -90,7 +101,8 @@ public final class Journal {
      */
     public void undone(boolean alone) {
         if (alone) {
-            restorable().forEach(entry -> set(entry.id(), ChangeStatus.UNKNOWN));
+            restorable()
+                    .forEach(entry -> entries.set(entry.number(), entry.with(ChangeStatus.UNKNOWN, entry.ledger())));
         }
         handlers.subList(confirmedHandlers, handlers.size())
                 .replaceAll(run -> new HandlerRun(run.handler(), ChangeStatus.RESTORED));

@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.node.journal;
 import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.state.prune.LedgerChange;
 import dev.suil.internal.state.prune.Removing;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.ResourceId;
@@ -25,6 +26,17 @@ public record JournalEntry(
         return status == ChangeStatus.DONE;
     }
 
+    /** Whether it only waits for a condition, and changes nothing. */
+    public boolean isCheck() {
+        return footprint().claims().isEmpty();
+    }
+
+    /** Whether a failure has kept it from being done. */
+    public boolean isUnfinished() {
+        return status == ChangeStatus.PLANNED
+                || status == ChangeStatus.FAILED && !resource.declared().optional();
+    }
+
     public Footprint footprint() {
         return resource.declared().resource().footprint();
     }
@@ -35,6 +47,9 @@ public record JournalEntry(
     }
 
     JournalEntry with(ChangeStatus now, LedgerChange meaning) {
+        if (!status.canBecome(now)) {
+            throw new IllegalStateException(Messages.text("JournalEntry.impossible", id(), status, now));
+        }
         return new JournalEntry(number, round, module, resource, now, meaning);
     }
 }

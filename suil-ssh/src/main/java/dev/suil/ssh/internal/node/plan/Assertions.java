@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * this run and in later ones. Any other is a warning.
  */
 public final class Assertions {
+    /** How often an assertion is asked after an apply, with a second in between. */
+    public static final int TRIES = 10;
+
     /** In the host's state: a change was started, and its result has not been judged. */
     private static final String UNJUDGED = "?";
 
@@ -117,6 +120,16 @@ public final class Assertions {
                 .toList();
     }
 
+    /** The keys of the required assertions of {@code module} that held before the apply. */
+    public Set<String> heldBefore(String module) {
+        return before.stream()
+                .filter(old -> old.module().equals(module)
+                        && old.obstacles().isEmpty()
+                        && !old.declared().optional())
+                .map(Verdict::key)
+                .collect(Collectors.toSet());
+    }
+
     private Stream<Verdict> touched(List<Verdict> all) {
         return all.stream().filter(verdict -> session.context().declarer().isTouched(verdict.module()));
     }
@@ -180,7 +193,7 @@ public final class Assertions {
         }
     }
 
-    private static String text(Verdict verdict) {
+    public static String text(Verdict verdict) {
         return Messages.text(
                 "Assertions.notInForce",
                 verdict.module(),

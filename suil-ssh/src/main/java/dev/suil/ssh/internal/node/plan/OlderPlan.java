@@ -55,6 +55,7 @@ public final class OlderPlan {
                 now.commands(),
                 removalsAsSaved(
                         now.resources().stream()
+                                .filter(step -> !stopsServices(step.resource()))
                                 .flatMap(resource -> asSaved(resource, reviewed).stream())
                                 .toList(),
                         reviewed),
@@ -68,12 +69,25 @@ public final class OlderPlan {
                         : now.risks().stream().filter(newRisks.negate()).toList());
     }
 
-    /** That version removed first, and stopped the services of a package as a part of its removal. */
+    /** Returns {@code now} as 0.3.0 would have saved it. That version closed the accounts of services first, like those of people. */
+    static PlannedNode withRemovalsAsSaved(PlannedNode now, PlannedNode reviewed) {
+        return new PlannedNode(
+                now.name(),
+                now.phase(),
+                now.result(),
+                now.message(),
+                now.commands(),
+                removalsAsSaved(now.resources(), reviewed),
+                now.handlers(),
+                now.risks());
+    }
+
+    /** Puts the removals at their places in the saved plan. */
     private static List<PlannedNode.Resource> removalsAsSaved(List<PlannedNode.Resource> now, PlannedNode reviewed) {
         List<String> removals =
                 removals(reviewed).map(PlannedNode.Resource::resource).toList();
         List<PlannedNode.Resource> steps = new ArrayList<>(now);
-        steps.removeIf(step -> stopsServices(step.resource()) || removals.contains(step.resource()));
+        steps.removeIf(step -> removals.contains(step.resource()));
         removals(reviewed)
                 .forEach(old -> now.stream()
                         .filter(step -> step.resource().equals(old.resource()))
@@ -90,6 +104,7 @@ public final class OlderPlan {
         return steps;
     }
 
+    /** 0.2.0 stopped the services of a package as a part of its removal. */
     private static boolean stopsServices(String step) {
         String name = step.substring(step.indexOf(' ') + 1);
         return step.startsWith(Removing.TYPE + " ") && Wording.starts("PackageServices.going", name);

@@ -74,7 +74,7 @@ final class PlanReview {
                         OlderPlan.is(plan)
                                 ? older(plan, planned, pending)
                                         .asSaved(now, reviewed, risk -> isNew(risk, planned.due()))
-                                : now))
+                                : "0.3.0".equals(plan.suil()) ? OlderPlan.withRemovalsAsSaved(now, reviewed) : now))
                 .orElse(List.of(Messages.text("PlanReview.nodeNotInPlan")));
         if (!differences.isEmpty()) {
             int more = differences.size() - SHOWN;

@@ -8,9 +8,11 @@ import dev.suil.internal.state.prune.Holding;
 import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.state.undo.Undo;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.service.SystemdUnit;
 import dev.suil.internal.types.service.SystemdUnits;
 import dev.suil.plan.HandlerRef;
+import dev.suil.plan.ModulePlan;
 import dev.suil.plan.PlannedHandler;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Claim;
@@ -23,7 +25,6 @@ import dev.suil.ssh.internal.node.journal.Journal;
 import dev.suil.ssh.internal.node.journal.JournalEntry;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,16 +66,16 @@ record Blame(Journal journal, HandlerUnits units, Node node, List<StepItem> irre
     boolean isChecked(String module, ApplyFailure failure) {
         Stream<String> checks = failure.resources().stream()
                 .map(journal::entry)
-                .filter(entry -> entry.footprint().claims().isEmpty())
+                .filter(JournalEntry::isCheck)
                 .map(JournalEntry::module);
         return Stream.concat(checks, failure.checked().stream())
                 .anyMatch(AffectedModules.of(node, List.of(module))::contains);
     }
 
-    /** The changes of files that notified these handlers. */
+    /** The changes that notified these handlers, and can go back. */
     List<JournalEntry> rejected(List<HandlerRef> rejecting) {
         return changed()
-                .filter(entry -> !paths(entry).isEmpty() && !endsAccess(entry) && notifiesAny(entry, rejecting))
+                .filter(entry -> canGoBack(entry) && notifiesAny(entry, rejecting))
                 .toList();
     }
 
@@ -97,32 +98,24 @@ record Blame(Journal journal, HandlerUnits units, Node node, List<StepItem> irre
                 .toList();
     }
 
-    /**
-     * Adds what cannot stay if {@code entries} go back. A file or a filled folder is restored whole, with suil's other
-     * changes to it, and a pruned file needs its place.
-     */
-    List<JournalEntry> restoredWith(List<JournalEntry> entries) {
-        Set<String> paths = new HashSet<>();
-        Set<String> folders = new HashSet<>();
-        for (JournalEntry entry : entries) {
-            for (Claim claim : Undo.files(entry.footprint())) {
-                paths.add(claim.name());
-                if (claim.backup() == Backup.Copy.TREE || entry.removal().isPresent()) {
-                    folders.add(claim.name() + "/");
-                }
-            }
-        }
-        return journal.restorable().stream()
-                .filter(entry -> entries.contains(entry)
-                        || entry.isDone()
-                                && !endsAccess(entry)
-                                && paths(entry).stream()
-                                        .anyMatch(path -> paths.contains(path)
-                                                || folders.stream().anyMatch(path::startsWith)))
-                .toList();
+    /** Whether a step that has failed, or was not reached, notifies the same service as {@code handler}. */
+    boolean isIncomplete(PlannedHandler handler, ModulePlan part) {
+        return units.serves(handler.handler())
+                && part.resources().stream()
+                        .map(resource -> journal.entry(resource.id()))
+                        .anyMatch(entry -> entry.isUnfinished()
+                                && !entry.isCheck()
+                                && notifiesAny(entry, List.of(handler.handler())));
     }
 
-    private static boolean endsAccess(JournalEntry entry) {
+    /** Whether the host can restore it from its copies: files, or a thing that a custom type saves with its own script. */
+    static boolean canGoBack(JournalEntry entry) {
+        boolean custom =
+                !(BuiltInResource.innermost(entry.resource().declared().resource()) instanceof BuiltInResource);
+        return !endsAccess(entry) && (!paths(entry).isEmpty() || custom && Undo.isScripted(entry.footprint()));
+    }
+
+    static boolean endsAccess(JournalEntry entry) {
         return entry.removal().filter(Removing::endsAccess).isPresent();
     }
 
@@ -193,12 +186,17 @@ record Blame(Journal journal, HandlerUnits units, Node node, List<StepItem> irre
                 .map(run -> run.handler().handler())
                 .filter(units::goesBack)
                 .toList();
+        return waitsFor(handler, rejectedBy);
+    }
+
+    /** Whether each change that notifies {@code handler} also notifies one of {@code others}. */
+    boolean waitsFor(PlannedHandler handler, List<HandlerRef> others) {
         List<JournalEntry> reasons = changed()
                 .filter(entry -> handler.notifiedBy().contains(entry.id()))
                 .toList();
         if (!reasons.isEmpty()) {
             return reasons.stream()
-                    .noneMatch(entry -> Collections.disjoint(entry.resource().notifies(), rejectedBy));
+                    .noneMatch(entry -> Collections.disjoint(entry.resource().notifies(), others));
         }
         // It is pending from an earlier apply, whose changes are not known.
         return units.desired().stream()
@@ -206,7 +204,7 @@ record Blame(Journal journal, HandlerUnits units, Node node, List<StepItem> irre
                         .map(item -> item.declared().notifies().stream()
                                 .map(name -> new HandlerRef(module.module(), name))
                                 .toList()))
-                .anyMatch(both -> both.contains(handler.handler()) && !Collections.disjoint(both, rejectedBy));
+                .anyMatch(both -> both.contains(handler.handler()) && !Collections.disjoint(both, others));
     }
 
     /** What stays changed: resources, and other handlers that have run for files that are now restored. */

@@ -8,16 +8,21 @@ import dev.suil.internal.state.prune.RemovalOrder;
 import dev.suil.internal.state.undo.Undo;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.GoesBack;
+import dev.suil.internal.types.service.UnitWatch;
 import dev.suil.plan.HandlerRef;
+import dev.suil.plan.ModulePlan;
 import dev.suil.plan.PlannedHandler;
+import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Operation;
+import dev.suil.resource.ResourceId;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.node.apply.ApplyFailure;
 import dev.suil.ssh.internal.node.apply.HandlerUnits;
 import dev.suil.ssh.internal.node.apply.OperationRunner;
+import dev.suil.ssh.internal.node.apply.ServiceWatch;
 import dev.suil.ssh.internal.node.journal.Journal;
 import dev.suil.ssh.internal.node.journal.JournalEntry;
 import dev.suil.ssh.internal.node.plan.CheckedPlan;
@@ -31,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -74,23 +80,36 @@ record GoingBack(NodeSession session, CheckedPlan plan, OperationRunner runner, 
         forbidding.map(GoingBack::irreversible).ifPresent(done::add);
         List<JournalEntry> pruned = forbidding.isPresent() || runner.channel().isLost() ? List.of() : blame.pruned();
         if (forbidding.isPresent() || rejected.isEmpty() && pruned.isEmpty()) {
+            if (done.isEmpty()
+                    && !rejecting.isEmpty()
+                    && blame.changed().anyMatch(entry -> blame.notifiesAny(entry, rejecting))) {
+                WentBack nothing = new WentBack(false, false);
+                nothing.add(Messages.text("GoingBack.noCopies"));
+                done.add(nothing.failure(blame.staying(), failure.cause().hint()));
+            }
             return done;
         }
         // suil's own handlers print the log when they fail.
         @Nullable PlannedHandler handler = failure.handler();
         WentBack report = new WentBack(
-                handler == null
-                        || blame.units().service(handler.handler()).findAny().isEmpty(),
+                !failure.hasLog()
+                        && (handler == null
+                                || blame.units()
+                                        .service(handler.handler())
+                                        .findAny()
+                                        .isEmpty()),
                 !failure.failedBefore() && !rejected.isEmpty());
         // A pruned file only fits the files that its service had with it.
         List<JournalEntry> fitting = blame.rejected(pruned.stream()
                 .flatMap(entry -> entry.resource().notifies().stream())
                 .toList());
         try {
-            List<JournalEntry> selected = blame.restoredWith(
-                    Stream.of(rejected, pruned, fitting).flatMap(List::stream).toList());
-            restore(rejecting, selected, report);
-            serveAgain(selected, report);
+            RollbackScope scope = new RollbackScope(
+                    runner.journal(),
+                    Stream.of(rejected, pruned, fitting).flatMap(List::stream).toList(),
+                    successors().keySet());
+            restore(rejecting, rejecting, scope, report);
+            serveAgain(scope, any -> true, report);
         } catch (NodeFailure | TransportException | ApplyRefusedException e) {
             report.failed(e);
         }
@@ -98,14 +117,69 @@ record GoingBack(NodeSession session, CheckedPlan plan, OperationRunner runner, 
         return done;
     }
 
+    /**
+     * Takes back the changes of {@code part} that notify {@code withheld}, because a step that these handlers need has not
+     * succeeded. Their services still run with the old files.
+     */
+    NodeFailure insteadOf(List<HandlerRef> withheld, ModulePlan part, @Nullable String hint) {
+        Set<ResourceId> ids = part.resources().stream().map(PlannedResource::id).collect(Collectors.toSet());
+        List<JournalEntry> changes = blame.changed()
+                .filter(entry -> ids.contains(entry.id()) && blame.notifiesAny(entry, withheld))
+                .toList();
+        RollbackScope scope = new RollbackScope(
+                runner.journal(), changes.stream().filter(Blame::canGoBack).toList(), Set.of());
+        WentBack report = new WentBack(false, false);
+        report.add(Messages.text("GoingBack.withheld", names(withheld)));
+        Optional<String> obstacle = obstacle(withheld, changes, scope);
+        obstacle.ifPresent(report::add);
+        if (obstacle.isEmpty() && !scope.entries().isEmpty()) {
+            try {
+                restore(List.of(), withheld, scope, report);
+                serveAgain(scope, earlier -> earlier.isDue(runner.journal().with(ChangeStatus.RESTORED)), report);
+            } catch (NodeFailure | TransportException | ApplyRefusedException e) {
+                report.failed(e);
+            }
+        }
+        List<HandlerRef> pending = part.due(runner.journal().done()).stream()
+                .map(PlannedHandler::handler)
+                .filter(withheld::contains)
+                .toList();
+        if (!pending.isEmpty()) {
+            report.add(Messages.text("GoingBack.pending", names(pending)));
+        }
+        return report.failure(blame.staying(), hint);
+    }
+
+    private Optional<String> obstacle(List<HandlerRef> withheld, List<JournalEntry> changes, RollbackScope scope) {
+        if (changes.isEmpty()) {
+            return Optional.empty();
+        } else if (!plan.found().deployment().goesBack() || !withheld.stream().allMatch(blame.units()::goesBack)) {
+            return Optional.of(Messages.text("GoingBack.turnedOff"));
+        }
+        Set<String> secret = secretPaths();
+        Stream<String> access = scope.entries().stream()
+                .flatMap(entry -> Blame.paths(entry).stream()
+                        .filter(path -> WentBack.decidesAccess(path)
+                                || secret.contains(path) && !entry.ledger().creates(path)));
+        return blame.forbidding(changes)
+                .map(step -> Messages.text("GoingBack.irreversible", step.id()))
+                .or(() -> access.findFirst().map(path -> Messages.text("GoingBack.access", path)));
+    }
+
+    private static String names(List<HandlerRef> handlers) {
+        return handlers.stream().map(handler -> "'" + handler.name() + "'").collect(Collectors.joining(", "));
+    }
+
     /** The services that must make room if what was pruned returns. */
     Map<String, Boolean> successors() {
         return blame.successors(blame.pruned(), plan.planned().facts());
     }
 
-    private void restore(List<HandlerRef> rejecting, List<JournalEntry> selected, WentBack report)
+    /** @param serving their services are stopped if they did not run before the apply */
+    private void restore(List<HandlerRef> rejecting, List<HandlerRef> serving, RollbackScope scope, WentBack report)
             throws NodeFailure, TransportException {
         Journal journal = runner.journal();
+        List<JournalEntry> selected = scope.entries();
         Set<String> secret = secretPaths();
         Map<Integer, Boolean> entries = new LinkedHashMap<>();
         selected.forEach(entry -> entries.put(
@@ -118,23 +192,27 @@ record GoingBack(NodeSession session, CheckedPlan plan, OperationRunner runner, 
         pruned.forEach(entry -> Undo.returning(entry.footprint()).forEach(more::add));
         // Other services may have been started for these files, such as a new worker.
         Stream<HandlerRef> started =
-                Stream.concat(rejecting.stream(), notified(selected).map(PlannedHandler::handler));
+                Stream.concat(serving.stream(), notified(selected).map(PlannedHandler::handler));
         String calls = Undo.goingBack(
                 entries,
                 new LinkedHashSet<>(
                         rejecting.stream().flatMap(blame.units()::units).toList()),
-                new LinkedHashSet<>(started.flatMap(blame.units()::service).toList()),
+                new LinkedHashSet<>(Stream.concat(started.flatMap(blame.units()::service), scope.removedServices())
+                        .toList()),
                 more);
         String summary = Messages.text("GoingBack.restore");
         String output = runner.recover(
-                rejecting.isEmpty() ? new HandlerRef(RemovalOrder.FIRST, summary) : rejecting.get(0),
+                serving.isEmpty() ? new HandlerRef(RemovalOrder.FIRST, summary) : serving.get(0),
                 ApplyChannel.goingBack(summary, calls),
                 List.of());
         report.restored(session.safe().ofOutput(journal.restored(output)));
         Map<String, Boolean> paths = new LinkedHashMap<>();
         selected.stream()
                 .filter(entry -> !journal.entry(entry.id()).isDone())
-                .forEach(entry -> Blame.paths(entry)
+                .forEach(entry -> (Blame.paths(entry).isEmpty()
+                                        && entry.removal().isEmpty()
+                                ? List.of(entry.id().toString())
+                                : Blame.paths(entry))
                         .forEach(path -> paths.putIfAbsent(path, entry.ledger().creates(path))));
         report.files(paths, secret);
         report.returned(pruned.stream()
@@ -151,21 +229,33 @@ record GoingBack(NodeSession session, CheckedPlan plan, OperationRunner runner, 
     }
 
     /** A service whose files could not be restored keeps its pending handler, and is left alone. */
-    private void serveAgain(List<JournalEntry> selected, WentBack report)
+    private void serveAgain(RollbackScope scope, Predicate<PlannedHandler> needed, WentBack report)
             throws TransportException, ApplyRefusedException {
-        List<JournalEntry> restored = selected.stream()
-                .filter(entry -> !runner.journal().entry(entry.id()).isDone())
-                .toList();
-        for (PlannedHandler handler : notified(restored).toList()) {
+        List<JournalEntry> restored =
+                scope.entries().stream().filter(entry -> !entry.isDone()).toList();
+        List<PlannedHandler> ran = new ArrayList<>();
+        for (PlannedHandler handler : notified(restored).filter(needed).toList()) {
             HandlerRef name = handler.handler();
             try {
-                if (blame.units().service(name).noneMatch(report::isStopped)) {
+                List<String> services = blame.units().startedBy(name).toList();
+                if (services.isEmpty() || !services.stream().allMatch(report::isStopped)) {
                     runner.recover(name, handler.operation(), List.of(name.toString()));
-                    report.ran(name);
+                    ran.add(handler);
                 }
             } catch (NodeFailure e) {
                 report.failed(e);
             }
+        }
+        ServiceWatch watch = new ServiceWatch(session, plan, runner, blame.units());
+        List<UnitWatch.Crash> crashes = watch.after(ran);
+        for (PlannedHandler handler : ran) {
+            HandlerRef name = handler.handler();
+            crashes.stream()
+                    .filter(crash -> blame.units().startedBy(name).anyMatch(crash.service()::equals))
+                    .findFirst()
+                    .ifPresentOrElse(
+                            crash -> report.failed(watch.cause("handler " + name.name(), crash)),
+                            () -> report.ran(name));
         }
         runner.channel()
                 .forget(restored.stream()

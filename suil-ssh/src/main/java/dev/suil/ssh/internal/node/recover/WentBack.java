@@ -20,8 +20,8 @@ final class WentBack {
     private static final int MOST_NAMES = 10;
 
     /** Files that decide who has access. */
-    private static final Pattern ACCESS =
-            Pattern.compile("/\\.?ssh|sudoers|doas|/pam|/security/|pg_hba|pg_ident|passwd|firewall|nftables|acl|auth");
+    private static final Pattern ACCESS = Pattern.compile(
+            "/\\.?ssh|sudoers|doas|/pam|/security/|pg_hba|pg_ident|passwd|firewall|nftables|(?<![a-z])acl|auth");
 
     private final boolean withLog;
     private final boolean rejected;
@@ -75,6 +75,14 @@ final class WentBack {
         return gone;
     }
 
+    static boolean decidesAccess(String path) {
+        return ACCESS.matcher(path).find();
+    }
+
+    void add(String line) {
+        lines.add(line);
+    }
+
     boolean isEmpty() {
         return lines.isEmpty();
     }
@@ -95,7 +103,7 @@ final class WentBack {
                 .filter(path -> paths.getOrDefault(path, false))
                 .toList();
         List<String> access = paths.keySet().stream()
-                .filter(path -> secret.contains(path) || ACCESS.matcher(path).find())
+                .filter(path -> secret.contains(path) || decidesAccess(path))
                 .toList();
         if (!access.isEmpty()) {
             lines.add(Messages.text("WentBack.access", String.join(", ", access)));

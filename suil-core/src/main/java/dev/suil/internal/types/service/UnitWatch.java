@@ -1,0 +1,58 @@
+package dev.suil.internal.types.service;
+
+import dev.suil.internal.host.Section;
+import dev.suil.internal.state.StateFolder;
+import dev.suil.internal.support.text.Bundled;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.resource.Sh;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Asks a host which units have crashed since its apply began. The host answers when each process that has started since
+ * then has reached the given age.
+ *
+ * @param units by their full names
+ * @param daemons those of them that must not end, not even with status 0
+ * @param excused the parts that had failed before the apply
+ */
+public record UnitWatch(Set<String> units, Set<String> daemons, Set<String> excused, Duration age) {
+
+    /** @param part the unit itself, or the one of its parts that has crashed */
+    public record Crash(String unit, String part, List<String> log) {
+
+        /** The unit's name in a handler. */
+        public String service() {
+            return unit.replaceFirst("\\.service$", "");
+        }
+    }
+
+    public Section section() {
+        return new Section(
+                Messages.text("UnitWatch.section"),
+                StateFolder.paths() + "age=" + age.toMillis()
+                        + " suil_daemons=" + Sh.quote(String.join(" ", daemons))
+                        + " suil_excused=" + Sh.quote(String.join(" ", excused))
+                        + "\nset -- " + Sh.words(List.copyOf(units)) + "\n"
+                        + UnitHealth.JUDGE + SystemdScripts.WATCH + Bundled.script(UnitWatch.class, "apply-watch.sh"));
+    }
+
+    public List<Crash> parse(String output) {
+        List<Crash> crashes = new ArrayList<>();
+        for (String block : output.split("(?m)^crashed ", -1)) {
+            String[] names = block.lines().findFirst().orElse("").split(" ", -1);
+            if (names.length == 2 && units.contains(names[0])) {
+                crashes.add(new Crash(
+                        names[0],
+                        names[1],
+                        block.lines()
+                                .filter(line -> line.startsWith("log "))
+                                .map(line -> line.substring("log ".length()))
+                                .toList()));
+            }
+        }
+        return crashes;
+    }
+}

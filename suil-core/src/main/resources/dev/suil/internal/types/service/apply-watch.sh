@@ -1,0 +1,10 @@
+# Watches the units in the arguments for $age milliseconds. Needs unit-watch.sh and state-paths.sh. See UnitWatch.
+# shellcheck disable=SC2154,SC2034
+# shellcheck shell=sh
+[ -d /run/systemd/system ] || exit 0
+# The lock was written when the apply began.
+suil_since=$(date -r "$locks/lock" +%s.%6N) || exit 1
+suil_watch "$age" "$@" | while read -r owner part; do
+  printf 'crashed %s %s\n' "$owner" "$part"
+  suil_reason "$part" | cut -c 1-1000 | sed 's/^/log /'
+done

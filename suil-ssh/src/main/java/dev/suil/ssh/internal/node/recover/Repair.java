@@ -1,0 +1,153 @@
+package dev.suil.ssh.internal.node.recover;
+
+import dev.suil.internal.plan.AffectedModules;
+import dev.suil.internal.plan.Desired;
+import dev.suil.internal.state.prune.ChangeStatus;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.service.UnitWatch;
+import dev.suil.plan.HandlerRef;
+import dev.suil.plan.ModulePlan;
+import dev.suil.plan.PlannedHandler;
+import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.node.NodeFailure;
+import dev.suil.ssh.internal.node.apply.ApplyFailure;
+import dev.suil.ssh.internal.node.apply.ApplyResult;
+import dev.suil.ssh.internal.node.apply.HandlerUnits;
+import dev.suil.ssh.internal.node.apply.OperationRunner;
+import dev.suil.ssh.internal.node.apply.ServiceWatch;
+import dev.suil.ssh.internal.node.journal.Journal;
+import dev.suil.ssh.internal.node.once.NodeSteps;
+import dev.suil.ssh.internal.node.plan.CheckedPlan;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps the services of a host working after its apply has failed. Use each instance only once. */
+final class Repair {
+
+    private final ServiceWatch watch;
+    private final OperationRunner runner;
+    private final Journal journal;
+    private final HandlerUnits units;
+    private final Blame blame;
+    private final GoingBack goingBack;
+    private final EarlierChecks checks;
+    private final ApplyFailure stopped;
+
+    private final Set<PlannedHandler> judged = new HashSet<>();
+
+    /** The cause, with all that was done about it so far. */
+    private NodeFailure failure;
+
+    Repair(ServiceWatch watch, NodeSteps steps, ApplyResult applied, ApplyFailure stopped) {
+        CheckedPlan plan = watch.plan();
+        this.watch = watch;
+        this.runner = watch.runner();
+        this.journal = runner.journal();
+        this.units = watch.units();
+        this.blame = new Blame(journal, units, plan.found().node(), steps.open());
+        this.goingBack = new GoingBack(
+                watch.session(), plan, runner, blame, plan.ledgerChanges(applied.declared(), applied.desired()));
+        this.checks = new EarlierChecks(watch.session(), plan, runner, applied.declared(), stopped);
+        this.stopped = stopped;
+        this.failure = stopped.cause();
+    }
+
+    NodeFailure run() {
+        if (stopped.failedBefore() && !journal.done().isEmpty()) {
+            add(new NodeFailure(Messages.text("Recovery.failedBefore"), failure.hint()));
+        }
+        Set<String> halted = goesBack() ? goingBack.successors().keySet() : Set.of();
+        List<HandlerRef> rejecting = blame.rejecting(stopped);
+        watch.succeeded().stream()
+                .filter(handler -> rejecting.contains(handler.handler()))
+                .forEach(judged::add);
+        goingBack.after(stopped).forEach(this::add);
+        int before = journal.handlers().size();
+        try {
+            @Nullable ModulePlan part = stopped.unfinished();
+            if (part != null) {
+                runHandlers(part, halted);
+            }
+            judgeServices();
+        } catch (NodeFailure | TransportException e) {
+            return failure.and(NodeFailure.of(e));
+        }
+        String ran = journal.handlers().stream()
+                .skip(before)
+                .filter(run ->
+                        run.status() == ChangeStatus.DONE && run.handler().isDue(journal.done()))
+                .map(run -> run.handler().handler().name())
+                .collect(Collectors.joining(", "));
+        return ran.isEmpty()
+                ? failure
+                : failure.and(new NodeFailure(Messages.text("Recovery.handlersRan", ran), failure.hint()));
+    }
+
+    private void runHandlers(ModulePlan part, Set<String> halted) throws NodeFailure, TransportException {
+        List<HandlerRef> withheld = part.due(journal.done()).stream()
+                .filter(handler -> blame.isStillDue(handler) && blame.isIncomplete(handler, part))
+                .map(PlannedHandler::handler)
+                .toList();
+        if (!withheld.isEmpty()) {
+            add(goingBack.insteadOf(withheld, part, failure.hint()));
+        }
+        // Each handler waits for the one before, because going back can make it unnecessary.
+        for (PlannedHandler handler : part.due(journal.done())) {
+            if (!units.serves(handler.handler())) {
+                judgeServices();
+            }
+            if (blame.isStillDue(handler)
+                    && !withheld.contains(handler.handler())
+                    && !blame.waitsFor(handler, withheld)
+                    && units.units(handler.handler()).noneMatch(unit -> halted.contains(unit + ".service"))) {
+                runner.run(part, handler, units).ifPresent(next -> goBack(ApplyFailure.ofHandler(next, handler, part)));
+            }
+        }
+    }
+
+    /** Judges the services that run with changes of this apply, as a successful apply would have at its end. */
+    private void judgeServices() throws NodeFailure, TransportException {
+        if (runner.channel().isLost()
+                || runner.channel().pending() > 0
+                || watch.session().isInterrupted()) {
+            return;
+        }
+        for (UnitWatch.Crash crash : watch.after(unjudged().toList())) {
+            // Going back for an earlier crash may have repaired this one too.
+            if (unjudged()
+                    .flatMap(handler -> units.startedBy(handler.handler()))
+                    .anyMatch(crash.service()::equals)) {
+                watch.failure(List.of(crash), null).ifPresent(this::goBack);
+            }
+        }
+        for (Desired module : goesBack() ? units.desired() : List.<Desired>of()) {
+            List<String> serving =
+                    unjudged().map(handler -> handler.handler().module()).toList();
+            if (module.touched() && AffectedModules.of(blame.node(), serving).contains(module.module())) {
+                checks.failure(module).ifPresent(cause -> goBack(ApplyFailure.ofCheck(cause, module.module())));
+            }
+        }
+        judged.addAll(watch.succeeded());
+    }
+
+    private Stream<PlannedHandler> unjudged() {
+        return watch.succeeded().stream().filter(handler -> !judged.contains(handler) && handler.isDue(journal.done()));
+    }
+
+    private void goBack(ApplyFailure next) {
+        add(next.cause());
+        goingBack.after(next).forEach(this::add);
+    }
+
+    private void add(NodeFailure next) {
+        failure = failure.and(next);
+    }
+
+    private boolean goesBack() {
+        return watch.plan().found().deployment().goesBack();
+    }
+}

@@ -1,0 +1,46 @@
+package dev.suil.ssh.internal.node.journal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.suil.internal.state.prune.ChangeStatus;
+import dev.suil.internal.types.file.FileResource;
+import dev.suil.plan.ModulePlan;
+import dev.suil.plan.NodePlan;
+import dev.suil.plan.PlannedResource;
+import dev.suil.resource.DeclaredResource;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class JournalTest {
+
+    @ParameterizedTest
+    @CsvSource({
+        "PLANNED, DONE",
+        "PLANNED, RESTORED",
+        "SKIPPED, SENT",
+        "SENT DONE, PLANNED",
+        "SENT DONE RESTORED, DONE",
+        "SENT FAILED PLANNED SENT FAILED, DONE"
+    })
+    void impossibleChangeOfStatusIsRefused(String history, ChangeStatus next) {
+        PlannedResource change = new PlannedResource(
+                new DeclaredResource(FileResource.absent("/srv/old"), List.of(), null),
+                List.of(),
+                List.of(),
+                null,
+                List.of(),
+                false,
+                Set.of());
+        Journal journal = new Journal();
+        journal.planned(
+                new NodePlan(List.of(new ModulePlan("m", List.of(change), List.of())), Set.of(), List.of(), List.of()));
+        Stream.of(history.split(" ")).forEach(status -> journal.set(change.id(), ChangeStatus.valueOf(status)));
+
+        assertThatThrownBy(() -> journal.set(change.id(), next)).hasMessageContaining("file /srv/old cannot go from");
+        assertThat(history).endsWith(journal.entry(change.id()).status().name());
+    }
+}
