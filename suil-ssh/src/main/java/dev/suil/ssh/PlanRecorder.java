@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** Records the events of a dry run as a plan. Passes every event on to another listener. */
 public final class PlanRecorder implements RunListener {
 
-    private static final String WARNING = Messages.text("RunEngine.warning", "");
+    
 
     private final Path workspace;
     private final RunSettings settings;
@@ -55,8 +55,8 @@ public final class PlanRecorder implements RunListener {
             complete = !e.result().interrupted() && !e.result().nodes().containsValue(NodeResult.NOT_REACHED);
         } else if (event instanceof RunEvent.RunResolved e) {
             directory = e.directory();
-        } else if (event instanceof RunEvent.Notice e && e.message().startsWith(WARNING)) {
-            warnings.add((e.node() == null ? "" : e.node() + ": ") + e.message().substring(WARNING.length()));
+        } else if (event instanceof RunEvent.Notice e && e.severity() == NoticeCode.Severity.WARNING) {
+            warnings.add((e.node() == null ? "" : e.node() + ": ") + e.text());
         } else if (event instanceof RunEvent.CommandPlanned e) {
             keep(e.node(), e);
         } else if (event instanceof RunEvent.RiskPlanned e) {

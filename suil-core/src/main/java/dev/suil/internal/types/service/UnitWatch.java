@@ -29,14 +29,13 @@ public record UnitWatch(Set<String> units, Set<String> daemons, Set<String> excu
         }
     }
 
-    public Section section() {
-        return new Section(
-                Messages.text("UnitWatch.section"),
+    public String script() {
+return 
                 StateFolder.paths() + "age=" + age.toMillis()
                         + " suil_daemons=" + Sh.quote(String.join(" ", daemons))
                         + " suil_excused=" + Sh.quote(String.join(" ", excused))
                         + "\nset -- " + Sh.words(List.copyOf(units)) + "\n"
-                        + UnitHealth.JUDGE + SystemdScripts.WATCH + Bundled.script(UnitWatch.class, "apply-watch.sh"));
+                        + UnitHealth.JUDGE + SystemdScripts.WATCH + Bundled.script(UnitWatch.class, "apply-watch.sh");
     }
 
     public List<Crash> parse(String output) {

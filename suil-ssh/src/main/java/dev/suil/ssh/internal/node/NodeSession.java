@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.node;
 
+import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.remote.ApplyChannel;
@@ -16,8 +17,7 @@ public record NodeSession(
         context.listener().on(event);
     }
 
-    public void notice(String message) {
-        report(new RunEvent.Notice(name, message));
+    public void notice(NoticeCode code, String message) { report(new RunEvent.Notice(name, message, code));
     }
 
     public boolean isInterrupted() {
@@ -26,6 +26,6 @@ public record NodeSession(
 
     /** Takes the host's lock. */
     public ApplyChannel lock() throws NodeFailure, TransportException {
-        return HostLock.take(link, context.source().operator(), context.interruption(), this::notice);
+        return HostLock.take(link, context.source().operator(), context.interruption(), text -> notice(NoticeCode.WAITING, text));
     }
 }

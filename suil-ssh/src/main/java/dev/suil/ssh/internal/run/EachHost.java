@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.run;
 
+import dev.suil.ssh.NoticeCode;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.SuilException;
@@ -163,7 +164,7 @@ public final class EachHost {
                     .toList();
             if (!drop.isEmpty() && !settings.dryRun()) {
                 try (ApplyChannel channel = HostLock.take(
-                        link, operator, interruption, text -> listener.on(new RunEvent.Notice(host, text)))) {
+                        link, operator, interruption, text -> listener.on(new RunEvent.Notice(host, text, NoticeCode.WAITING)))) {
                     channel.forget(drop);
                 }
             }
@@ -225,7 +226,7 @@ public final class EachHost {
         @Nullable NodeFailure failure = null;
         try (link) {
             link.open(inputs.deployment(node));
-            link.notice().ifPresent(text -> listener.on(safe.all(new RunEvent.Notice(node.name(), text))));
+            link.notice().ifPresent(text -> listener.on(safe.all(new RunEvent.Notice(node.name(), text, NoticeCode.BOOTSTRAP_LOGIN))));
             visit.host(node.name(), link, safe);
         } catch (NodeFailure | TransportException | ApplyRefusedException | RuntimeException | Error e) {
             failure = NodeFailure.of(e);

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.run;
 
+import dev.suil.ssh.NoticeCode;
 import dev.suil.Node;
 import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.support.text.Messages;
@@ -128,7 +129,7 @@ final class NodeRun {
         NodeLink link = session.link();
         try (link) {
             result = context.applies() ? lockedInWorkspace() : stages();
-            prepared.build().notice(result, session.reader().known()).ifPresent(session::notice);
+            prepared.build().notice(result, session.reader().known()).ifPresent(text -> session.notice(NoticeCode.OTHER, text));
             complete = result != NodeResult.INTERRUPTED;
             result = complete ? record.withWaitingRemovals(result) : result;
         } catch (NodeFailure | TransportException | ApplyRefusedException | IOException | RuntimeException | Error e) {
@@ -144,7 +145,7 @@ final class NodeRun {
             result = NodeResult.FAILED;
         }
         if (failure != null && record.isAfterPending()) {
-            session.notice(Messages.text("NodeRun.afterPending", node.phase()));
+            session.notice(NoticeCode.PENDING, Messages.text("NodeRun.afterPending", node.phase()));
         }
         session.report(new RunEvent.NodeEnded(
                 node.name(),

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.run;
 
+import dev.suil.ssh.NoticeCode;
 import dev.suil.CancelledException;
 import dev.suil.Directory;
 import dev.suil.Node;
@@ -151,7 +152,7 @@ public final class RunEngine {
 
     private void probe(RunContext context, List<Node> unknown, Preparation prepared) {
         listener.on(new RunEvent.Notice(
-                null, Messages.text("RunEngine.readingOs", unknown.size(), unknown.size() == 1 ? " node" : " nodes")));
+                null, Messages.text("RunEngine.readingOs", unknown.size(), unknown.size() == 1 ? " node" : " nodes"), NoticeCode.OTHER));
         prepared.probe(context, unknown);
     }
 
@@ -160,7 +161,7 @@ public final class RunEngine {
         directory
                 .warnings()
                 .forEach(
-                        warning -> listener.on(new RunEvent.Notice(null, Messages.text("RunEngine.warning", warning))));
+                        warning -> listener.on(new RunEvent.Notice(null, warning.toString(), NoticeCode.WORKSPACE)));
         try (@Nullable RunFolder folder = context.applies() ? folder() : null) {
             begin(log, folder);
             try (CommandHosts commandHosts = new CommandHosts(context)) {
@@ -232,13 +233,13 @@ public final class RunEngine {
         try {
             log.end(interruption.asked(), checkout.commit().orElse(null));
         } catch (IOException e) {
-            listener.on(new RunEvent.Notice(null, Messages.text("RunEngine.cannotRecordEnd", e.getMessage())));
+            listener.on(new RunEvent.Notice(null, Messages.text("RunEngine.cannotRecordEnd", e.getMessage()), NoticeCode.NOT_RECORDED));
         }
         if (settings.keep() > 0 && !factsOnly && !settings.dryRun()) {
             try {
                 Pruning.prune(state, settings.keep());
             } catch (IOException e) {
-                listener.on(new RunEvent.Notice(null, Messages.text("RunEngine.cannotPrune", e.getMessage())));
+                listener.on(new RunEvent.Notice(null, Messages.text("RunEngine.cannotPrune", e.getMessage()), NoticeCode.NOT_RECORDED));
             }
         }
     }

@@ -1,5 +1,7 @@
 package dev.suil.ssh.internal.node.apply;
 
+import dev.suil.ssh.internal.node.NodeSession;
+import dev.suil.ssh.NoticeCode;
 import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.ModulePlan;
@@ -78,15 +80,12 @@ final class AfterApply {
         return ApplyFailure.ofResources(cause, changedBack(), false, null);
     }
 
-    Stream<String> notices() {
-        return Stream.concat(
-                passed.stream()
-                        .filter(id -> !givenUp.contains(id))
-                        .map(id -> Messages.text("NodeApply.optionalStillDiffers", id)),
-                texts.stream().map(text -> Messages.text("NodeApply.newlyNeeded", text)));
-    }
+    void report(NodeSession session) {
+passed.stream().filter(id -> !givenUp.contains(id)).forEach(id -> session.notice(NoticeCode.OPTIONAL_FAILED, Messages.text("NodeApply.optionalStillDiffers", id)));
+texts.forEach(text -> session.notice(NoticeCode.NEWLY_NEEDED, Messages.text("NodeApply.newlyNeeded", text)));
+}
 
-    /** The plan of the next round. */
+/** The plan of the next round. */
     NodePlan next() {
         return left.without(passed);
     }

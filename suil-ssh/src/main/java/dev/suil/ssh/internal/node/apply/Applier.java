@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.node.apply;
 
+import dev.suil.ssh.NoticeCode;
 import dev.suil.SuilException;
 import dev.suil.internal.plan.BuiltInHandlers;
 import dev.suil.internal.plan.Desired;
@@ -113,7 +114,7 @@ final class Applier {
             PlannedResource start = second.start().resource();
             if (!secondStarts.contains(start.id()) && isDown(start)) {
                 secondStarts.add(start.id());
-                session.notice(Messages.text(
+                session.notice(NoticeCode.RETRY, Messages.text(
                         "Applier.secondStart", second.service(), second.repair().id()));
                 failure.resources().forEach(id -> journal.set(id, ChangeStatus.PLANNED));
                 Optional.ofNullable(failure.handler()).ifPresent(journal::postponed);
@@ -295,7 +296,7 @@ final class Applier {
                 && !session.isInterrupted()
                 && runner.confirmation().isTooEarly(runner.channel())) {
             postponed.add(module);
-            session.notice(Messages.text("Applier.rebootWaits"));
+            session.notice(NoticeCode.PENDING, Messages.text("Applier.rebootWaits"));
         } else {
             rebootAndCheck(module);
         }

@@ -149,7 +149,7 @@ public final class NodeApply {
             if (!check.changedBack().isEmpty()) {
                 return failed(check.failure(), check.remaining());
             }
-            check.notices().forEach(session::notice);
+            check.report(session);
             due = sendable(check.next());
             wanted = checked;
         }

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.node.apply;
 
+import dev.suil.ssh.NoticeCode;
 import dev.suil.Node;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.NodeRecord;
@@ -93,7 +94,7 @@ final class OperationLog {
                 failed(task, outcome.status(), output).getMessage(),
                 Long.toString(seconds),
                 Integer.toString(task.retries().times()));
-        context.listener().on(new RunEvent.Notice(node, message));
+        context.listener().on(new RunEvent.Notice(node, message, NoticeCode.RETRY));
         return context.pause(seconds, channel);
     }
 

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.node.apply;
 
+import dev.suil.ssh.NoticeCode;
 import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.state.prune.HostJournal;
 import dev.suil.internal.state.prune.LedgerChange;
@@ -205,10 +206,10 @@ public final class OperationRunner implements AutoCloseable {
 
     private void succeeded(Task task, Outcome outcome) {
         String output = log.ended(task, outcome);
-        Undo.setAside(output).forEach(text -> session.notice(Messages.text("RunEngine.warning", text)));
+        Undo.setAside(output).forEach(text -> session.notice(NoticeCode.SET_ASIDE, text));
         List<String> errors = Undo.loggedErrors(output);
         if (task.changes().isEmpty() && !errors.isEmpty()) {
-            session.notice(
+            session.notice(NoticeCode.NOT_IN_FORCE, 
                     Messages.text("OperationRunner.loggedErrors", task.summary(), String.join("\n  | ", errors)));
         }
         if (task.request().entries().last()) {
@@ -221,7 +222,7 @@ public final class OperationRunner implements AutoCloseable {
         move(task, ChangeStatus.SENT, ChangeStatus.FAILED);
         NodeFailure failure = log.failed(task, outcome.status(), log.ended(task, outcome));
         if (task.optional()) {
-            session.notice(Messages.text("Applier.optionalFailed", failure.getMessage()));
+            session.notice(NoticeCode.OPTIONAL_FAILED, Messages.text("Applier.optionalFailed", failure.getMessage()));
         }
         return task.optional() ? Optional.empty() : Optional.of(failure);
     }

@@ -1,5 +1,7 @@
 package dev.suil.ssh.internal.node.apply;
 
+import dev.suil.internal.host.Section;
+import dev.suil.ssh.NoticeCode;
 import dev.suil.internal.host.Answer;
 import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.state.undo.Undo;
@@ -95,11 +97,11 @@ public record ServiceWatch(NodeSession session, CheckedPlan plan, OperationRunne
         UnitWatch watch = new UnitWatch(watched, daemons, excused, age);
         Answer answer = runner.channel()
                 .read(
-                        List.of(watch.section()),
+                        List.of(new Section(Messages.text("ServiceWatch.section"), watch.script())),
                         session.context().settings().timeout().plus(age))
                 .get(0);
         if (answer.status() != 0) {
-            session.notice(Messages.text("ServiceWatch.unwatched", String.join(", ", watched)));
+            session.notice(NoticeCode.NOT_CHECKED, Messages.text("ServiceWatch.unwatched", String.join(", ", watched)));
         }
         return watch.parse(answer.text());
     }

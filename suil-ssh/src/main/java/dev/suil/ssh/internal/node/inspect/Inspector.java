@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.node.inspect;
 
+import dev.suil.ssh.NoticeCode;
 import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.SuilException;
@@ -75,11 +76,11 @@ public final class Inspector {
         if (!probe.os().equals(listed.os())) { // the run began with the warnings for the stored OS
             ModuleSupport.of(declared.node(), probe.os(), touched)
                     .warnings()
-                    .forEach(warning -> session.notice(Messages.text("RunEngine.warning", warning)));
+                    .forEach(warning -> session.notice(NoticeCode.WORKSPACE, warning.toString()));
         }
         Facts facts = timeline.step(Step.FACTS, () -> session.reader().facts(asked(declared.desired())));
         if (session.link().elevation().sudo()) { // with 'connector: local', sudo may only have started suil itself
-            SudoLog.warning(facts).ifPresent(session::notice);
+            SudoLog.warning(facts).ifPresent(text -> session.notice(NoticeCode.SESSION_RECORDED, text));
         }
         return new Inspection(declared, deployment, prepared.build(), modules, scope(), changedCode(touched, probe));
     }
@@ -130,18 +131,18 @@ public final class Inspector {
 
     /** Reports what the user must know of the probe, and fills in a missing state from the local records. */
     private Probe accepted(Node node, Probe read) throws NodeFailure {
-        session.link().notice().ifPresent(session::notice);
+        session.link().notice().ifPresent(text -> session.notice(NoticeCode.BOOTSTRAP_LOGIN, text));
         Probe probe = read.format() == Probe.NO_STATE
                 ? read.withRecorded(RecordedMemory.of(context.source().state(), node.name()))
                 : read;
         if (probe.damage() != null) {
-            session.notice(probe.damage());
+            session.notice(NoticeCode.STATE_DAMAGED, probe.damage());
         }
         if (!context.factsOnly()) {
             SuilException.throwIfAny(probe.machine().changes(node));
         }
         if (probe.undone() != null) {
-            session.notice(Messages.text(
+            session.notice(NoticeCode.APPLY_UNDONE, Messages.text(
                     "NodeRun.lastApplyUndone",
                     probe.undone().replaceFirst("\n", ", except:\n").replace("\n", "\n  ")));
         }

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.node.once;
 
+import dev.suil.ssh.NoticeCode;
 import dev.suil.Node;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.state.memory.HostSteps;
@@ -91,13 +92,13 @@ public final class NodeSteps {
             if (!jobs.isEmpty() && !isEarlier(context, job.runner(), item.node())) {
                 job = new Job(item, job.runner(), CompletableFuture.completedFuture(false));
             }
-            notice(context, item, Messages.text("OncePeers.waiting", job.runner(), item.id()));
+            notice(context, item, NoticeCode.WAITING, Messages.text("OncePeers.waiting", job.runner(), item.id()));
         }
         if (job.succeeded().join()) {
             recorded(Mark.KNOWN, item);
             steps = item.irreversible() ? steps.with(Mark.OPEN, item) : steps;
             if (!context.applies() && !job.runner().isEmpty()) {
-                notice(context, item, Messages.text("NodeSteps.elsewhere", item.id(), job.runner()));
+                notice(context, item, NoticeCode.RUN_ELSEWHERE, Messages.text("NodeSteps.elsewhere", item.id(), job.runner()));
             }
             return false;
         }
@@ -105,7 +106,7 @@ public final class NodeSteps {
         if (!item.declared().optional()) {
             throw new NodeFailure(message, Messages.text("NodeSteps.notDoneHint", job.runner()));
         }
-        notice(context, item, Messages.text("Applier.optionalFailed", message));
+        notice(context, item, NoticeCode.OPTIONAL_FAILED, Messages.text("Applier.optionalFailed", message));
         return false;
     }
 
@@ -115,8 +116,8 @@ public final class NodeSteps {
         return names.indexOf(node) < names.indexOf(other);
     }
 
-    private static void notice(RunContext context, StepItem item, String message) {
-        context.listener().on(new RunEvent.Notice(item.node(), message));
+    private static void notice(RunContext context, StepItem item, NoticeCode code, String message) {
+        context.listener().on(new RunEvent.Notice(item.node(), message, code));
     }
 
     private void recorded(Mark mark, StepItem item) {

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.node.once;
 
+import dev.suil.ssh.NoticeCode;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.SuilException;
@@ -154,7 +155,7 @@ final class OncePeers {
             return false;
         }
         context.listener()
-                .on(new RunEvent.Notice(item.node(), Messages.text("OncePeers.waiting", runner.name(), item.id())));
+                .on(new RunEvent.Notice(item.node(), Messages.text("OncePeers.waiting", runner.name(), item.id()), NoticeCode.WAITING));
         Duration limit = context.settings().timeout();
         long begin = System.nanoTime();
         NodeLink link = context.links().create();

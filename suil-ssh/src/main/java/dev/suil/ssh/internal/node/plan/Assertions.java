@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.node.plan;
 
+import dev.suil.ssh.NoticeCode;
 import dev.suil.internal.plan.AffectedModules;
 import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.plan.Remarks.Verdict;
@@ -183,17 +184,17 @@ public final class Assertions {
     }
 
     private void warn(Verdict verdict) {
-        if (!verdict.obstacles().isEmpty()) {
-            session.notice(
-                    waiting.contains(verdict.module())
-                            ? Messages.text(
-                                    "Assertions.pending",
-                                    verdict.declared().resource().id())
-                            : Messages.text("Assertions.warning", text(verdict)));
-        }
-    }
+        if (verdict.obstacles().isEmpty()) {
+return;
+}
+if (waiting.contains(verdict.module())) {
+session.notice(NoticeCode.PENDING, Messages.text("Assertions.pending", verdict.declared().resource().id()));
+} else {
+session.notice(NoticeCode.NOT_IN_FORCE, text(verdict));
+}
+}
 
-    public static String text(Verdict verdict) {
+public static String text(Verdict verdict) {
         return Messages.text(
                 "Assertions.notInForce",
                 verdict.module(),

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.node.plan;
 
+import dev.suil.ssh.NoticeCode;
 import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.DeploymentReader;
@@ -52,7 +53,7 @@ public record Consent(NodeSession session, Inspection found, NodePlanner.Result 
         if (session.context().applies()) {
             throw new NodeFailure(message, Messages.text("Consent.unchanged", hint));
         }
-        session.notice(Messages.text("Consent.dryRun", hint));
+        session.notice(NoticeCode.NEEDS_REVIEW, Messages.text("Consent.dryRun", hint));
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.node.plan;
 
+import dev.suil.ssh.NoticeCode;
 import dev.suil.Node;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.SkippedInput;
@@ -52,6 +53,6 @@ final class NewlyReadFiles {
         if (context.applies()) {
             throw new NodeFailure(message, Messages.text("NewlyReadFiles.hint"));
         }
-        context.listener().on(new RunEvent.Notice(node.name(), Messages.text("NewlyReadFiles.dryRun", message)));
+        context.listener().on(new RunEvent.Notice(node.name(), Messages.text("NewlyReadFiles.dryRun", message), NoticeCode.NEEDS_REVIEW));
     }
 }

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.node.plan;
 
+import dev.suil.ssh.NoticeCode;
 import dev.suil.Node;
 import dev.suil.data.Origin;
 import dev.suil.internal.plan.AffectedModules;
@@ -91,11 +92,11 @@ public final class PlanReporter {
         result.leftovers()
                 .foreign()
                 .forEach((workspace, count) ->
-                        notice(node, Messages.text("PlanReporter.otherWorkspace", workspace, count)));
+                        notice(node, NoticeCode.OTHER_WORKSPACE, Messages.text("PlanReporter.otherWorkspace", workspace, count)));
         found.changedCode().stream()
                 .sorted()
-                .forEach(module -> notice(node, Messages.text("PlanReporter.codeChanged", module)));
-        plan.warnings().forEach(warning -> notice(node, Messages.text("Applier.optionalFailed", warning)));
+                .forEach(module -> notice(node, NoticeCode.CODE_CHANGED, Messages.text("PlanReporter.codeChanged", module)));
+        plan.warnings().forEach(warning -> notice(node, NoticeCode.OPTIONAL_FAILED, Messages.text("Applier.optionalFailed", warning)));
         List<NodeRecord.Planned> planned = new ArrayList<>();
         plans.getOrDefault(RemovalOrder.FIRST, List.of())
                 .forEach(part -> report(node.name(), part, plan.certain(), planned));
@@ -112,7 +113,7 @@ public final class PlanReporter {
         plans.getOrDefault(RemovalOrder.LAST, List.of())
                 .forEach(part -> report(node.name(), part, plan.certain(), planned));
         for (HandlerRef handler : plan.forgotten()) {
-            notice(node, Messages.text("PlanReporter.undeclaredHandler", handler, handler.module()));
+            notice(node, NoticeCode.HANDLER_DROPPED, Messages.text("PlanReporter.undeclaredHandler", handler, handler.module()));
         }
         notChecked(node, result.desired(), result.due());
         run.after(node).filter(command -> changes || afterPending).ifPresent(command -> report(node, "after", command));
@@ -136,7 +137,7 @@ public final class PlanReporter {
             if (!context.declarer().isTouched(module.module())
                     && affected.contains(module.module())
                     && !module.resources().isEmpty()) {
-                notice(node, Messages.text("PlanReporter.notChecked", module.module()));
+                notice(node, NoticeCode.NOT_CHECKED, Messages.text("PlanReporter.notChecked", module.module()));
             }
         }
     }
@@ -181,12 +182,12 @@ public final class PlanReporter {
         context.listener()
                 .on(
                         context.settings().handlersLater()
-                                ? new RunEvent.Notice(node, Messages.text("PlanReporter.staysPending", handler))
+                                ? new RunEvent.Notice(node, Messages.text("PlanReporter.staysPending", handler), NoticeCode.PENDING)
                                 : new RunEvent.HandlerPlanned(node, handler.module(), handler.name(), undecided));
     }
 
-    private void notice(Node node, String message) {
-        context.listener().on(new RunEvent.Notice(node.name(), message));
+    private void notice(Node node, NoticeCode code, String message) {
+        context.listener().on(new RunEvent.Notice(node.name(), message, code));
     }
 
     /** @param hadSecret whether the content on the node may contain a secret that is no longer declared */

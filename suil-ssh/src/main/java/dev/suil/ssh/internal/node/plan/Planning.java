@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.node.plan;
 
+import dev.suil.ssh.NoticeCode;
 import dev.suil.SuilException;
 import dev.suil.internal.check.UpgradeWarnings;
 import dev.suil.internal.host.SimulatedHost;
@@ -94,14 +95,14 @@ public final class Planning {
         if (firstFormat || !work.isEmpty()) {
             UpgradeWarnings.of(
                             context.declarer().touched(found.node()), planned.desired(), planned.facts(), firstFormat)
-                    .forEach(warning -> session.notice(warning.toString()));
+                    .forEach(warning -> session.notice(NoticeCode.WORKSPACE, warning.toString()));
         }
-        HostObstacles.warnings(planned.desired(), planned.facts()).forEach(session::notice);
-        work.notes().forEach(session::notice);
+        HostObstacles.warnings(planned.desired(), planned.facts()).forEach(text -> session.notice(NoticeCode.NOT_IN_FORCE, text));
+        work.notes().forEach(text -> session.notice(NoticeCode.MAY_FAIL, text));
         context.settings().pruneAnyway().stream()
                 .filter(pattern -> work.leftovers().stream()
                         .noneMatch(leftover -> PlanReporter.shown(leftover).matches(pattern)))
-                .forEach(pattern -> session.notice(Messages.text("Planning.overrulesNothing", pattern)));
+                .forEach(pattern -> session.notice(NoticeCode.WORKSPACE, Messages.text("Planning.overrulesNothing", pattern)));
     }
 
     private void refuse(Inspection found, NodePlanner.Result planned, NodePlan work) throws NodeFailure {

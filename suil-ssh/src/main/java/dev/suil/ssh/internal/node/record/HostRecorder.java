@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.node.record;
 
+import dev.suil.ssh.NoticeCode;
 import dev.suil.Node;
 import dev.suil.internal.json.RunJson;
 import dev.suil.internal.module.LoadedModule;
@@ -199,7 +200,7 @@ public final class HostRecorder {
         Facts facts = session.reader().known();
         Leftovers leftovers = plan.planned().leftovers();
         Map<Holding, String> skipped = leftovers.skipped(journal.done(), facts);
-        skipped.forEach((holding, why) -> session.notice(Messages.text("HostRecorder.skipped", holding.name(), why)));
+        skipped.forEach((holding, why) -> session.notice(NoticeCode.NOT_PRUNED, Messages.text("HostRecorder.skipped", holding.name(), why)));
         return plan.bookkeeper(applied.declared())
                 .succeeded(applied.desired(), facts, leftovers, journal.effects(), skipped.keySet());
     }
