@@ -73,3 +73,24 @@ supervisor:                           # starts slowly, and waits 50 seconds afte
   content: "[inet_http_server]\nport = 127.0.0.1:PORT"
   bad: "[inet_http_server]\nport = 127.0.0.1:22"
   reason: already listening
+dovecot:                              # a master with many processes
+  package: dovecot-imapd
+  file: /etc/dovecot/local.conf
+  content: "service imap-login {\n inet_listener imap {\n  port = PORT\n }\n}"
+  bad: protcols = imap
+  reason: Unknown setting
+  client: curl -svm 2 imap://127.0.0.1:$port 2>&1 | grep 'Dovecot.* ready'
+mosquitto:                            # notifies systemd, with Restart=on-failure
+  package: mosquitto, mosquitto-clients
+  file: /etc/mosquitto/conf.d/own.conf
+  content: "listener PORT\nallow_anonymous true"
+  bad: listner 1
+  reason: Unknown configuration variable
+  client: mosquitto_pub -p $port -t a -m b
+xinetd:                               # an init script, whose daemon ignores a bad setting. Only a check can tell
+  file: /etc/xinetd.conf
+  content: "service own\n{\n type = UNLISTED\n port = PORT\n socket_type = stream\n wait = no\n user = nobody\n server = /bin/uname\n}"
+  bad: "defaults\n{\n log_type = FILE /missing/log\n}\nservice own\n{\n prot = 1\n}"
+  reason: Must specify a server
+  check: ss -ltnp | grep xinetd
+  client: socat -u TCP:127.0.0.1:$port - | grep Linux

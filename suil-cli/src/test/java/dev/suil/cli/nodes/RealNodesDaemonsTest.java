@@ -1,5 +1,6 @@
 package dev.suil.cli.nodes;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import dev.suil.cli.SuilCommand;
 import dev.suil.resource.Sh;
 import dev.suil.testing.Needs;
@@ -23,7 +24,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 @Tag(Subject.FAILURES)
 @Needs(hosts = "web-01", packages = """
         apache2 bind9-dnsutils cups-daemon curl dnsmasq fail2ban haproxy memcached nginx postfix postgresql redis-server
-        socat supervisor webfs""")
+        socat supervisor webfs dovecot-imapd mosquitto mosquitto-clients xinetd""")
 final class RealNodesDaemonsTest {
 
     private static final String HOST = "web-01.example.com";
@@ -36,7 +37,9 @@ final class RealNodesDaemonsTest {
               - {service: %4$s, running: yes, enabled: yes}
             """;
 
-    private final RealNodes nodes = RealNodes.of(HOST);
+    private static final String CHECK = "  - run_handlers: yes\n  - {wait_for: port, command: '%s', timeout: 3}\n";
+
+private final RealNodes nodes = RealNodes.of(HOST);
     private final SoftAssertions softly = new SoftAssertions();
 
     @TempDir
@@ -70,8 +73,7 @@ final class RealNodesDaemonsTest {
                         MODULE.formatted(
                                 daemon.getOrDefault("package", name),
                                 daemon.get("file"),
-                                daemon.getOrDefault("verb", "restart"),
-                                name));
+                                daemon.getOrDefault("verb", "restart"), name) + (daemon.containsKey("check") ? CHECK.formatted(daemon.get("check")) : ""));
 
         apply("first apply", good(7001), "none", 0, 7001);
         apply("good change", good(7002), "none", 0, 7002);
