@@ -3,6 +3,7 @@ package dev.suil.internal.types.compose;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.CommandCheck;
 import dev.suil.internal.types.base.CommandChecks;
 import dev.suil.internal.types.base.FileKey;
@@ -16,9 +17,12 @@ import dev.suil.resource.Change;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Plan;
+import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
 
 /** The unit that starts an application once at boot, and its script. */
 record ComposeBoot(ComposeProject project) {
@@ -50,7 +54,8 @@ record ComposeBoot(ComposeProject project) {
             CommandChecks.holds(Messages.text("Needs.installed", "podman-compose"), "command -v podman-compose");
 
     Set<Fact<?, ?>> reads() {
-        Set<Fact<?, ?>> reads = Parts.reads(List.of(control(), unit(), service()));
+        Set<Fact<?, ?>> reads = Parts.reads(List.of(control(project.control()), unit(project.control()), service()));
+        reads.add(place());
         reads.add(PODMAN_COMPOSE);
         return reads;
     }
@@ -58,9 +63,10 @@ record ComposeBoot(ComposeProject project) {
     /** @param changing whether the application changes. Until it does, it keeps the script of an earlier release */
     Plan plan(Facts facts, boolean force, boolean changing) {
         boolean released = !force && hasReleasedScript(facts);
+        String path = facts.has(place()) ? facts.get(place()).path() : project.control();
         Plan plan = new Parts(facts, force)
-                .add("", released && !changing ? Plan.nothing() : control().plan(facts, force))
-                .add("", unit())
+                .add("", released && !changing ? Plan.nothing() : control(path, facts, force))
+                .add("", unit(path))
                 .add("", service())
                 .plan();
         Change change = released && changing
@@ -86,15 +92,40 @@ record ComposeBoot(ComposeProject project) {
                 && Bytes.of(script.substring(first.length())).sha256().equals(RELEASED);
     }
 
-    private FileResource control() {
-        ComposeProject any = new ComposeProject(project.name(), project.folder(), "");
-        String script = any.controlFunctions() + Bundled.script(ComposeBoot.class, "compose-control.sh");
-        return FileResource.of(project.control(), Bytes.of(script), Attributes.ANY);
+    private Fact<String, ComposeControls.Control> place() {
+        return new Fact<>(ComposeControls.INSTANCE, project.name());
     }
 
-    private FileResource unit() {
+    private Plan control(String path, Facts facts, boolean force) {
+        if (path.equals(project.control())) {
+            return control(path).plan(facts, force);
+        }
+        ComposeControls.Control wanted =
+                new ComposeControls.Control(Check.parent(path), script(path).sha256());
+        if (wanted.equals(facts.get(place())) && !force) {
+            return Plan.nothing();
+        }
+        Plan write = control(path).plan(facts.with(FilesSource.predict(path, FileState.ABSENT)), force);
+        return new Plan(write.changes(), write.operations(), Map.of(place(), wanted));
+    }
+
+    private FileResource control(String path) {
+        return FileResource.of(path, script(path), Attributes.ANY);
+    }
+
+    /** A unit does not get suil's environment, so its script names the folder. For the usual one, that is the released text. */
+    Bytes script(String path) {
+        ComposeProject any = new ComposeProject(project.name(), project.folder(), "");
+        String script = any.controlFunctions() + Bundled.script(ComposeBoot.class, "compose-control.sh");
+        String state = "state=" + Sh.quote(Check.parent(Check.parent(path))) + "/$name\n";
+        return Bytes.of(script.replaceFirst("(?m)^state=.*\n.*\n", Matcher.quoteReplacement(state))
+                .replace("${SUIL_NODE_STATE:-/var/lib/suil}", "/var/lib/suil")
+                .replace("\"kept /var/lib/suil/rejected\"", "'kept /var/lib/suil/rejected'"));
+    }
+
+    private FileResource unit(String control) {
         return FileResource.of(
-                project.unitFile(), Bytes.of(UNIT.formatted(project.name(), project.control())), Attributes.ANY);
+                project.unitFile(), Bytes.of(UNIT.formatted(project.name(), Sh.quote(control))), Attributes.ANY);
     }
 
     private SystemdServiceResource service() {

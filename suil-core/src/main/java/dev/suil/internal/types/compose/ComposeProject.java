@@ -51,7 +51,7 @@ record ComposeProject(String name, String folder, String engine) {
         return "/etc/systemd/system/" + unit();
     }
 
-    /** The script that the unit runs. */
+    /** The script that the unit runs, unless {@link ComposeControls} finds another place. */
     String control() {
         return "/var/lib/suil/compose/" + name + "/control";
     }

@@ -44,8 +44,8 @@ suil_keep_rejected() (
   [ -n "${rejected:-}" ] || exit 0
   umask 077
   [ -n "$(find "$1/compose.yaml" -perm -004 2>/dev/null)" ] || exit 0
-  mkdir -p "/var/lib/suil/rejected$1" && cp "$1/compose.yaml" "/var/lib/suil/rejected$1/" &&
-    echo 'kept /var/lib/suil/rejected'
+  mkdir -p "${SUIL_NODE_STATE:-/var/lib/suil}/rejected$1" && cp "$1/compose.yaml" "${SUIL_NODE_STATE:-/var/lib/suil}/rejected$1/" &&
+    echo "kept ${SUIL_NODE_STATE:-/var/lib/suil}/rejected"
 )
 # Gives each image name the ID that it has in the lines of standard input.
 suil_tag() { while read -r image id; do "$engine" tag "$id" "$image" || return 1; done; }

@@ -6,9 +6,11 @@
 #   unfinished  exists while the containers may differ from applied/. It lists the secrets and parts that have changed
 #   data        the volumes and host paths to which the containers could ever write
 #   secrets     the files that suil wrote for secrets
+# An application that an older suil put into /var/lib/suil stays there. ComposeBoot fixes the folder in its script.
 # shellcheck disable=SC2154 # set earlier: $name, $engine
 # shellcheck shell=sh
-state=/var/lib/suil/compose/$name
+state=${SUIL_NODE_STATE:-/var/lib/suil}/compose/$name
+[ -d "$state" ] || [ ! -d "/var/lib/suil/compose/$name" ] || state=/var/lib/suil/compose/$name
 suil_has() { command -v "$1" >/dev/null 2>&1; }
 suil_has_systemd() { [ -d /run/systemd/system ]; }
 # An application stays with its engine, which has its volumes.

@@ -8,6 +8,7 @@ import dev.suil.internal.types.compose.ComposeState.Service;
 import dev.suil.internal.types.network.PlannedPorts;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Resource;
+import dev.suil.testing.Sample;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -106,6 +107,8 @@ final class ComposeCases implements TypeCases {
             return ComposeInputs.Found.NOTHING;
         } else if (fact.source() instanceof ComposePrograms) {
             return ComposeLimit.Program.OTHER;
+        } else if (fact.source() instanceof ComposeControls) {
+            return new ComposeControls.Control("/var/lib/suil/compose/" + fact.key(), "");
         }
         return fact.source() instanceof ComposeStates ? ComposeState.NONE : null;
     }
@@ -114,6 +117,9 @@ final class ComposeCases implements TypeCases {
     public @Nullable Arbitrary<?> states(Fact<?, ?> fact) {
         if (fact.source() instanceof PlannedPorts) {
             return Arbitraries.just(true);
+        } else if (fact.source() instanceof ComposeControls) {
+            return Arbitraries.of("/var/lib/suil", "/srv/state")
+                    .map(state -> new ComposeControls.Control(state + "/compose/" + fact.key(), ""));
         }
         if (fact.source() instanceof ComposeInputs) {
             return Arbitraries.of(ComposeInputs.Found.NOTHING, EDITED);

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Finds changed files of an application in real shells. */
@@ -97,5 +98,15 @@ final class ComposeInputsOnNodeTest {
         Path file = folder.resolve(path);
         Files.createDirectories(Objects.requireNonNull(file.getParent()));
         Files.writeString(file, text);
+    }
+
+    @Test
+    void stateFolderFollowsTheEnvironment() throws IOException {
+        List<String> names = List.of("moved");
+        ProcessBuilder shell = new ProcessBuilder("sh", "-c", ComposeControls.INSTANCE.script(names));
+        shell.environment().put("SUIL_NODE_STATE", folder.toString());
+
+        assertThat(ComposeControls.INSTANCE.parse(shell.start().getInputStream().readAllBytes(), names))
+                .containsEntry("moved", new ComposeControls.Control(folder + "/compose/moved", ""));
     }
 }
