@@ -57,6 +57,7 @@ steps:
         format: tar.gz
         strip: 1
         owner: www-data
+        remove_old: yes
       - archive: /srv/types/archive/checked
         url: file:///srv/types/archive/checked.tar.gz
         checksum: sha256:e959b2da82f82c3855fd7d193296551a8d6c07bd81de0ce7eb5b664bbe19a895

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>{@code
  * Claim.thing("queue", name, Removal.script("""
- *         exists() { queuectl show "$1"; }
+ *         exists() { queuectl ping || return 69; queuectl show "$1"; }
  *         remove() { queuectl delete "$1"; }
  *         """, name))
  * }</pre>
@@ -56,6 +56,9 @@ public record Removal(String kind, List<String> arguments, boolean access, boole
     /**
      * POSIX sh code that defines two functions, which run as root. {@code exists} changes nothing, and succeeds if the
      * thing is there. {@code remove} runs with {@code set -e}, and only if the thing was missing before suil's change.
+     *
+     * <p>If {@code exists} cannot tell, as when a server is down, it returns a status of 64 or more. The thing then
+     * counts neither as suil's creation nor as gone.
      *
      * @param arguments the arguments of each function
      */

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Finds templates that were written for suil 0.1, which kept the newline after a tag. A tag is reported only if two
+ * Finds tags that join two lines, because the newline after a tag is removed. suil 0.1 kept it. A tag is reported only if two
  * lines are now joined, not if an empty line is gone.
  */
 public final class JoinedLines {
@@ -20,6 +20,9 @@ public final class JoinedLines {
     private static final Pattern LITERAL_BLOCK = Pattern.compile("([ -]*)\\w+: +\\|[-+0-9]* *(#.*)?");
     private static final Pattern TAG = Pattern.compile("\\{%.*?%}|\\{#.*?#}");
     private static final Pattern CLOSING = Pattern.compile("\\{%-? *end(if|for) *%}$|#}$");
+
+    private static final Pattern VERBATIM = Pattern.compile("\\{%[-+]? *(end)?(verbatim|raw)\\b");
+    private static final Pattern KEEPS_NEWLINES = Pattern.compile("(?i)#jinja2:.*trim_blocks *: *false");
 
     private JoinedLines() {}
 
@@ -29,7 +32,13 @@ public final class JoinedLines {
      * @param yaml whether the file is YAML, in which only literal blocks have lines
      */
     public static Optional<Problem> find(String file, String text, boolean yaml) {
-        if (!text.contains("%}") && !text.contains("#}")) {
+        return find(file, text, yaml, false);
+    }
+
+    /** @param jinja whether the module has Jinja's meaning. A minus in a tag then joins lines on purpose */
+    public static Optional<Problem> find(String file, String text, boolean yaml, boolean jinja) {
+        if (!text.contains("%}") && !text.contains("#}")
+                || jinja && KEEPS_NEWLINES.matcher(text).lookingAt()) {
             return Optional.empty();
         }
         List<String> lines = yaml ? literalBlocks(text) : text.lines().toList();
@@ -37,10 +46,10 @@ public final class JoinedLines {
         boolean verbatim = false;
         for (int i = 0; i + 1 < lines.size(); i++) {
             String line = lines.get(i);
-            if (line.contains("verbatim") && line.contains("{%")) {
-                verbatim = !line.contains("endverbatim");
+            for (Matcher tag = VERBATIM.matcher(line); tag.find(); ) {
+                verbatim = tag.group(1) == null;
             }
-            if (!verbatim && joins(i == 0 ? "" : lines.get(i - 1), line, lines.get(i + 1))) {
+            if (!verbatim && joins(i == 0 || jinja ? "" : lines.get(i - 1), line, lines.get(i + 1))) {
                 found.add(i + 1);
             }
         }
@@ -52,12 +61,15 @@ public final class JoinedLines {
         return Optional.of(Problem.of(
                         ProblemCode.MODULE_UPGRADE,
                         new Origin(file, first, lines.get(first - 1).length() - 1),
-                        Messages.text("JoinedLines.joined", numbers))
+                        jinja
+                                ? Messages.text("JoinedLines.joinedJinja", numbers)
+                                : Messages.text("JoinedLines.joined", numbers))
                 .withHint(Messages.text("JoinedLines.joinedHint")));
     }
 
     private static boolean joins(String previous, String line, String next) {
-        boolean dropsNewline = line.endsWith("%}") && !line.endsWith("-%}") || line.endsWith("#}");
+        boolean dropsNewline = line.endsWith("%}") && !line.endsWith("-%}")
+                || line.endsWith("#}") && !line.endsWith("-#}") && !line.endsWith("+#}");
         if (!dropsNewline || next.isBlank() || trimsBefore(next)) {
             return false;
         } else if (TAG.matcher(line).replaceAll("").isBlank()) {

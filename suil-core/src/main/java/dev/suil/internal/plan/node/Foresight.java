@@ -13,6 +13,7 @@ import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.command.WaitForResource;
 import dev.suil.internal.types.service.SystemdUnitName;
 import dev.suil.internal.types.service.SystemdUnits;
+import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedHandler;
@@ -42,6 +43,7 @@ public final class Foresight {
     private final NodePlan due;
     private final List<Desired> desired;
     private final boolean systemd;
+    private final String family;
     private final List<Problem> problems = new ArrayList<>();
     private final Set<String> notes = new LinkedHashSet<>();
 
@@ -50,9 +52,12 @@ public final class Foresight {
 
     /** Whether one of them, such as a package or a command, can install anything. */
     private boolean installs;
+    /** Whether a module's own handler has run so far. */
+    private boolean runsScripts;
 
     Foresight(NodePlan due, List<Desired> desired, Probe probe) {
         this.due = due;
+        this.family = probe.os().family();
         this.desired = desired;
         this.systemd = "systemd".equals(probe.host().get("init"));
     }
@@ -79,9 +84,13 @@ public final class Foresight {
     NodePlan into(NodePlan plan, List<NodePlan.Leftover> leftovers, Facts facts) {
         problems.addAll(plan.problems());
         installs = !plan.problems().isEmpty();
-        for (ModulePlan module : due.modules()) {
+        notes.addAll(IgnoredNames.warnings(desired, family));
+        for (int part = 0; part < due.modules().size(); part++) {
+            ModulePlan module = due.modules().get(part);
             module.resources().forEach(resource -> check(resource, facts));
-            module.handlers().forEach(handler -> check(handler, facts));
+            for (PlannedHandler handler : module.handlers()) {
+                check(handler, part, facts);
+            }
         }
         return new NodePlan(
                 PlanEdits.each(plan, resource -> withRisks(resource, facts)),
@@ -131,24 +140,49 @@ public final class Foresight {
         }
     }
 
-    private void check(PlannedHandler handler, Facts facts) {
+    private void check(PlannedHandler handler, int part, Facts facts) {
         unit(handler)
                 .filter(unit -> facts.get(SystemdUnits.of(unit)).load().equals("not-found"))
-                .filter(unit -> earlier.stream()
-                        .noneMatch(claim -> claim.name().endsWith("/" + unit.replaceFirst("@[^.]*", "@"))))
                 .ifPresent(unit -> due.resources().stream()
                         .filter(resource -> handler.notifiedBy().contains(resource.id()))
                         .findFirst()
-                        .ifPresent(cause -> report(
-                                "handler " + handler.handler().name(),
-                                Messages.text("Foresight.noUnit", unit),
-                                cause,
-                                cause.undecided() || earlier.stream().anyMatch(Foresight::mayBringUnit))));
-        installs |= Desired.handler(desired, handler.handler()).isPresent();
+                        .ifPresent(cause -> check(handler.handler(), cause, new MissingUnit(unit, due, part, facts))));
+        runsScripts |= Desired.handler(desired, handler.handler()).isPresent();
+        installs |= runsScripts;
+    }
+
+    private void check(HandlerRef handler, PlannedResource cause, MissingUnit unit) {
+        if (unit.comesInTime()) {
+            return;
+        }
+        String step = "handler " + handler.name();
+        Optional<String> later = unit.laterModule();
+        if (later.isPresent()) {
+            String fix = later.get().equals(handler.module())
+                    ? Messages.text("Foresight.laterItem", unit.name())
+                    : Messages.text("Foresight.laterModule", unit.name(), later.get(), handler.name());
+            if (unit.isSurelyLate()
+                    && !runsScripts
+                    && !cause.undecided()
+                    && !cause.declared().optional()) {
+                problems.add(Problem.of(
+                        ProblemCode.MODULE_RESOURCE, cause.place(), Messages.text("Planner.wouldFail", step, fix)));
+            } else {
+                notes.add(Messages.text("Foresight.mayBeLate", step, fix));
+            }
+        } else if (!unit.followsPackages()
+                && desired.stream().noneMatch(module -> module.reads().contains(SystemdUnits.of(unit.name())))) {
+            // A resource that declares the unit has its own check.
+            report(
+                    step,
+                    Messages.text("Foresight.noUnit", unit.name()),
+                    cause,
+                    cause.undecided() || earlier.stream().anyMatch(Foresight::mayBringUnit));
+        }
     }
 
     /** Enabling a unit creates its aliases. */
-    private static boolean mayBringUnit(Claim claim) {
+    static boolean mayBringUnit(Claim claim) {
         return claim.backup() == Backup.Copy.UNIT
                 || UNIT_SOURCE.matcher(claim.name()).find();
     }
@@ -162,7 +196,7 @@ public final class Foresight {
         }
     }
 
-    /** The unit of a built-in handler, unless a resource declares it: that one has its own check. */
+    /** The unit of a built-in handler. */
     private Optional<String> unit(PlannedHandler handler) {
         if (!systemd
                 || handler.notifiedBy().isEmpty()
@@ -171,8 +205,6 @@ public final class Foresight {
         }
         return Optional.ofNullable(BuiltInHandlers.service(handler.handler().name()))
                 .filter(name -> name.matches("[\\w.:-]{1,120}(@\\w[\\w.:-]{0,120})?"))
-                .map(SystemdUnitName::full)
-                .filter(unit ->
-                        desired.stream().noneMatch(module -> module.reads().contains(SystemdUnits.of(unit))));
+                .map(SystemdUnitName::full);
     }
 }

@@ -1,6 +1,7 @@
 package dev.suil.internal.plan.node;
 
 import dev.suil.internal.plan.Desired;
+import dev.suil.internal.plan.OldArchiveFiles;
 import dev.suil.internal.plan.OpenConditions;
 import dev.suil.internal.plan.Planner;
 import dev.suil.internal.plan.Remarks;
@@ -10,13 +11,14 @@ import dev.suil.internal.state.prune.Bookkeeper;
 import dev.suil.internal.state.prune.Ledger;
 import dev.suil.internal.state.prune.Leftover;
 import dev.suil.internal.state.prune.Leftovers;
-import dev.suil.internal.types.packages.AptTrials;
+import dev.suil.internal.types.packages.AptForecast;
 import dev.suil.plan.NodePlan;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactException;
 import dev.suil.resource.Facts;
 import dev.suil.resource.ResourceId;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -102,10 +104,10 @@ public final class NodePlanner {
         Foresight foresight = new Foresight(due, desired, declared.probe());
         Set<Fact<?, ?>> questions = Remarks.riskReads(desired, due);
         questions.addAll(foresight.reads(first));
-        Set<Fact<?, ?>> trials = AptTrials.reads(due);
-        questions.addAll(trials);
-        Facts facts = questions.isEmpty() ? first : host.facts(questions);
-        if (trials.stream().anyMatch(trial -> AptTrials.changesPlan(trial, facts))
+        AptForecast apt = new AptForecast(due, first);
+        questions.addAll(apt.reads());
+        Facts facts = questions.isEmpty() ? first : apt.shared(host.facts(questions));
+        if (apt.changesPlan(facts)
                 || !questions.isEmpty()
                         && desired.stream()
                                 .anyMatch(
@@ -113,8 +115,12 @@ public final class NodePlanner {
             plan = Planner.plan(wanted, facts, declared.probe().pending(), new OpenConditions());
         }
         Set<String> secrets = declared.probe().memory().secrets();
-        NodePlan whole = foresight.into(
-                plan, listed.stream().map(leftover -> leftover.shown(secrets)).toList(), facts);
+        List<NodePlan.Leftover> rows = new ArrayList<>();
+        listed.forEach(leftover -> rows.add(leftover.shown(secrets)));
+        // Which files are old after a new archive is known only when it is unpacked.
+        rows.addAll(
+                OldArchiveFiles.rows(desired, facts, archive -> !due.certain().contains(archive)));
+        NodePlan whole = foresight.into(plan, rows, facts);
         List<Problem> narrowed = plan.isEmpty()
                 ? List.of()
                 : new Narrowed(scope.directory(), scope.declarer())

@@ -4,6 +4,7 @@ import dev.suil.internal.plan.Desired;
 import dev.suil.internal.state.prune.LedgerChange.Before;
 import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.internal.types.removal.Removable;
+import dev.suil.internal.types.removal.ScriptedThing;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactException;
 import dev.suil.resource.Facts;
@@ -206,7 +207,10 @@ public final class Bookkeeper {
     /** Only what matches the data counts as left by suil: an optional resource may have failed. */
     private String left(Claims.Tracked claim, @Nullable Before was, String earlier, Facts facts, Facts own) {
         Removable thing = thing(claim);
-        if (thing.acceptsOthers() && was == null) {
+        if (thing instanceof ScriptedThing) {
+            return ScriptedThing.storedBackup(
+                    claim.removal(), claim.item().declared().resource().footprint());
+        } else if (thing.acceptsOthers() && was == null) {
             return earlier;
         }
         boolean untouched = thing.acceptsOthers() && was != null && was.note().equals(earlier);

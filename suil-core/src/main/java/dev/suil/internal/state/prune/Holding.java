@@ -1,5 +1,7 @@
 package dev.suil.internal.state.prune;
 
+import dev.suil.internal.types.removal.Removable;
+import dev.suil.resource.NodeContext;
 import dev.suil.resource.Removal;
 import java.util.List;
 
@@ -10,7 +12,7 @@ import java.util.List;
  * @param resource the id of the resource that claimed it
  * @param name how plans show it
  * @param notifies the handlers of that resource, as written
- * @param found the note from before suil's first change, if it was {@link Beginning#CHANGED}
+ * @param found the note from before suil's first change, if it was {@link Beginning#CHANGED}; else how its absence showed
  * @param left what suil left, in the words of the thing's own code
  * @param others other workspaces that have declared it too
  * @param doubt why it is only listed, whatever the run; empty for no reason
@@ -47,6 +49,10 @@ public record Holding(
         /** suil found it as it was declared. */
         FOUND,
         UNKNOWN
+    }
+
+    Removable asLeftover(NodeContext host) {
+        return Removables.of(removal, host).asLeftover(beginning == Beginning.CREATED ? found : "", left);
     }
 
     Holding begun(Beginning how, String note) {

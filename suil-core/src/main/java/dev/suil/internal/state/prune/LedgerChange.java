@@ -21,13 +21,13 @@ import java.util.stream.Stream;
 public record LedgerChange(Ledger added, Set<String> ended, Map<String, Before> before, Map<Fact<?, ?>, Object> after) {
     public static final LedgerChange NONE = new LedgerChange(Ledger.EMPTY, Set.of(), Map.of(), Map.of());
 
-    /** @param note empty unless the thing existed */
+    /** @param note the thing's {@link Removable#note}, or its {@link Removable#absence} */
     public record Before(Holding.Beginning how, String note) {
         static Before of(Removable thing, Facts facts) {
             try {
                 return thing.note(facts)
                         .map(note -> new Before(Holding.Beginning.CHANGED, note))
-                        .orElse(new Before(Holding.Beginning.CREATED, ""));
+                        .orElseGet(() -> new Before(Holding.Beginning.CREATED, thing.absence(facts)));
             } catch (PlanException | FactException e) {
                 return new Before(Holding.Beginning.UNKNOWN, "");
             }

@@ -3,6 +3,7 @@ package dev.suil.internal.state.prune;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.state.prune.LedgerChange.Before;
 import dev.suil.internal.types.file.FileRemoval;
+import dev.suil.internal.types.removal.ScriptedThing;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactException;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Works out what each change of a plan means for the ledger. */
@@ -51,6 +53,15 @@ public final class LedgerChanges {
             more.addAll(reads);
         });
         return more;
+    }
+
+    /** Those {@link #reads} that any earlier change can affect. They are read again just before the resource's change. */
+    public Set<Fact<?, ?>> readsAtItsTurn(PlannedResource resource) {
+        return tracked(resource).stream()
+                .map(bookkeeper::thing)
+                .filter(ScriptedThing.class::isInstance)
+                .flatMap(thing -> thing.reads().stream())
+                .collect(Collectors.toSet());
     }
 
     /** Whether only the host knows what the change writes. It must then be read before anything else can touch it. */

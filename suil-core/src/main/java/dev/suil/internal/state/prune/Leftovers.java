@@ -86,7 +86,7 @@ public final class Leftovers {
                 || holding.doubt().equals(Holding.ONCE) && claims.declares(holding.resource())) {
             return;
         }
-        Removable thing = Removables.of(holding.removal(), run.host());
+        Removable thing = holding.asLeftover(run.host());
         Claims.Cover cover = claims.cover(holding, thing);
         boolean onlyAnId = holding.applied().node().isEmpty();
         if (cover == Claims.Cover.CLEARED || onlyAnId && claims.declares(holding.resource())) {

@@ -3,6 +3,7 @@ package dev.suil.internal.state.prune;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
+import dev.suil.internal.types.removal.ScriptedThing;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Facts;
 import dev.suil.resource.PlanException;
@@ -61,7 +62,9 @@ record Verdicts(Circumstances run, Doubts doubts, Map<String, ResourceId> needed
         Optional<String> doubt = obstacle.or(() -> doubts.of(candidate));
         if (holding.beginning() == Holding.Beginning.FOUND
                 || holding.beginning() == Holding.Beginning.CHANGED && note.equals(past.found())) {
-            String found = Messages.text("Leftovers.asFound");
+            String found = thing instanceof ScriptedThing && holding.beginning() == Holding.Beginning.CHANGED
+                    ? Messages.text("Leftovers.changeStays")
+                    : Messages.text("Leftovers.asFound");
             if (doubt.isPresent() || thing.staysListed() || holding.removal().access()) {
                 return kept(candidate, access, doubt.orElse(found), false);
             }

@@ -4,6 +4,7 @@ import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
+import dev.suil.resource.Operation;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceType;
 import java.util.List;
@@ -41,6 +42,11 @@ public interface BuiltInResource extends Resource {
 
     static Set<String> usesOf(Resource resource) {
         return resource instanceof BuiltInResource own ? own.uses() : Set.of();
+    }
+
+    /** Whether one of its operations runs as root even if the item has {@code as}. */
+    default boolean needsRoot(Operation operation) {
+        return false;
     }
 
     /** The resource whose work it does, if it only adapts another one; otherwise itself. */

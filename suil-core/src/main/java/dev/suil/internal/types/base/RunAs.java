@@ -76,9 +76,14 @@ public record RunAs(Resource resource, String user) implements BuiltInResource {
         Map<Fact<?, ?>, Object> predicted = new HashMap<>();
         plan.predicted().forEach((fact, answer) -> predicted.put(asked(fact), answer));
         List<Operation> operations = plan.operations().stream()
-                .map(operation -> operation.user() == null ? operation.as(user) : operation)
+                .map(operation -> operation.user() == null && !needsRoot(operation) ? operation.as(user) : operation)
                 .toList();
         return new Plan(plan.changes(), operations, predicted, plan.unforeseen(), plan.risks());
+    }
+
+    @Override
+    public boolean needsRoot(Operation operation) {
+        return adapted() instanceof BuiltInResource own && own.needsRoot(operation);
     }
 
     @Override

@@ -1,7 +1,15 @@
 package dev.suil.internal.types.edit;
 
 import dev.suil.internal.types.base.FileEdit;
+import dev.suil.internal.types.base.FileKey;
+import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.TextLines;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
 import dev.suil.resource.Resource;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** One line of a text file. */
@@ -21,5 +29,14 @@ public record LineResource(EditedFile file, FileEdit edit) implements EditResour
     @Override
     public Resource in(EditedFile file) {
         return new LineResource(file, edit);
+    }
+
+    @Override
+    public List<String> warnings(Facts facts) {
+        Fact<FileKey, FileState> fact = FilesSource.content(file.path(), null);
+        Bytes content = facts.has(fact) ? facts.get(fact).content() : null;
+        return content != null && edit instanceof LineEdit line
+                ? LineMatches.warnings(line, TextLines.of(content))
+                : List.of();
     }
 }

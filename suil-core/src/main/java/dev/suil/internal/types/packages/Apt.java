@@ -82,7 +82,8 @@ enum Apt implements PackageManager {
                     facts -> !PackageStatus.NEWEST.equals(facts.get(newest).candidate())
                             || known.isPresent() && !facts.get(known.get()),
                     Messages.text("Apt.updateFailed"),
-                    Needs.filesBelow("/etc/")));
+                    Needs.filesBelow("/etc/"),
+                    AptUpdateErrors::explanation));
         }
         return needs;
     }

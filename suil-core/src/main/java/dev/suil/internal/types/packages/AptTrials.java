@@ -4,7 +4,6 @@ import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AnswerReader;
 import dev.suil.internal.types.base.Needs;
-import dev.suil.plan.NodePlan;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
@@ -15,13 +14,11 @@ import dev.suil.resource.Resource;
 import dev.suil.resource.Sh;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * What apt would do to install new packages, by its simulation. If that fails with the host's index, a new index is
@@ -43,8 +40,9 @@ public final class AptTrials implements FactSource<AptTrials.Key, AptTrials.Outc
      * @param words the names, with their versions if they have any
      * @param latest whether installed packages are upgraded
      * @param options the options for apt, as one shell word; may be empty
+     * @param earlier the words of the transactions that run before it
      */
-    public record Key(List<String> words, boolean latest, String options) {
+    public record Key(List<String> words, boolean latest, String options, List<String> earlier) {
         @Override
         public String toString() {
             return String.join(" ", words);
@@ -55,8 +53,15 @@ public final class AptTrials implements FactSource<AptTrials.Key, AptTrials.Outc
      * @param missing the names that no repository has
      * @param removed the installed packages that apt would remove
      * @param causes pairs of a new package and one that it removes, with a space between them
+     * @param installed the packages that apt would install or upgrade
+     * @param unsolvable the message if apt cannot solve the request; else empty
      */
-    public record Outcome(List<String> missing, List<String> removed, List<String> causes) {}
+    public record Outcome(
+            List<String> missing,
+            List<String> removed,
+            List<String> causes,
+            List<String> installed,
+            String unsolvable) {}
 
     /** Empty unless apt installs the packages from a repository. */
     static Optional<Fact<Key, Outcome>> of(PackageResource packages) {
@@ -72,18 +77,26 @@ public final class AptTrials implements FactSource<AptTrials.Key, AptTrials.Outc
                 .toList();
         return Optional.of(new Fact<>(
                 INSTANCE,
-                new Key(words, wanted instanceof PackageState.Latest, AptScripts.aptOptions(packages.options()))));
+                new Key(
+                        words,
+                        wanted instanceof PackageState.Latest,
+                        AptScripts.aptOptions(packages.options()),
+                        List.of())));
     }
 
-    /** The repositories must have the packages. */
+    /** The repositories must have the packages, and apt must be able to install them. */
     static Need need(Fact<Key, Outcome> trial) {
         return new Need(
                 Set.of(trial),
-                facts -> facts.get(trial).missing().isEmpty(),
+                facts -> facts.get(trial).missing().isEmpty()
+                        && facts.get(trial).unsolvable().isEmpty(),
                 "",
                 changed -> false,
-                facts -> Messages.text(
-                        "AptTrials.missing", String.join(", ", facts.get(trial).missing())));
+                facts -> facts.get(trial).missing().isEmpty()
+                        ? facts.get(trial).unsolvable()
+                        : Messages.text(
+                                "AptTrials.missing",
+                                String.join(", ", facts.get(trial).missing())));
     }
 
     /** The packages that the installation removes, as far as that is known, unless an earlier change has removed them. */
@@ -107,23 +120,8 @@ public final class AptTrials implements FactSource<AptTrials.Key, AptTrials.Outc
                 .toList();
     }
 
-    /** The simulations for the installations in {@code plan}. */
-    public static Set<Fact<?, ?>> reads(NodePlan plan) {
-        return plan.resources().stream()
-                .flatMap(planned -> planned.declared().resource().needs().stream())
-                .flatMap(need -> need.reads().stream())
-                .filter(AptTrials::isTrial)
-                .collect(Collectors.toCollection(LinkedHashSet::new));
-    }
-
     public static boolean isTrial(Fact<?, ?> fact) {
         return fact.source() instanceof AptTrials;
-    }
-
-    /** Whether the simulation has found a missing package or a removal. */
-    public static boolean changesPlan(Fact<?, ?> trial, Facts facts) {
-        return facts.get(trial) instanceof Outcome outcome
-                && !(outcome.missing().isEmpty() && outcome.removed().isEmpty());
     }
 
     /** Whether only a change of the repositories can meet {@code need}. */
@@ -154,7 +152,8 @@ public final class AptTrials implements FactSource<AptTrials.Key, AptTrials.Outc
     public String script(List<Key> keys) {
         StringBuilder script = new StringBuilder(AptIndex.read() + Bundled.script(AptTrials.class, "apt-trials.sh"));
         for (Key key : keys) {
-            script.append("suil_trial " + key.latest() + " ''" + key.options() + " " + Sh.words(key.words()) + "\n");
+            script.append("suil_trial " + key.latest() + " ''" + key.options() + " "
+                    + Sh.quote(String.join(" ", key.earlier())) + " " + Sh.words(key.words()) + "\n");
         }
         return script.toString();
     }
@@ -166,17 +165,23 @@ public final class AptTrials implements FactSource<AptTrials.Key, AptTrials.Outc
         for (Key key : keys) {
             List<String> lines = new ArrayList<>();
             for (String line = answer.next(); !line.equals("end"); line = answer.next()) {
-                if (!line.matches("(missing|removes|cause) .+")) {
+                if (!line.matches("(missing|removes|cause|installs|unmet) .+")) {
                     throw answer.wrong();
                 }
                 lines.add(line);
             }
+            List<String> removed = PackageNeeds.marked("removes ", lines);
+            String unmet = String.join("; ", PackageNeeds.marked("unmet ", lines));
             outcomes.put(
                     key,
                     new Outcome(
                             PackageNeeds.marked("missing ", lines),
-                            PackageNeeds.marked("removes ", lines),
-                            PackageNeeds.marked("cause ", lines)));
+                            removed,
+                            PackageNeeds.marked("cause ", lines).stream()
+                                    .filter(pair -> removed.contains(pair.substring(pair.indexOf(' ') + 1)))
+                                    .toList(),
+                            PackageNeeds.marked("installs ", lines),
+                            unmet.isEmpty() ? "" : Messages.text("AptTrials.unsolvable", key, unmet)));
         }
         answer.end();
         return outcomes;

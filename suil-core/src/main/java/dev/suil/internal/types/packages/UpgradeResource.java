@@ -58,7 +58,8 @@ record UpgradeResource(PackageManager manager, IndexFields index, boolean autore
                 manager instanceof ListedPackages listed
                         ? Messages.text("UpgradeResource.cannotAsk", listed.query())
                         : Messages.text("UpgradeResource.cannotList"),
-                Needs.filesBelow("/etc/")));
+                Needs.filesBelow("/etc/"),
+                AptUpdateErrors::explanation));
     }
 
     @Override

@@ -25,6 +25,16 @@ public interface Removable {
      */
     Optional<String> note(Facts facts);
 
+    /** What the host is to remember of a thing without a {@link #note}, just before suil creates it. */
+    default String absence(Facts facts) {
+        return "";
+    }
+
+    /** The thing with what the host remembers from {@link #absence} and {@link #left}. */
+    default Removable asLeftover(String absence, String left) {
+        return this;
+    }
+
     /** Whether a leftover is still there. It may throw like {@link #note}. */
     default boolean exists(Facts facts) {
         return note(facts).isPresent();

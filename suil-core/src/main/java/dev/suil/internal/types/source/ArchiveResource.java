@@ -4,6 +4,7 @@ import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.DigestedIfSet;
 import dev.suil.internal.types.base.Fetched;
 import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.FileState;
@@ -12,6 +13,7 @@ import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.FolderScripts;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.Trees;
+import dev.suil.internal.types.file.DirectoryPurge;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.file.GivenContent;
 import dev.suil.resource.Bytes;
@@ -49,6 +51,8 @@ import org.jspecify.annotations.Nullable;
  * @param checksum an algorithm and hex digits: {@code sha256:...}. If it is empty, an archive on the node is compared
  *     with the one that was unpacked, and any other URL is downloaded once
  * @param attributes the owner, group and mode of the unpacked files. Only folders and programs get execute permission
+ * @param removeOld whether the unchanged files of earlier archives are removed; null for no
+ * @param spared the paths in the directory that other resources claim; null until it is planned
  */
 public record ArchiveResource(
         String path,
@@ -56,11 +60,24 @@ public record ArchiveResource(
         @Nullable Bytes source,
         String checksum,
         Attributes attributes,
-        Unpacking unpacking)
+        Unpacking unpacking,
+        @DigestedIfSet @Nullable Boolean removeOld,
+        @DigestedIfSet @Nullable Set<String> spared)
         implements BuiltInResource {
 
     /** The file that records which archive was unpacked last. */
     static final String STAMP = Trees.STAMP;
+
+    /** An archive that keeps the files of earlier ones. */
+    public ArchiveResource(
+            String path,
+            @Nullable String url,
+            @Nullable Bytes source,
+            String checksum,
+            Attributes attributes,
+            Unpacking unpacking) {
+        this(path, url, source, checksum, attributes, unpacking, null, null);
+    }
 
     @Override
     public ResourceId id() {
@@ -69,7 +86,7 @@ public record ArchiveResource(
 
     @Override
     public Set<Fact<?, ?>> reads() {
-        Set<Fact<?, ?>> reads = new HashSet<>(Set.of(stamp(), FilesSource.attributes(path)));
+        Set<Fact<?, ?>> reads = new HashSet<>(Set.of(stamp(), old(), FilesSource.attributes(path)));
         String compared = compared();
         if (compared != null) {
             reads.add(FilesSource.digest(compared));
@@ -97,7 +114,36 @@ public record ArchiveResource(
 
     @Override
     public Resource among(Set<Fact<?, ?>> asked) {
-        return new ArchiveResource(path, url, source, checksum, attributes.in(stampPath(), asked), unpacking);
+        return new ArchiveResource(
+                path, url, source, checksum, attributes.in(stampPath(), asked), unpacking, removeOld, spared);
+    }
+
+    @Override
+    public Resource sparing(Set<String> paths) {
+        return new ArchiveResource(path, url, source, checksum, attributes, unpacking, removeOld, paths);
+    }
+
+    /** Only root can read the list of the old files. */
+    @Override
+    public boolean needsRoot(Operation operation) {
+        return operation.script().equals(OldFiles.removal(path, Set.of()).script());
+    }
+
+    public boolean removesOld() {
+        return Boolean.TRUE.equals(removeOld);
+    }
+
+    /** The unchanged files of earlier archives that no resource claims. */
+    public List<String> oldFiles(Facts facts) {
+        return facts.has(old()) ? facts.get(old()).without(declared()) : List.of();
+    }
+
+    private Set<String> declared() {
+        return spared == null ? Set.of() : spared;
+    }
+
+    private Fact<OldFiles.Key, OldFiles.Found> old() {
+        return new Fact<>(OldFiles.INSTANCE, new OldFiles.Key(path, removesOld()));
     }
 
     @Override
@@ -127,17 +173,39 @@ public record ArchiveResource(
             changes.add(new Change.Attribute("archive", unpacked(is), wanted));
         }
         changes.addAll(ofFiles().changes(is));
+        if (removesOld() && is.exists() && (!facts.get(old()).known() || !changes.isEmpty())) {
+            // Only unpacking shows which files the archive has.
+            changes.add(oldFilesGo(Messages.text("Change.unknown")));
+        }
         if (changes.isEmpty() && !force) {
-            return Plan.nothing();
+            return removesOld() ? withoutOldFiles(facts) : Plan.nothing();
         }
         Operation operation = Operation.of(
                 Messages.text(
                         "ArchiveResource.unpack", url == null ? Messages.text("ArchiveResource.unnamed") : url, path),
                 script());
+        List<Operation> operations = new ArrayList<>(List.of(source == null ? operation : operation.withInput(source)));
+        if (removesOld() && is.exists()) {
+            operations.add(OldFiles.removal(path, declared()));
+        }
+        return new Plan(changes, operations, predict(folder, text, facts));
+    }
+
+    private Plan withoutOldFiles(Facts facts) {
+        List<String> old = oldFiles(facts);
+        if (old.isEmpty()) {
+            return Plan.nothing();
+        }
+        Map<Fact<?, ?>, Object> predicted = new HashMap<>(Trees.unsettled(path, facts));
+        predicted.put(old(), OldFiles.Found.NONE);
         return new Plan(
-                changes,
-                List.of(source == null ? operation : operation.withInput(source)),
-                predict(folder, text, facts));
+                List.of(oldFilesGo(DirectoryPurge.shown(path, old))),
+                List.of(OldFiles.removal(path, declared())),
+                predicted);
+    }
+
+    private static Change oldFilesGo(String files) {
+        return new Change.Attribute("old files", files, "absent");
     }
 
     /** The string that identifies this archive in the first line of the stamp file. */
@@ -165,6 +233,9 @@ public record ArchiveResource(
         }
         FileState stamp = ofFiles().predict(Type.FILE, FileState.ABSENT, "0644").withContent(text);
         predicted.putAll(FilesSource.predict(stampPath(), stamp));
+        if (removesOld()) {
+            predicted.put(old(), OldFiles.Found.NONE);
+        }
         return predicted;
     }
 

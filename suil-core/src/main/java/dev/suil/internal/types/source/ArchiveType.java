@@ -50,7 +50,10 @@ record ArchiveType(
 
         @Description("The mode of the unpacked files. Only folders and programs get its execute permission. Default:"
                 + " as in the archive.")
-        Optional<Mode> mode)
+        Optional<Mode> mode,
+
+        @Description("Remove the unchanged files of earlier archives that this one lacks. Default: no.")
+        boolean removeOld)
         implements ResourceType {
 
     private static final List<String> FORMATS = List.of("tar", "tar.gz", "tar.xz", "tar.bz2", "tar.zst", "zip");
@@ -78,7 +81,8 @@ record ArchiveType(
         Bytes bytes = source.map(files::moduleBytes).orElse(null);
         String digest = fetched.map(Fetched::checksum).orElseGet(() -> checksum(bytes));
         Attributes attributes = new OwnerFields(owner, group).attributes(mode);
-        return List.of(new ArchiveResource(path, url.orElse(null), bytes, digest, attributes, unpacking));
+        return List.of(new ArchiveResource(
+                path, url.orElse(null), bytes, digest, attributes, unpacking, removeOld ? true : null, null));
     }
 
     private static List<String> names(String field, Optional<List<String>> names) {

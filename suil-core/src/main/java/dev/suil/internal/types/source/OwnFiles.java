@@ -10,7 +10,8 @@ import dev.suil.internal.support.text.Bundled;
  * suil's. An operation that fills a folder prints its list on descriptor 7 if {@code $suil_lists} is set.
  */
 public final class OwnFiles {
-    public static final String FUNCTIONS = Bundled.script(OwnFiles.class, "own-files.sh");
+    public static final String FUNCTIONS =
+            Bundled.script(OwnFiles.class, "own-files.sh") + Bundled.script(OwnFiles.class, "old-files.sh");
 
     private OwnFiles() {}
 }

@@ -30,12 +30,21 @@ copy_tree() {
 # Notes what the operation did in the folder. $1 is its status.
 folder_ended() {
   read_path
+  # The removal of an archive's old files follows the unpacking, whose notes cover it.
+  if [ -e "$item.marked" ] && [ ! -s "${item%.*}.wrote" ]; then return 0; fi
   list_written sure >"$item.written" || rm -f "$item.written"
   suil_flush_files "$item.written"
   [ "$1" = 0 ] && [ -e "$item.list" ] || return 0
-  store_files_list "$path" "$item.list" "$item.written"
+  if [ "$how" != unpacked ]; then
+    store_files_list "$path" "$item.list" "$item.written"
+    return 0
+  fi
+  # The operation that only removes old files writes nothing.
+  [ -s "${item%.*}.wrote" ] || return 0
+  (suil_enter "$path"; suil_mark_old "$item.list" "${item%.*}.wrote" "$item.marks") >"$item.marked" &&
+    store_files_list "$path" "$item.marked"
   # In a folder that an older suil filled, every file would look like someone else's.
-  if [ "$how" = unpacked ] && suil_is_folder "$item.was" && { [ -s "$item.list" ] || [ ! -e "$item.was/.suil-archive" ]; }; then
+  if suil_is_folder "$item.was" && { [ -s "$item.list" ] || [ ! -e "$item.was/.suil-archive" ]; }; then
     keep_replaced
   fi
 }
@@ -47,7 +56,7 @@ keep_replaced() {
     folder=$path list=$state/originals.list awk '
       BEGIN { while ((getline line <ENVIRON["list"]) > 0) declared[line] }
       { name = substr($0, length($1) + 3) }
-      FILENAME == ARGV[1] { wrote[name]; next }
+      FILENAME == ARGV[1] { if ($1 != "gone") wrote[name]; next }
       $1 != "odd" && (name in wrote) && !((ENVIRON["folder"] substr(name, 2)) in declared)' "$item.written" - >"$item.replaced"
   read -r _ first <"$item.replaced" || return 0
   aside=$state/aside/${undo##*.}.${item##*/}$path
@@ -68,6 +77,8 @@ list_written() {
   read -r how <"$item.tree"
   [ "$how:$1" != checked_out:unsure ] || how=compared
   case $how in unpacked | checked_out) cat "${item%.*}.wrote" ;; esac
+  # An archive can remove the files of earlier ones. Only those that are missing come back.
+  [ "$how" != unpacked ] || suil_dropped "$item.list" "${item%.*}.wrote" 'gone  .'
   [ "$how" != unpacked ] && { [ -e "$item.new" ] || suil_is "$item.was"; } || return 0
   only=/dev/null
   [ "$how" != compared ] || only=

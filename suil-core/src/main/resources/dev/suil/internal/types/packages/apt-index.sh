@@ -24,7 +24,8 @@ suil_fetch() {
   # Only files that have changed are then downloaded.
   cp -l /var/lib/apt/lists/*_* "$lists" 2>/dev/null
   use=$lists
-  suil_with apt-get update -o Acquire::Retries=0 -o Acquire::http::Timeout=15 \
-    -o Acquire::https::Timeout=15 -o APT::Update::Error-Mode=any >/dev/null
+  # shellcheck disable=SC2034 # apt-update-errors.sh prints it
+  fetch_log=$(suil_with apt-get update -o Acquire::Retries=0 -o Acquire::http::Timeout=15 \
+    -o Acquire::https::Timeout=15 -o APT::Update::Error-Mode=any)
   fetched=$?
 }

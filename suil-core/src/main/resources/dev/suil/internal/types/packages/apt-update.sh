@@ -6,6 +6,11 @@ suil_is_updated() {
     [ -z "$(find /etc/apt/sources.list* -newer /run/suil/apt-renewed)" ]
 }
 suil_update() {
-  suil_apt update
+  suil_apt update || {
+    # shellcheck disable=SC2154 # set earlier: $log
+    ! key=$(grep -E '^[WE]: .*(NO_PUBKEY|EXPKEYSIG|REVKEYSIG|Missing key)' "$log") ||
+      echo "$key; if the vendor has replaced its key, verify the new key and set 'key_checksum' of the 'repository' to its digest"
+    return 1
+  }
   [ ! -d /run/suil ] || : >/run/suil/apt-renewed
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.data.Origin;
 import dev.suil.problem.Problem;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,5 +47,20 @@ final class JoinedLinesTest {
         assertThat(JoinedLines.find("t", "- content: >\n" + line + line, true)).isEmpty();
         assertThat(JoinedLines.find("t", "- content: |\n" + line + "  mode: 644\n", true))
                 .isEmpty();
+    }
+
+    @Test
+    void jinjaIsReportedUnlessItAsksForTheResult() {
+        String joined = "a {% if x %}b{% endif %}\nc\n";
+
+        assertThat(JoinedLines.find("t", joined, false, true).orElseThrow().message())
+                .contains("as in Ansible");
+        assertThat(List.of(
+                        "#jinja2: trim_blocks: False\n" + joined,
+                        "{% raw %}\n" + joined + "{% endraw %}",
+                        joined.replace("endif %", "endif +%"),
+                        "a\n{%- if x %}\nb\n{% endif %}"))
+                .allSatisfy(text ->
+                        assertThat(JoinedLines.find("t", text, false, true)).isEmpty());
     }
 }

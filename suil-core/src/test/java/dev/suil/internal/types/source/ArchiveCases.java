@@ -12,6 +12,9 @@ import dev.suil.resource.Resource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import org.jspecify.annotations.Nullable;
 
 final class ArchiveCases implements TypeCases {
 
@@ -94,7 +97,24 @@ final class ArchiveCases implements TypeCases {
         return List.of(
                 archive("https://x/y.tar", "sha256:" + "0".repeat(64), Attributes.ANY),
                 archive("https://x/y.tar", "", new Attributes("ann", "33", "0750")),
-                archive("file:///srv/y.tar", "", Attributes.ANY));
+                archive("file:///srv/y.tar", "", Attributes.ANY),
+                new ArchiveResource(
+                        "/srv/x", "https://x/y.tar", null, "", Attributes.ANY, Unpacking.all("tar", 0), true, null));
+    }
+
+    @Override
+    public @Nullable Object answer(Fact<?, ?> fact) {
+        return fact.source() instanceof OldFiles ? OldFiles.Found.NONE : null;
+    }
+
+    @Override
+    public @Nullable Arbitrary<?> states(Fact<?, ?> fact) {
+        return fact.key() instanceof OldFiles.Key key
+                ? Arbitraries.of(
+                        OldFiles.Found.NONE,
+                        new OldFiles.Found(false, List.of()),
+                        new OldFiles.Found(true, List.of(key.path() + "/old")))
+                : null;
     }
 
     private static Case archive(String name, String url, String stamp, List<String> changes) {

@@ -5,6 +5,7 @@ import dev.suil.Node;
 import dev.suil.internal.json.RunJson;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.plan.Desired;
+import dev.suil.internal.plan.OldArchiveFiles;
 import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.plan.node.Narrowed;
 import dev.suil.internal.resolve.ResolvedNode;
@@ -201,6 +202,8 @@ public final class HostRecorder {
         Leftovers leftovers = plan.planned().leftovers();
         Map<Holding, String> skipped = leftovers.skipped(journal.done(), facts);
         skipped.forEach((holding, why) -> session.notice(NoticeCode.NOT_PRUNED, Messages.text("HostRecorder.skipped", holding.name(), why)));
+        OldArchiveFiles.rows(applied.desired(), facts, journal.done()::contains)
+                .forEach(row -> session.notice(NoticeCode.OTHER, row.name() + ": " + row.reason()));
         return plan.bookkeeper(applied.declared())
                 .succeeded(applied.desired(), facts, leftovers, journal.effects(), skipped.keySet());
     }

@@ -1,0 +1,60 @@
+package dev.suil.internal.types.removal;
+
+import dev.suil.internal.support.text.Bundled;
+import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.resource.Command;
+import dev.suil.resource.FactSource;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Runs the {@code exists} functions of custom types. Programs report "not there" and "cannot ask" with any status, so
+ * the answer includes the error output. That output is never shown or stored.
+ */
+final class ExistsAnswers implements FactSource<Command, ExistsAnswers.Reply> {
+
+    static final ExistsAnswers INSTANCE = new ExistsAnswers();
+
+    private ExistsAnswers() {}
+
+    record Reply(int status, String errors) {}
+
+    @Override
+    public String name() {
+        return "exists";
+    }
+
+    @Override
+    public String script(List<Command> keys) {
+        StringBuilder script = new StringBuilder(Bundled.script(ExistsAnswers.class, "exists-answer.sh"));
+        keys.forEach(key -> script.append("suil_exists ").append(key.isolated()).append('\n'));
+        return script.toString();
+    }
+
+    @Override
+    public Map<Command, Reply> parse(byte[] output, List<Command> keys) {
+        AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
+        Map<Command, Reply> replies = new LinkedHashMap<>();
+        for (Command key : keys) {
+            String[] parts = answer.next().split(" ", 2);
+            if (parts.length != 2 || !parts[0].matches("[0-9]{1,3}")) {
+                throw answer.wrong();
+            }
+            replies.put(key, new Reply(Integer.parseInt(parts[0]), parts[1].strip()));
+        }
+        answer.end();
+        return replies;
+    }
+
+    @Override
+    public boolean dependsOnAnything() {
+        return true;
+    }
+
+    @Override
+    public Object shown(Reply reply) {
+        return reply.status();
+    }
+}
