@@ -16,6 +16,7 @@ import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
@@ -106,7 +107,10 @@ record ComposeBoot(ComposeProject project) {
             return Plan.nothing();
         }
         Plan write = control(path).plan(facts.with(FilesSource.predict(path, FileState.ABSENT)), force);
-        return new Plan(write.changes(), write.operations(), Map.of(place(), wanted));
+        // Saved plans hold the summary. Like all messages, it calls the state folder by its usual name.
+        Operation moved = write.operations().get(0);
+        Operation named = Operation.of(moved.summary().replace(path, project.control()), moved.script());
+        return new Plan(write.changes(), List.of(named.withInput(script(path))), Map.of(place(), wanted));
     }
 
     private FileResource control(String path) {
