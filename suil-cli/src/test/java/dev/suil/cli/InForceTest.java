@@ -97,19 +97,23 @@ final class InForceTest {
     }
 
     @Test
-@Tag(Tier.CI)
-void damagedStateIsAWarningInEveryFormat() throws IOException {
-module("resources: [{file: HOST/conf, content: '{{ size }} {{ note }}'}]");
-run(0, "--confirm");
-Files.writeString(host.resolve("var/lib/suil/state.json"), "{");
-Path plan = folder.resolve("plan.json");
+    @Tag(Tier.CI)
+    void damagedStateIsAWarningInEveryFormat() throws IOException {
+        module("resources: [{file: HOST/conf, content: '{{ size }} {{ note }}'}]");
+        run(0, "--confirm");
+        Files.writeString(host.resolve("var/lib/suil/state.json"), "{");
+        Path plan = folder.resolve("plan.json");
 
-assertThat(run(0, "--dry-run --json --out " + plan)).contains("\"code\":\"state_damaged\",\"severity\":\"warning\"");
-assertThat(new ObjectMapper().readTree(plan.toFile()).path("warnings").toString()).contains("damaged");
-assertThat(run(0, "--dry-run --format markdown").lines()).filteredOn(line -> line.contains("damaged")).hasSize(2);
-}
+        assertThat(run(0, "--dry-run --json --out " + plan))
+                .contains("\"code\":\"state_damaged\",\"severity\":\"warning\"");
+        assertThat(new ObjectMapper().readTree(plan.toFile()).path("warnings").toString())
+                .contains("damaged");
+        assertThat(run(0, "--dry-run --format markdown").lines())
+                .filteredOn(line -> line.contains("damaged"))
+                .hasSize(2);
+    }
 
-@Test
+    @Test
     void deferredChangeIsPendingAndJudgedWithItsHandler() throws IOException {
         module(SERVICE.replace("CHECK", BY_COMMAND));
         run(0, "--confirm");

@@ -27,8 +27,6 @@ import org.jspecify.annotations.Nullable;
 /** Records the events of a dry run as a plan. Passes every event on to another listener. */
 public final class PlanRecorder implements RunListener {
 
-    
-
     private final Path workspace;
     private final RunSettings settings;
     private final RunListener inner;

@@ -70,10 +70,10 @@ public final class ProgressJson implements RunListener {
             step(e.node(), e.step(), json);
             took(e.took(), json);
         } else if (event instanceof RunEvent.Notice e) {
-json.writeStringField("node", e.node());
-json.writeStringField("message", e.message());
-json.writeStringField("code", e.code().toString());
-json.writeStringField("severity", e.severity() == NoticeCode.Severity.WARNING ? "warning" : "info");
+            json.writeStringField("node", e.node());
+            json.writeStringField("message", e.message());
+            json.writeStringField("code", e.code().toString());
+            json.writeStringField("severity", e.severity() == NoticeCode.Severity.WARNING ? "warning" : "info");
         } else if (event instanceof RunEvent.CommandEnded e) {
             json.writeStringField("node", e.node());
             json.writeNumberField("status", e.status());

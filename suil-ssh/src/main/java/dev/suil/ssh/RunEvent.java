@@ -1,10 +1,10 @@
 package dev.suil.ssh;
 
-import dev.suil.internal.support.text.Messages;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.Directory;
 import dev.suil.data.Origin;
 import dev.suil.internal.json.JsonTrees;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.internal.node.Reason;
 import java.nio.file.Path;
@@ -45,32 +45,32 @@ public sealed interface RunEvent {
     record StepEnded(String node, Step step, Duration took) implements RunEvent {}
 
     /** A message for the user that is not a failure. That of a warning starts with {@code warning:}. */
-record Notice(@Nullable String node, String message, NoticeCode code) implements RunEvent {
+    record Notice(@Nullable String node, String message, NoticeCode code) implements RunEvent {
 
-public Notice {
-if (code.severity() == NoticeCode.Severity.WARNING && !message.startsWith(prefix())) {
-message = prefix() + message;
-}
-}
+        public Notice {
+            if (code.severity() == NoticeCode.Severity.WARNING && !message.startsWith(prefix())) {
+                message = prefix() + message;
+            }
+        }
 
-/** A notice without a code of its own. It is a warning if its message says so. */
-public Notice(@Nullable String node, String message) {
-this(node, message, message.startsWith(prefix()) ? NoticeCode.WORKSPACE : NoticeCode.OTHER);
-}
+        /** A notice without a code of its own. It is a warning if its message says so. */
+        public Notice(@Nullable String node, String message) {
+            this(node, message, message.startsWith(prefix()) ? NoticeCode.WORKSPACE : NoticeCode.OTHER);
+        }
 
-public NoticeCode.Severity severity() {
-return code.severity();
-}
+        public NoticeCode.Severity severity() {
+            return code.severity();
+        }
 
-/** The message without its severity. */
-String text() {
-return severity() == NoticeCode.Severity.WARNING ? message.substring(prefix().length()) : message;
-}
+        /** The message without its severity. */
+        String text() {
+            return severity() == NoticeCode.Severity.WARNING ? message.substring(prefix().length()) : message;
+        }
 
-private static String prefix() {
-return Messages.text("RunEngine.warning", "");
-}
-}
+        private static String prefix() {
+            return Messages.text("RunEngine.warning", "");
+        }
+    }
 
     /** A module needs no changes: it has no code, or the node already matches it. */
     record ModuleUnchanged(String node, String module, boolean dataOnly) implements RunEvent {}

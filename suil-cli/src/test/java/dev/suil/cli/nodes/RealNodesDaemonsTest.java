@@ -1,6 +1,5 @@
 package dev.suil.cli.nodes;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import dev.suil.cli.SuilCommand;
 import dev.suil.resource.Sh;
 import dev.suil.testing.Needs;
@@ -39,7 +38,7 @@ final class RealNodesDaemonsTest {
 
     private static final String CHECK = "  - run_handlers: yes\n  - {wait_for: port, command: '%s', timeout: 3}\n";
 
-private final RealNodes nodes = RealNodes.of(HOST);
+    private final RealNodes nodes = RealNodes.of(HOST);
     private final SoftAssertions softly = new SoftAssertions();
 
     @TempDir
@@ -71,9 +70,11 @@ private final RealNodes nodes = RealNodes.of(HOST);
                 .file(
                         "modules/own/module.yaml",
                         MODULE.formatted(
-                                daemon.getOrDefault("package", name),
-                                daemon.get("file"),
-                                daemon.getOrDefault("verb", "restart"), name) + (daemon.containsKey("check") ? CHECK.formatted(daemon.get("check")) : ""));
+                                        daemon.getOrDefault("package", name),
+                                        daemon.get("file"),
+                                        daemon.getOrDefault("verb", "restart"),
+                                        name)
+                                + (daemon.containsKey("check") ? CHECK.formatted(daemon.get("check")) : ""));
 
         apply("first apply", good(7001), "none", 0, 7001);
         apply("good change", good(7002), "none", 0, 7002);

@@ -66,7 +66,7 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
 
     /** Warnings about templates that are too large, or were written for an older suil or for Jinja. */
     public static List<Problem> warnings(ModuleFolder folder, Templates templates) {
-        List<Problem> found = templates.isJinja() ? new ArrayList<>() : joinedLines(folder);
+        List<Problem> found = joinedLines(folder, templates.isJinja());
         try {
             for (String name : folder.names("templates")) {
                 unusableTemplate(folder, name)
@@ -80,7 +80,7 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
     }
 
     /** Finds the tags that join two lines, in the templates and in {@code module.yaml}. */
-    private static List<Problem> joinedLines(ModuleFolder folder) {
+    private static List<Problem> joinedLines(ModuleFolder folder, boolean jinja) {
         List<Problem> found = new ArrayList<>();
         try {
             for (String path : folder.code()) {
@@ -88,7 +88,7 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
                 if (yaml || path.startsWith("templates/")) {
                     folder.read("", path)
                             .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
-                            .flatMap(text -> JoinedLines.find(folder.place(path).file(), text, yaml))
+                            .flatMap(text -> JoinedLines.find(folder.place(path).file(), text, yaml, jinja))
                             .ifPresent(found::add);
                 }
             }

@@ -1,9 +1,7 @@
 package dev.suil.internal.types.service;
 
-import dev.suil.internal.host.Section;
 import dev.suil.internal.state.StateFolder;
 import dev.suil.internal.support.text.Bundled;
-import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Sh;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,12 +28,11 @@ public record UnitWatch(Set<String> units, Set<String> daemons, Set<String> excu
     }
 
     public String script() {
-return 
-                StateFolder.paths() + "age=" + age.toMillis()
-                        + " suil_daemons=" + Sh.quote(String.join(" ", daemons))
-                        + " suil_excused=" + Sh.quote(String.join(" ", excused))
-                        + "\nset -- " + Sh.words(List.copyOf(units)) + "\n"
-                        + UnitHealth.JUDGE + SystemdScripts.WATCH + Bundled.script(UnitWatch.class, "apply-watch.sh");
+        return StateFolder.paths() + "age=" + age.toMillis()
+                + " suil_daemons=" + Sh.quote(String.join(" ", daemons))
+                + " suil_excused=" + Sh.quote(String.join(" ", excused))
+                + "\nset -- " + Sh.words(List.copyOf(units)) + "\n"
+                + UnitHealth.JUDGE + SystemdScripts.WATCH + Bundled.script(UnitWatch.class, "apply-watch.sh");
     }
 
     public List<Crash> parse(String output) {

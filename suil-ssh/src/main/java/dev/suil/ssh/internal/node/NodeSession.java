@@ -17,7 +17,8 @@ public record NodeSession(
         context.listener().on(event);
     }
 
-    public void notice(NoticeCode code, String message) { report(new RunEvent.Notice(name, message, code));
+    public void notice(NoticeCode code, String message) {
+        report(new RunEvent.Notice(name, message, code));
     }
 
     public boolean isInterrupted() {
@@ -26,6 +27,7 @@ public record NodeSession(
 
     /** Takes the host's lock. */
     public ApplyChannel lock() throws NodeFailure, TransportException {
-        return HostLock.take(link, context.source().operator(), context.interruption(), text -> notice(NoticeCode.WAITING, text));
+        return HostLock.take(
+                link, context.source().operator(), context.interruption(), text -> notice(NoticeCode.WAITING, text));
     }
 }

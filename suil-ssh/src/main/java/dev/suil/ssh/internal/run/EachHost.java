@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.run;
 
-import dev.suil.ssh.NoticeCode;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.SuilException;
@@ -14,6 +13,7 @@ import dev.suil.problem.Problem;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Operation;
 import dev.suil.ssh.LogEntry;
+import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunListener;
@@ -164,7 +164,10 @@ public final class EachHost {
                     .toList();
             if (!drop.isEmpty() && !settings.dryRun()) {
                 try (ApplyChannel channel = HostLock.take(
-                        link, operator, interruption, text -> listener.on(new RunEvent.Notice(host, text, NoticeCode.WAITING)))) {
+                        link,
+                        operator,
+                        interruption,
+                        text -> listener.on(new RunEvent.Notice(host, text, NoticeCode.WAITING)))) {
                     channel.forget(drop);
                 }
             }
@@ -226,7 +229,9 @@ public final class EachHost {
         @Nullable NodeFailure failure = null;
         try (link) {
             link.open(inputs.deployment(node));
-            link.notice().ifPresent(text -> listener.on(safe.all(new RunEvent.Notice(node.name(), text, NoticeCode.BOOTSTRAP_LOGIN))));
+            link.notice()
+                    .ifPresent(text ->
+                            listener.on(safe.all(new RunEvent.Notice(node.name(), text, NoticeCode.BOOTSTRAP_LOGIN))));
             visit.host(node.name(), link, safe);
         } catch (NodeFailure | TransportException | ApplyRefusedException | RuntimeException | Error e) {
             failure = NodeFailure.of(e);

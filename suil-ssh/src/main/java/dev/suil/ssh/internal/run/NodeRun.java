@@ -1,9 +1,9 @@
 package dev.suil.ssh.internal.run;
 
-import dev.suil.ssh.NoticeCode;
 import dev.suil.Node;
 import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunEvent.Step;
@@ -129,7 +129,9 @@ final class NodeRun {
         NodeLink link = session.link();
         try (link) {
             result = context.applies() ? lockedInWorkspace() : stages();
-            prepared.build().notice(result, session.reader().known()).ifPresent(text -> session.notice(NoticeCode.OTHER, text));
+            prepared.build()
+                    .notice(result, session.reader().known())
+                    .ifPresent(text -> session.notice(NoticeCode.OTHER, text));
             complete = result != NodeResult.INTERRUPTED;
             result = complete ? record.withWaitingRemovals(result) : result;
         } catch (NodeFailure | TransportException | ApplyRefusedException | IOException | RuntimeException | Error e) {

@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.run;
 
-import dev.suil.ssh.NoticeCode;
 import dev.suil.CancelledException;
 import dev.suil.Directory;
 import dev.suil.Node;
@@ -11,6 +10,7 @@ import dev.suil.internal.secret.Identities;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
+import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunListener;
@@ -152,7 +152,9 @@ public final class RunEngine {
 
     private void probe(RunContext context, List<Node> unknown, Preparation prepared) {
         listener.on(new RunEvent.Notice(
-                null, Messages.text("RunEngine.readingOs", unknown.size(), unknown.size() == 1 ? " node" : " nodes"), NoticeCode.OTHER));
+                null,
+                Messages.text("RunEngine.readingOs", unknown.size(), unknown.size() == 1 ? " node" : " nodes"),
+                NoticeCode.OTHER));
         prepared.probe(context, unknown);
     }
 
@@ -160,8 +162,7 @@ public final class RunEngine {
         Directory directory = context.directory();
         directory
                 .warnings()
-                .forEach(
-                        warning -> listener.on(new RunEvent.Notice(null, warning.toString(), NoticeCode.WORKSPACE)));
+                .forEach(warning -> listener.on(new RunEvent.Notice(null, warning.toString(), NoticeCode.WORKSPACE)));
         try (@Nullable RunFolder folder = context.applies() ? folder() : null) {
             begin(log, folder);
             try (CommandHosts commandHosts = new CommandHosts(context)) {
@@ -233,13 +234,15 @@ public final class RunEngine {
         try {
             log.end(interruption.asked(), checkout.commit().orElse(null));
         } catch (IOException e) {
-            listener.on(new RunEvent.Notice(null, Messages.text("RunEngine.cannotRecordEnd", e.getMessage()), NoticeCode.NOT_RECORDED));
+            listener.on(new RunEvent.Notice(
+                    null, Messages.text("RunEngine.cannotRecordEnd", e.getMessage()), NoticeCode.NOT_RECORDED));
         }
         if (settings.keep() > 0 && !factsOnly && !settings.dryRun()) {
             try {
                 Pruning.prune(state, settings.keep());
             } catch (IOException e) {
-                listener.on(new RunEvent.Notice(null, Messages.text("RunEngine.cannotPrune", e.getMessage()), NoticeCode.NOT_RECORDED));
+                listener.on(new RunEvent.Notice(
+                        null, Messages.text("RunEngine.cannotPrune", e.getMessage()), NoticeCode.NOT_RECORDED));
             }
         }
     }

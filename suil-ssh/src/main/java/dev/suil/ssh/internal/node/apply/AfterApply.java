@@ -1,7 +1,5 @@
 package dev.suil.ssh.internal.node.apply;
 
-import dev.suil.ssh.internal.node.NodeSession;
-import dev.suil.ssh.NoticeCode;
 import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.ModulePlan;
@@ -10,7 +8,9 @@ import dev.suil.plan.PlannedResource;
 import dev.suil.plan.Titles;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.NodeRecord;
+import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.internal.node.NodeFailure;
+import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.node.journal.Journal;
 import dev.suil.ssh.internal.node.journal.JournalEntry;
 import java.util.ArrayList;
@@ -18,7 +18,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Sorts what differs after a round of an apply: new work, and resources that have had their turn. */
 final class AfterApply {
@@ -81,11 +80,14 @@ final class AfterApply {
     }
 
     void report(NodeSession session) {
-passed.stream().filter(id -> !givenUp.contains(id)).forEach(id -> session.notice(NoticeCode.OPTIONAL_FAILED, Messages.text("NodeApply.optionalStillDiffers", id)));
-texts.forEach(text -> session.notice(NoticeCode.NEWLY_NEEDED, Messages.text("NodeApply.newlyNeeded", text)));
-}
+        passed.stream()
+                .filter(id -> !givenUp.contains(id))
+                .forEach(id -> session.notice(
+                        NoticeCode.OPTIONAL_FAILED, Messages.text("NodeApply.optionalStillDiffers", id)));
+        texts.forEach(text -> session.notice(NoticeCode.NEWLY_NEEDED, Messages.text("NodeApply.newlyNeeded", text)));
+    }
 
-/** The plan of the next round. */
+    /** The plan of the next round. */
     NodePlan next() {
         return left.without(passed);
     }

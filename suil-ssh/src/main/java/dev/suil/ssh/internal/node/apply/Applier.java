@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.node.apply;
 
-import dev.suil.ssh.NoticeCode;
 import dev.suil.SuilException;
 import dev.suil.internal.plan.BuiltInHandlers;
 import dev.suil.internal.plan.Desired;
@@ -18,6 +17,7 @@ import dev.suil.resource.Backup;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Removal;
 import dev.suil.resource.ResourceId;
+import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeSession;
@@ -114,8 +114,12 @@ final class Applier {
             PlannedResource start = second.start().resource();
             if (!secondStarts.contains(start.id()) && isDown(start)) {
                 secondStarts.add(start.id());
-                session.notice(NoticeCode.RETRY, Messages.text(
-                        "Applier.secondStart", second.service(), second.repair().id()));
+                session.notice(
+                        NoticeCode.RETRY,
+                        Messages.text(
+                                "Applier.secondStart",
+                                second.service(),
+                                second.repair().id()));
                 failure.resources().forEach(id -> journal.set(id, ChangeStatus.PLANNED));
                 Optional.ofNullable(failure.handler()).ifPresent(journal::postponed);
                 settled.clear();
@@ -187,6 +191,7 @@ final class Applier {
                             || secondStarts.contains(resource.id())
                             || secondStarts.contains(next.get(0).id())
                             || !Collections.disjoint(resource.reads(), unsettled)
+                            || first && !ledger.readsAtItsTurn(resource).isEmpty()
                             || first && ledger.isUnpredictable(next.get(next.size() - 1)))) {
                 break;
             }
@@ -219,6 +224,9 @@ final class Applier {
     private Optional<NodeFailure> change(String module, List<PlannedResource> resources)
             throws TransportException, NodeFailure {
         steps.sending(resources.stream().map(PlannedResource::id).toList(), runner.channel());
+        Set<Fact<?, ?>> asked = new LinkedHashSet<>();
+        resources.forEach(resource -> asked.addAll(ledger.readsAtItsTurn(resource)));
+        session.reader().again(asked, runner.channel());
         ledger.expected(resources, session.reader().known())
                 .forEach((id, meaning) -> journal.set(id, ChangeStatus.PLANNED, meaning));
         Optional<NodeFailure> failure = runner.change(module, resources);

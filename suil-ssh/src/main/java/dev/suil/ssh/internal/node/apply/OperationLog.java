@@ -1,9 +1,9 @@
 package dev.suil.ssh.internal.node.apply;
 
-import dev.suil.ssh.NoticeCode;
 import dev.suil.Node;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.NodeRecord;
+import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.NodeFailure;

@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.node.apply;
 
-import dev.suil.ssh.NoticeCode;
 import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.state.prune.HostJournal;
 import dev.suil.internal.state.prune.LedgerChange;
@@ -14,6 +13,7 @@ import dev.suil.plan.PlannedResource;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
+import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeSession;
@@ -209,7 +209,8 @@ public final class OperationRunner implements AutoCloseable {
         Undo.setAside(output).forEach(text -> session.notice(NoticeCode.SET_ASIDE, text));
         List<String> errors = Undo.loggedErrors(output);
         if (task.changes().isEmpty() && !errors.isEmpty()) {
-            session.notice(NoticeCode.NOT_IN_FORCE, 
+            session.notice(
+                    NoticeCode.NOT_IN_FORCE,
                     Messages.text("OperationRunner.loggedErrors", task.summary(), String.join("\n  | ", errors)));
         }
         if (task.request().entries().last()) {

@@ -1,8 +1,7 @@
 package dev.suil.ssh.internal.node.apply;
 
-import dev.suil.internal.host.Section;
-import dev.suil.ssh.NoticeCode;
 import dev.suil.internal.host.Answer;
+import dev.suil.internal.host.Section;
 import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.state.undo.Undo;
 import dev.suil.internal.support.text.Messages;
@@ -16,6 +15,7 @@ import dev.suil.plan.ModulePlan;
 import dev.suil.plan.PlannedHandler;
 import dev.suil.resource.Facts;
 import dev.suil.resource.ResourceId;
+import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeSession;

@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.node.inspect;
 
-import dev.suil.ssh.NoticeCode;
 import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.SuilException;
@@ -21,6 +20,7 @@ import dev.suil.internal.workspace.Deployment;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.NodeContext;
+import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.RunEvent.Step;
 import dev.suil.ssh.TransportException;
@@ -142,9 +142,11 @@ public final class Inspector {
             SuilException.throwIfAny(probe.machine().changes(node));
         }
         if (probe.undone() != null) {
-            session.notice(NoticeCode.APPLY_UNDONE, Messages.text(
-                    "NodeRun.lastApplyUndone",
-                    probe.undone().replaceFirst("\n", ", except:\n").replace("\n", "\n  ")));
+            session.notice(
+                    NoticeCode.APPLY_UNDONE,
+                    Messages.text(
+                            "NodeRun.lastApplyUndone",
+                            probe.undone().replaceFirst("\n", ", except:\n").replace("\n", "\n  ")));
         }
         context.cache(node.name(), probe);
         return probe;

@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.node.once;
 
-import dev.suil.ssh.NoticeCode;
 import dev.suil.Node;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.state.memory.HostSteps;
@@ -8,6 +7,7 @@ import dev.suil.internal.state.memory.HostSteps.Mark;
 import dev.suil.internal.state.memory.StepItem;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.ResourceId;
+import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.FactReader;
@@ -98,7 +98,11 @@ public final class NodeSteps {
             recorded(Mark.KNOWN, item);
             steps = item.irreversible() ? steps.with(Mark.OPEN, item) : steps;
             if (!context.applies() && !job.runner().isEmpty()) {
-                notice(context, item, NoticeCode.RUN_ELSEWHERE, Messages.text("NodeSteps.elsewhere", item.id(), job.runner()));
+                notice(
+                        context,
+                        item,
+                        NoticeCode.RUN_ELSEWHERE,
+                        Messages.text("NodeSteps.elsewhere", item.id(), job.runner()));
             }
             return false;
         }

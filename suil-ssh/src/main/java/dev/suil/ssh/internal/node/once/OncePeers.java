@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.node.once;
 
-import dev.suil.ssh.NoticeCode;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.SuilException;
@@ -10,6 +9,7 @@ import dev.suil.internal.state.memory.Probe;
 import dev.suil.internal.state.memory.StepItem;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.NodeContext;
+import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.FactReader;
@@ -155,7 +155,8 @@ final class OncePeers {
             return false;
         }
         context.listener()
-                .on(new RunEvent.Notice(item.node(), Messages.text("OncePeers.waiting", runner.name(), item.id()), NoticeCode.WAITING));
+                .on(new RunEvent.Notice(
+                        item.node(), Messages.text("OncePeers.waiting", runner.name(), item.id()), NoticeCode.WAITING));
         Duration limit = context.settings().timeout();
         long begin = System.nanoTime();
         NodeLink link = context.links().create();

@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.node.plan;
 
-import dev.suil.ssh.NoticeCode;
 import dev.suil.internal.plan.AffectedModules;
 import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.plan.Remarks.Verdict;
@@ -10,6 +9,7 @@ import dev.suil.internal.support.text.ReleasedText;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.Titles;
 import dev.suil.resource.Bytes;
+import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.node.inspect.Inspection;
@@ -185,16 +185,19 @@ public final class Assertions {
 
     private void warn(Verdict verdict) {
         if (verdict.obstacles().isEmpty()) {
-return;
-}
-if (waiting.contains(verdict.module())) {
-session.notice(NoticeCode.PENDING, Messages.text("Assertions.pending", verdict.declared().resource().id()));
-} else {
-session.notice(NoticeCode.NOT_IN_FORCE, text(verdict));
-}
-}
+            return;
+        }
+        if (waiting.contains(verdict.module())) {
+            session.notice(
+                    NoticeCode.PENDING,
+                    Messages.text(
+                            "Assertions.pending", verdict.declared().resource().id()));
+        } else {
+            session.notice(NoticeCode.NOT_IN_FORCE, text(verdict));
+        }
+    }
 
-public static String text(Verdict verdict) {
+    public static String text(Verdict verdict) {
         return Messages.text(
                 "Assertions.notInForce",
                 verdict.module(),

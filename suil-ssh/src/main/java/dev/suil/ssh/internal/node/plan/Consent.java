@@ -1,10 +1,10 @@
 package dev.suil.ssh.internal.node.plan;
 
-import dev.suil.ssh.NoticeCode;
 import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.plan.NodePlan;
+import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.internal.node.NodeFailure;

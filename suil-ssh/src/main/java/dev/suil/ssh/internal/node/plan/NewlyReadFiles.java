@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.node.plan;
 
-import dev.suil.ssh.NoticeCode;
 import dev.suil.Node;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.SkippedInput;
@@ -8,6 +7,7 @@ import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
+import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.RunContext;
@@ -53,6 +53,8 @@ final class NewlyReadFiles {
         if (context.applies()) {
             throw new NodeFailure(message, Messages.text("NewlyReadFiles.hint"));
         }
-        context.listener().on(new RunEvent.Notice(node.name(), Messages.text("NewlyReadFiles.dryRun", message), NoticeCode.NEEDS_REVIEW));
+        context.listener()
+                .on(new RunEvent.Notice(
+                        node.name(), Messages.text("NewlyReadFiles.dryRun", message), NoticeCode.NEEDS_REVIEW));
     }
 }

@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.node.plan;
 
-import dev.suil.ssh.NoticeCode;
 import dev.suil.Node;
 import dev.suil.data.Origin;
 import dev.suil.internal.plan.AffectedModules;
@@ -22,6 +21,7 @@ import dev.suil.resource.Change;
 import dev.suil.resource.Operation;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.NodeRecord;
+import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.ShownChange;
@@ -91,12 +91,17 @@ public final class PlanReporter {
         leftovers.forEach(leftover -> context.listener().on(new RunEvent.LeftoverFound(node.name(), leftover)));
         result.leftovers()
                 .foreign()
-                .forEach((workspace, count) ->
-                        notice(node, NoticeCode.OTHER_WORKSPACE, Messages.text("PlanReporter.otherWorkspace", workspace, count)));
+                .forEach((workspace, count) -> notice(
+                        node,
+                        NoticeCode.OTHER_WORKSPACE,
+                        Messages.text("PlanReporter.otherWorkspace", workspace, count)));
         found.changedCode().stream()
                 .sorted()
-                .forEach(module -> notice(node, NoticeCode.CODE_CHANGED, Messages.text("PlanReporter.codeChanged", module)));
-        plan.warnings().forEach(warning -> notice(node, NoticeCode.OPTIONAL_FAILED, Messages.text("Applier.optionalFailed", warning)));
+                .forEach(module ->
+                        notice(node, NoticeCode.CODE_CHANGED, Messages.text("PlanReporter.codeChanged", module)));
+        plan.warnings()
+                .forEach(warning ->
+                        notice(node, NoticeCode.OPTIONAL_FAILED, Messages.text("Applier.optionalFailed", warning)));
         List<NodeRecord.Planned> planned = new ArrayList<>();
         plans.getOrDefault(RemovalOrder.FIRST, List.of())
                 .forEach(part -> report(node.name(), part, plan.certain(), planned));
@@ -113,7 +118,10 @@ public final class PlanReporter {
         plans.getOrDefault(RemovalOrder.LAST, List.of())
                 .forEach(part -> report(node.name(), part, plan.certain(), planned));
         for (HandlerRef handler : plan.forgotten()) {
-            notice(node, NoticeCode.HANDLER_DROPPED, Messages.text("PlanReporter.undeclaredHandler", handler, handler.module()));
+            notice(
+                    node,
+                    NoticeCode.HANDLER_DROPPED,
+                    Messages.text("PlanReporter.undeclaredHandler", handler, handler.module()));
         }
         notChecked(node, result.desired(), result.due());
         run.after(node).filter(command -> changes || afterPending).ifPresent(command -> report(node, "after", command));
@@ -182,7 +190,8 @@ public final class PlanReporter {
         context.listener()
                 .on(
                         context.settings().handlersLater()
-                                ? new RunEvent.Notice(node, Messages.text("PlanReporter.staysPending", handler), NoticeCode.PENDING)
+                                ? new RunEvent.Notice(
+                                        node, Messages.text("PlanReporter.staysPending", handler), NoticeCode.PENDING)
                                 : new RunEvent.HandlerPlanned(node, handler.module(), handler.name(), undecided));
     }
 

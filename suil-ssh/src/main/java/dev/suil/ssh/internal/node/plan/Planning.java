@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.node.plan;
 
-import dev.suil.ssh.NoticeCode;
 import dev.suil.SuilException;
 import dev.suil.internal.check.UpgradeWarnings;
 import dev.suil.internal.host.SimulatedHost;
@@ -11,6 +10,7 @@ import dev.suil.plan.NodePlan;
 import dev.suil.problem.Problem;
 import dev.suil.resource.FactException;
 import dev.suil.resource.ResourceId;
+import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.Step;
 import dev.suil.ssh.TransportException;
@@ -97,12 +97,14 @@ public final class Planning {
                             context.declarer().touched(found.node()), planned.desired(), planned.facts(), firstFormat)
                     .forEach(warning -> session.notice(NoticeCode.WORKSPACE, warning.toString()));
         }
-        HostObstacles.warnings(planned.desired(), planned.facts()).forEach(text -> session.notice(NoticeCode.NOT_IN_FORCE, text));
+        HostObstacles.warnings(planned.desired(), planned.facts())
+                .forEach(text -> session.notice(NoticeCode.NOT_IN_FORCE, text));
         work.notes().forEach(text -> session.notice(NoticeCode.MAY_FAIL, text));
         context.settings().pruneAnyway().stream()
                 .filter(pattern -> work.leftovers().stream()
                         .noneMatch(leftover -> PlanReporter.shown(leftover).matches(pattern)))
-                .forEach(pattern -> session.notice(NoticeCode.WORKSPACE, Messages.text("Planning.overrulesNothing", pattern)));
+                .forEach(pattern ->
+                        session.notice(NoticeCode.WORKSPACE, Messages.text("Planning.overrulesNothing", pattern)));
     }
 
     private void refuse(Inspection found, NodePlanner.Result planned, NodePlan work) throws NodeFailure {

@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.node.record;
 
-import dev.suil.ssh.NoticeCode;
 import dev.suil.Node;
 import dev.suil.internal.json.RunJson;
 import dev.suil.internal.module.LoadedModule;
@@ -26,6 +25,7 @@ import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.ssh.LogEntry;
+import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.git.WorkspaceCommit;
@@ -201,7 +201,8 @@ public final class HostRecorder {
         Facts facts = session.reader().known();
         Leftovers leftovers = plan.planned().leftovers();
         Map<Holding, String> skipped = leftovers.skipped(journal.done(), facts);
-        skipped.forEach((holding, why) -> session.notice(NoticeCode.NOT_PRUNED, Messages.text("HostRecorder.skipped", holding.name(), why)));
+        skipped.forEach((holding, why) ->
+                session.notice(NoticeCode.NOT_PRUNED, Messages.text("HostRecorder.skipped", holding.name(), why)));
         OldArchiveFiles.rows(applied.desired(), facts, journal.done()::contains)
                 .forEach(row -> session.notice(NoticeCode.OTHER, row.name() + ": " + row.reason()));
         return plan.bookkeeper(applied.declared())
