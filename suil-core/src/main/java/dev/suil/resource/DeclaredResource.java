@@ -2,7 +2,10 @@ package dev.suil.resource;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.data.Origin;
+import dev.suil.internal.module.config.ItemFields;
 import dev.suil.internal.plan.PlanJson;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -18,6 +21,10 @@ import org.jspecify.annotations.Nullable;
  * @param once whether only one node of the role applies it
  * @param retries how its operations are tried again if they fail
  * @param title a text for people, shown beside the resource; null for none. It has no effect on the host
+ * @param fields the fields that are set, under their names in a {@code module.yaml}. A value is a string, a number, a
+ *     boolean, a list, a map, {@link Bytes} or an {@link UnknownField}. A mode is a string such as {@code 0644}.
+ *     {@code content} also holds the result of {@code template} or {@code source}. A switch that is off by default may
+ *     be left out if it is off
  */
 public record DeclaredResource(
         Resource resource,
@@ -26,11 +33,25 @@ public record DeclaredResource(
         @Nullable Origin place,
         boolean once,
         Retries retries,
-        @Nullable String title) {
+        @Nullable String title,
+        Map<String, Object> fields) {
     public DeclaredResource {
         notifies = Stream.concat(notifies.stream(), resource.notifies().stream())
                 .distinct()
                 .toList();
+        fields = fields instanceof ItemFields ? fields : Collections.unmodifiableMap(new LinkedHashMap<>(fields));
+    }
+
+    /** Creates a resource that no item declares. Its fields are the components of its record. */
+    public DeclaredResource(
+            Resource resource,
+            List<String> notifies,
+            boolean optional,
+            @Nullable Origin place,
+            boolean once,
+            Retries retries,
+            @Nullable String title) {
+        this(resource, notifies, optional, place, once, retries, title, new ItemFields(resource, null, Map.of()));
     }
 
     /** Creates a resource without a title. */
@@ -54,9 +75,14 @@ public record DeclaredResource(
         this(resource, notifies, false, place);
     }
 
-    /** Returns a copy with another resource and the same options. */
+    /** Returns a copy with another resource and the same options and fields. */
     public DeclaredResource with(Resource other) {
-        return new DeclaredResource(other, notifies, optional, place, once, retries, title);
+        return new DeclaredResource(other, notifies, optional, place, once, retries, title, fields);
+    }
+
+    /** Returns a copy with other fields. */
+    public DeclaredResource withFields(Map<String, Object> others) {
+        return new DeclaredResource(resource, notifies, optional, place, once, retries, title, others);
     }
 
     @JsonValue

@@ -3,9 +3,11 @@ package dev.suil.internal.module;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.data.Value;
+import dev.suil.internal.module.config.ItemFields;
 import dev.suil.internal.module.config.TypeRecord;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.ReadContent;
 import dev.suil.internal.types.base.RunAs;
 import dev.suil.internal.types.remark.Remark;
 import dev.suil.problem.Problem;
@@ -76,10 +78,18 @@ public record ResourceList(
                 fields.put("triggers", new Texts.Rendered(List.of("once"), true).value(about.origin()));
             }
             for (ResourceType one : type.bind(about, fields, place, item, confidential || path == null, wrong)) {
-                for (Resource resource : one.resources(node, content)) {
+                ReadContent files = new ReadContent(content);
+                for (Resource resource : one.resources(node, files)) {
                     Resource declared = as.map(user -> as(resource, user)).orElse(resource);
                     resources.add(new DeclaredResource(
-                            declared, notifies, optional, place, options.once(), options.retries(), options.title()));
+                            declared,
+                            notifies,
+                            optional,
+                            place,
+                            options.once(),
+                            options.retries(),
+                            options.title(),
+                            new ItemFields(declared, one, files.read())));
                 }
             }
         } catch (BadResource e) {

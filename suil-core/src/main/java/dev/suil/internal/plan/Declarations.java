@@ -17,9 +17,18 @@ import java.util.function.UnaryOperator;
  * @param handlers the module's own handlers by name, in definition order; {@code reload X}, {@code restart X} and
  *     {@code reboot} are built in
  * @param goesBack for the handlers that say so, whether their failure makes suil go back
+ * @param handlerFields the fields of the handlers that a {@code module.yaml} defines
  */
 public record Declarations(
-        List<DeclaredResource> resources, Map<String, Operation> handlers, Map<String, Boolean> goesBack) {
+        List<DeclaredResource> resources,
+        Map<String, Operation> handlers,
+        Map<String, Boolean> goesBack,
+        Map<String, Map<String, Object>> handlerFields) {
+
+    public Declarations(
+            List<DeclaredResource> resources, Map<String, Operation> handlers, Map<String, Boolean> goesBack) {
+        this(resources, handlers, goesBack, Map.of());
+    }
 
     public Declarations(List<DeclaredResource> resources, Map<String, Operation> handlers) {
         this(resources, handlers, Map.of());
@@ -27,6 +36,7 @@ public record Declarations(
 
     public Declarations {
         goesBack = Map.copyOf(goesBack);
+        handlerFields = Map.copyOf(handlerFields);
         resources = List.copyOf(resources);
         Map<String, Operation> all = new LinkedHashMap<>();
         for (DeclaredResource declared : resources) {
@@ -50,6 +60,6 @@ public record Declarations(
                 all.add(declared);
             }
         }
-        return new Declarations(all, handlers, goesBack);
+        return new Declarations(all, handlers, goesBack, handlerFields);
     }
 }

@@ -27,9 +27,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -219,6 +221,21 @@ public final class TypeRecord {
             records.add((ResourceType) made.make(values));
         }
         return records;
+    }
+
+    /** The known fields of an item that cannot be bound as a whole. Invalid values are reported, and left out. */
+    public Map<String, Object> knownFields(Map<String, Value> given, KeyPath path, Problems problems) {
+        Binder binder = Binder.ofFields(false, problems);
+        Map<String, Object> known = new LinkedHashMap<>();
+        for (RecordField field : fields()) {
+            Optional.ofNullable(given.get(field.name()))
+                    .map(value -> binder.value(
+                            value, field.component().getGenericType(), path.child(field.name()), value.origin()))
+                    .filter(bound -> !bound.equals(field.absent()))
+                    .flatMap(ItemFields::plain)
+                    .ifPresent(value -> known.put(field.name(), value));
+        }
+        return known;
     }
 
     /** Creates the problem for a required field that has no value. */

@@ -340,12 +340,14 @@ record YamlModule(
         YamlResources.Inherited outside = YamlResources.Inherited.NOTHING.about(data);
         yaml.items().forEach(item -> declaration.declare(item, variables, outside, resources));
         Map<String, Operation> handlers = new LinkedHashMap<>();
+        Map<String, Map<String, Object>> handlerFields = new HashMap<>();
         yaml.handlers()
                 .forEach((handler, definition) -> operation(
                                 handler,
                                 definition,
                                 variables,
                                 other -> definitions.variables(configuration, node, facts, other),
+                                handlerFields,
                                 problems)
                         .ifPresent(operation -> handlers.put(handler, operation)));
         List<Problem> all = unknownNames(configuration);
@@ -361,7 +363,7 @@ record YamlModule(
         yaml.handlers()
                 .forEach((handler, definition) ->
                         Optional.ofNullable(definition.goBack()).ifPresent(stated -> goesBack.put(handler, stated)));
-        return new Declarations(resources, handlers, goesBack)
+        return new Declarations(resources, handlers, goesBack, handlerFields)
                 .withPrepared(resource -> resource.configured(configuration));
     }
 
@@ -383,6 +385,7 @@ record YamlModule(
             ModuleYaml.Handler handler,
             Variables variables,
             Function<Function<Secret, String>, Variables> scope,
+            Map<String, Map<String, Object>> fields,
             Problems problems) {
         Texts texts = handler.command();
         Optional<Texts.Rendered> command = texts.render(variables, problems);
@@ -402,19 +405,20 @@ record YamlModule(
         }
         try {
             Command line = new Command(command.get().texts(), !command.get().list());
-            Operation operation = new CommandRun(
-                            line,
-                            given(handler.chdir(), variables, problems).stream()
-                                    .filter(path -> !path.isEmpty())
-                                    .findFirst()
-                                    .map(Check::path)
-                                    .orElse(null),
-                            CommandRun.environment(environment(handler.environment(), variables, problems)),
-                            given(handler.stdin(), variables, problems).stream()
-                                    .findFirst()
-                                    .map(Bytes::of)
-                                    .orElse(null))
-                    .operation(name, "");
+            CommandRun run = new CommandRun(
+                    line,
+                    given(handler.chdir(), variables, problems).stream()
+                            .filter(path -> !path.isEmpty())
+                            .findFirst()
+                            .map(Check::path)
+                            .orElse(null),
+                    CommandRun.environment(environment(handler.environment(), variables, problems)),
+                    given(handler.stdin(), variables, problems).stream()
+                            .findFirst()
+                            .map(Bytes::of)
+                            .orElse(null));
+            fields.put(name, run.fields());
+            Operation operation = run.operation(name, "");
             return Optional.of(given(handler.as(), variables, problems).stream()
                     .filter(user -> !user.isEmpty())
                     .findFirst()

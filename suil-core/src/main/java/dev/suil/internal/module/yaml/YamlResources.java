@@ -281,7 +281,8 @@ record YamlResources(
                         place,
                         declared.once(),
                         declared.retries(),
-                        declared.title()));
+                        declared.title(),
+                        declared.fields()));
     }
 
     /** Lets an assertion know what its condition uses. */

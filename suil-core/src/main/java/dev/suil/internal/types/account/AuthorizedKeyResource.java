@@ -16,7 +16,9 @@ import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -217,5 +219,18 @@ public record AuthorizedKeyResource(
 
     private boolean hasOptionsOf(SshKey onHost) {
         return options(onHost.blob()).contains(onHost.before());
+    }
+
+    @Override
+    public Map<String, Object> fields(Map<String, Object> item) {
+        Map<String, Object> fields = new LinkedHashMap<>(item);
+        String options = item.getOrDefault("options", "") + " ";
+        fields.put(
+                "key",
+                keys.stream()
+                        .map(SshKey::line)
+                        .map(line -> line.startsWith(options) ? line.substring(options.length()) : line)
+                        .toList());
+        return fields;
     }
 }

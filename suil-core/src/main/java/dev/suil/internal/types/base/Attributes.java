@@ -7,7 +7,10 @@ import dev.suil.resource.Mode;
 import dev.suil.resource.Sh;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -155,5 +158,15 @@ public record Attributes(
     /** Both name and number are known only if the owner does not change. */
     private static Ident known(String wanted, Ident before, boolean kept) {
         return kept && before.is(wanted) ? before : Ident.of(wanted);
+    }
+
+    /** The fields of an item of {@code type} with these attributes. The caller may add more. */
+    public Map<String, Object> fields(String type, String path) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put(type, path);
+        Optional.ofNullable(owner).ifPresent(value -> fields.put("owner", value));
+        Optional.ofNullable(group).ifPresent(value -> fields.put("group", value));
+        Optional.ofNullable(mode).ifPresent(value -> fields.put("mode", value));
+        return fields;
     }
 }

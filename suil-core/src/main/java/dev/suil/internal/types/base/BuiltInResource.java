@@ -90,4 +90,13 @@ public interface BuiltInResource extends Resource {
     default List<String> warningsOfSecrets() {
         return List.of();
     }
+
+    /**
+     * Its public fields. Override this if it can be one of several resources of an item, or if Java code can create it.
+     *
+     * @param item the fields of the built-in item that declared it; empty if there is none
+     */
+    default Map<String, Object> fields(Map<String, Object> item) {
+        return item;
+    }
 }

@@ -31,7 +31,7 @@ public record ContentFields(
 
     /** The content; empty if none is set. */
     public Optional<Bytes> bytes(ModuleFiles files) {
-        return content.or(() -> template.map(files::template).map(Bytes::of))
+        return content.or(() -> template.map(name -> ReadContent.rendered(files, name)))
                 .or(() -> source.map(files::moduleFile).map(Bytes::of));
     }
 }

@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,5 +86,17 @@ public record CommandRun(
         }
         bytes.writeBytes(input == null ? new byte[0] : input.toArray());
         return bytes.toByteArray();
+    }
+
+    /** The fields of a handler that runs this. */
+    public Map<String, Object> fields() {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("command", command.shell() ? command.line() : command.words());
+        Optional.ofNullable(folder).ifPresent(value -> fields.put("chdir", value));
+        if (!environment.isEmpty()) {
+            fields.put("environment", environment);
+        }
+        Optional.ofNullable(input).ifPresent(value -> fields.put("stdin", value));
+        return fields;
     }
 }

@@ -31,6 +31,7 @@ import dev.suil.resource.Sh;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -251,5 +252,16 @@ public record DirectoryResource(
                 + (recurse
                         ? "suil_remove \"$name\" || suil_fail \"the rest of $path is removed already\"\n"
                         : "rmdir -- \"./$name\" || suil_fail 'recurse: true removes it with its content'\n");
+    }
+
+    @Override
+    public Map<String, Object> fields(Map<String, Object> item) {
+        if (!path.equals(item.get("directory"))) {
+            return attributes.fields("directory", path);
+        }
+        // Each file of the source is a resource with its own content.
+        Map<String, Object> fields = new LinkedHashMap<>(item);
+        fields.keySet().removeIf(name -> name.equals("content") || name.startsWith("files/"));
+        return fields;
     }
 }

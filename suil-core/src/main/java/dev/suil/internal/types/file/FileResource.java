@@ -291,4 +291,22 @@ public record FileResource(
             throw new PlanException(Messages.text("Fetched.notRegularFile", path));
         }
     }
+
+    @Override
+    public Map<String, Object> fields(Map<String, Object> item) {
+        if (item.containsKey("file")) {
+            return item;
+        }
+        Map<String, Object> fields = attributes.fields("file", path);
+        if (wanted instanceof GivenContent given) {
+            fields.put("content", given.bytes());
+        }
+        if (validate != null) {
+            fields.put("validate", validate.line());
+        }
+        if (absent) {
+            fields.put("absent", true);
+        }
+        return fields;
+    }
 }

@@ -26,6 +26,7 @@ import dev.suil.resource.ResourceId;
 import dev.suil.resource.Sh;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -143,5 +144,15 @@ public record LinkResource(String path, @Nullable String target, boolean force, 
                 + Bundled.script(LinkResource.class, "link.sh")
                 + attributes.script("\"./new/$name\"")
                 + "suil_place \"$name\"\n";
+    }
+
+    @Override
+    public Map<String, Object> fields(Map<String, Object> item) {
+        if (item.containsKey("link") || target == null) {
+            return item;
+        }
+        Map<String, Object> fields = attributes.fields("link", path);
+        fields.put("target", target);
+        return fields;
     }
 }

@@ -8,6 +8,7 @@ import dev.suil.resource.Footprint;
 import dev.suil.resource.Plan;
 import dev.suil.resource.Removal;
 import dev.suil.resource.ResourceId;
+import java.util.Map;
 import java.util.Set;
 
 /** States that a module deletes the old entries of a folder itself. It changes nothing. */
@@ -31,5 +32,10 @@ record Rotation(String path) implements BuiltInResource {
     @Override
     public Plan plan(Facts facts, boolean force) {
         return Plan.nothing();
+    }
+
+    @Override
+    public Map<String, Object> fields(Map<String, Object> item) {
+        return Map.of("rotates", true);
     }
 }

@@ -13,6 +13,7 @@ import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
 import dev.suil.resource.ResourceId;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Reboots the host if upgraded packages request it. The {@code reboot} handler does the work. */
@@ -57,5 +58,10 @@ record RestartResource() implements BuiltInResource {
                 List.of(Operation.of(
                         Messages.text("RestartResource.listPackages"), "cat " + ASKED + ".pkgs 2>/dev/null || :\n")),
                 FilesSource.predict(ASKED, FileState.ABSENT));
+    }
+
+    @Override
+    public Map<String, Object> fields(Map<String, Object> item) {
+        return Map.of("reboot", true);
     }
 }

@@ -1,0 +1,151 @@
+package dev.suil.internal.module.config;
+
+import dev.suil.SuilException;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.RunAs;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Command;
+import dev.suil.resource.Resource;
+import dev.suil.resource.ResourceType;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.AbstractMap;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The {@code fields()} of a declared resource. They are computed at the first use, because a run does not need them. */
+public final class ItemFields extends AbstractMap<String, Object> {
+
+    private static final String BUILT_IN = SuilException.class.getPackageName() + ".internal.types.";
+
+    private final Resource resource;
+    private final @Nullable ResourceType item;
+    private final Map<String, Bytes> read;
+    private volatile @Nullable Map<String, Object> fields;
+
+    /**
+     * @param item the item that declared the resource; null if Java code created the resource itself
+     * @param read the content that the item's type has read, by its path in the module
+     */
+    public ItemFields(Resource resource, @Nullable ResourceType item, Map<String, Bytes> read) {
+        this.resource = resource;
+        this.item = item;
+        this.read = read;
+    }
+
+    @Override
+    public Set<Map.Entry<String, Object>> entrySet() {
+        Map<String, Object> known = fields;
+        if (known == null) {
+            known = Collections.unmodifiableMap(compute());
+            fields = known;
+        }
+        return known.entrySet();
+    }
+
+    private Map<String, Object> compute() {
+        Map<String, Object> all = new LinkedHashMap<>();
+        Resource inner = BuiltInResource.innermost(resource);
+        ResourceType type = item == null && inner instanceof ResourceType itself ? itself : item;
+        if (type != null) {
+            addParts(type, "", TypeRecord.of(type.getClass()).name(), all);
+            boolean only = read.size() == 1 && !all.containsKey("content");
+            read.forEach((path, content) -> all.put(only ? "content" : path, content));
+        }
+        if (type != null && type.getClass().getName().startsWith(BUILT_IN) && inner instanceof BuiltInResource own) {
+            Map<String, Object> part = new LinkedHashMap<>(own.fields(all));
+            all.clear();
+            all.putAll(part);
+        } else if (inner instanceof BuiltInResource own) {
+            all.putAll(own.fields(Map.of()));
+        } else if (!inner.equals(type)) {
+            Map<String, Object> parts = new LinkedHashMap<>();
+            addParts(inner, "", null, parts);
+            parts.forEach(all::putIfAbsent);
+        }
+        if (resource instanceof RunAs other) {
+            all.put("as", other.user());
+        }
+        return all;
+    }
+
+    /** @param first the name of the first field; null to keep its own */
+    private static void addParts(Object record, String prefix, @Nullable String first, Map<String, Object> fields) {
+        RecordComponent[] parts = record.getClass().getRecordComponents();
+        for (int i = 0; parts != null && i < parts.length; i++) {
+            String name = i == 0 && first != null ? first : prefix + RecordField.key(parts[i].getName());
+            Object value = value(record, parts[i]);
+            if (value instanceof BuiltInResource own) {
+                own.fields(Map.of()).forEach((key, part) -> fields.put(name + "." + key, part));
+            } else if (value != null && RecordField.isGroup(value.getClass())) {
+                addParts(value, record instanceof ResourceType ? "" : name + ".", i == 0 ? first : null, fields);
+            } else if (parts[i].getType() != boolean.class || Boolean.TRUE.equals(value)) {
+                plain(value).ifPresent(set -> fields.put(name, set));
+            }
+        }
+    }
+
+    private static @Nullable Object value(Object record, RecordComponent part) {
+        Method accessor = part.getAccessor();
+        try {
+            return accessor.trySetAccessible() ? accessor.invoke(record) : record.toString();
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** A bound value as the value of a field; empty if it is not set. */
+    public static Optional<Object> plain(@Nullable Object value) {
+        return value instanceof Optional<?> optional
+                ? plain(optional.orElse(null))
+                : Optional.ofNullable(value).map(ItemFields::converted);
+    }
+
+    private static Object converted(Object value) {
+        if (value instanceof String || value instanceof Boolean || value instanceof Number || value instanceof Bytes) {
+            return value;
+        } else if (value instanceof byte[] bytes) {
+            return Bytes.of(bytes);
+        } else if (value instanceof Command command) {
+            return command.shell() ? command.line() : command.words();
+        } else if (value instanceof Enum<?> word) {
+            return word.name().toLowerCase(Locale.ROOT);
+        } else if (value instanceof Duration time) {
+            return time.toString().substring("PT".length()).toLowerCase(Locale.ROOT);
+        } else if (value instanceof Path path) {
+            return String.valueOf(path.getFileName()); // each revision is in another folder
+        } else if (value instanceof Collection<?> items) {
+            Stream<Object> all = items.stream().flatMap(one -> plain(one).stream());
+            return (items instanceof Set ? all.sorted(Comparator.comparing(Object::toString)) : all).toList();
+        }
+        Map<String, Object> entries = new TreeMap<>();
+        if (value instanceof Map<?, ?> map) {
+            map.forEach((key, one) -> plain(one).ifPresent(set -> entries.put(String.valueOf(key), set)));
+        } else if (value instanceof BuiltInResource own) {
+            entries.putAll(own.fields(Map.of()));
+        } else if (RecordField.isGroup(value.getClass())) {
+            addParts(value, "", null, entries);
+        } else {
+            // The default text of an object ends with a number that differs each time.
+            return value.toString().replaceFirst("(\\$\\$Lambda.*|@[0-9a-f]+)$", "");
+        }
+        return Collections.unmodifiableMap(entries);
+    }
+
+    /** Omits the values, which are secrets in the rendering that is applied. */
+    @Override
+    public String toString() {
+        return keySet().toString();
+    }
+}
