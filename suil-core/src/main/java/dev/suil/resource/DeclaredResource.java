@@ -2,6 +2,7 @@ package dev.suil.resource;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.data.Origin;
+import dev.suil.internal.check.diff.DiffJson;
 import dev.suil.internal.module.config.ItemFields;
 import dev.suil.internal.plan.PlanJson;
 import java.util.Collections;
@@ -87,6 +88,8 @@ public record DeclaredResource(
 
     @JsonValue
     Map<String, @Nullable Object> json() {
-        return PlanJson.of(this);
+        Map<String, @Nullable Object> json = PlanJson.of(this);
+        json.put("fields", DiffJson.field("", fields));
+        return json;
     }
 }

@@ -102,6 +102,14 @@ public interface Resource {
         return Set.of();
     }
 
+    /**
+     * What a change of this resource destroys or cannot take back, as far as its declaration tells. {@code suil diff}
+     * shows these, and so does a plan that changes the resource. Use {@link Plan#withRisk} for a risk that depends on facts.
+     */
+    default List<String> declaredRisks() {
+        return List.of();
+    }
+
     /** Handlers to run after this resource changes, in addition to those that its declaration names. */
     default List<String> notifies() {
         return List.of();

@@ -6,6 +6,7 @@ import dev.suil.internal.support.problem.Harmless;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunEvent.ShownChange;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,9 @@ public final class DiffReport {
 
     /** More causes of one change are counted. */
     private static final int CAUSES = 4;
+
+    /** Longer new content of a ready module is only counted. */
+    private static final int BRIEF_LINES = 6;
 
     private DiffReport() {}
 
@@ -43,9 +47,12 @@ public final class DiffReport {
                                         : Messages.text(
                                                 "DiffReport.errors",
                                                 RunText.count(diff.problems().size(), "error")))),
-                List.of(Messages.text("DiffReport.noDrift")),
+                facts(diff, layout),
                 diff.differences().stream()
                         .filter(one -> one.risk() != null)
+                        // Access can be given back, but lost data cannot.
+                        .sorted(Comparator.comparing(one ->
+                                Messages.text("ResourceComparison.access").equals(one.risk())))
                         .map(one -> new ChangeReport.Remark(
                                 one.nodes(), one.module() + ": " + one.subject() + ": " + one.risk()))
                         .distinct()
@@ -65,12 +72,26 @@ public final class DiffReport {
                 List.of());
     }
 
+    private static List<String> facts(WorkspaceDiff diff, Layout layout) {
+        boolean cut = diff.differences().stream()
+                .anyMatch(one -> one.details().stream()
+                        .anyMatch(detail -> detail.diff() != null && isLeftOut(one, detail.diff(), layout)));
+        String noDrift = Messages.text("DiffReport.noDrift");
+        return cut ? List.of(noDrift, Messages.text("DiffReport.brief")) : List.of(noDrift);
+    }
+
+    private static boolean isLeftOut(Difference difference, String diff, Layout layout) {
+        return difference.kind() == Difference.Kind.ADDED
+                && layout.isBrief(difference.module())
+                && diff.lines().count() > BRIEF_LINES;
+    }
+
     private static List<ChangeRow> rows(List<Difference> differences, Layout layout) {
         Set<String> explained = differences.stream()
                 .filter(DiffReport::isModule)
                 .map(Difference::module)
                 .collect(Collectors.toSet());
-        List<ChangeRow> rows = new ArrayList<>(JoinedRows.of(
+        List<ChangeRow> rows = new ArrayList<>(JoinedRows.withoutLoss(
                 differences.stream()
                         .map(one -> row(one, explained.contains(one.module()) && !isModule(one), layout))
                         .toList(),
@@ -92,8 +113,10 @@ public final class DiffReport {
     /** @param explained whether another row has the reason for its doubt */
     private static ChangeRow row(Difference difference, boolean explained, Layout layout) {
         boolean added = difference.kind() == Difference.Kind.ADDED;
-        boolean brief = added && layout.isBrief(difference.module());
+
         List<ShownChange> changes = difference.details().stream()
+                .filter(one -> difference.kind() != Difference.Kind.REMOVED
+                        || !one.what().equals("absent"))
                 .map(one -> new ShownChange(one.what(), one.from(), one.to(), one.diff(), false))
                 .toList();
         List<String> lines = new ArrayList<>();
@@ -107,28 +130,28 @@ public final class DiffReport {
         }
         if (added && difference.doubt() == null) {
             Stream<String> values = changes.stream()
-                    .filter(one -> !brief || one.diff() != null)
                     .map(one -> one.what() + " " + (one.diff() == null ? one.to() : Diffs.count(one.diff())));
             lines.add(Stream.concat(Stream.of(Messages.text("DiffReport.added")), values)
                     .collect(Collectors.joining(", ")));
         } else if (!changes.isEmpty()) {
             lines.add(ChangeTexts.changes(changes));
-        } else if (difference.doubt() == null) {
+        } else if (difference.doubt() == null && difference.kind() == Difference.Kind.REMOVED) {
             lines.add(
                     difference.module().isEmpty()
                             ? Messages.text("DiffReport.nodeGone")
                             : Messages.text("DiffReport.undeclared"));
         }
-        if (!difference.handlers().isEmpty() && !brief) {
+        if (!difference.handlers().isEmpty()) {
             lines.add(Messages.text("DiffReport.notifies", String.join(", ", difference.handlers())));
         }
         return new ChangeRow(
                 difference.module().isEmpty() ? Messages.text("DiffReport.node") : difference.module(),
                 Harmless.inLine(difference.subject()),
                 Harmless.of(String.join("\n", lines)),
-                brief
-                        ? List.of()
-                        : Diffs.among(changes).stream().map(Harmless::of).toList(),
+                Diffs.among(changes).stream()
+                        .filter(diff -> !isLeftOut(difference, diff, layout))
+                        .map(Harmless::of)
+                        .toList(),
                 causes(difference.causes()),
                 "");
     }

@@ -23,9 +23,19 @@ final class JoinedRows {
     private JoinedRows() {}
 
     static List<ChangeRow> of(List<ChangeRow> rows, Layout layout) {
+        return of(rows, layout, true);
+    }
+
+    /** Leaves the rows with diffs alone, because joining them drops their other fields. */
+    static List<ChangeRow> withoutLoss(List<ChangeRow> rows, Layout layout) {
+        return of(rows, layout, false);
+    }
+
+    private static List<ChangeRow> of(List<ChangeRow> rows, Layout layout, boolean diffs) {
         Map<Object, List<ChangeRow>> groups = new LinkedHashMap<>();
         for (int i = 0; i < rows.size(); i++) {
-            groups.computeIfAbsent(key(rows.get(i), layout).orElse(i), key -> new ArrayList<>())
+            boolean joins = diffs || rows.get(i).diffs().isEmpty();
+            groups.computeIfAbsent(joins ? key(rows.get(i), layout).orElse(i) : i, key -> new ArrayList<>())
                     .add(rows.get(i));
         }
         Set<ChangeRow> later = Collections.newSetFromMap(new IdentityHashMap<>());

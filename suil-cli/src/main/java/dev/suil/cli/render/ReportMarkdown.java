@@ -5,6 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -17,8 +19,13 @@ final class ReportMarkdown {
     /** Diffs with more lines than this are collapsed. */
     private static final int OPEN_LINES = 12;
 
-    /** GitHub refuses a comment above 65,536 characters. The rest of that size is for the note on what is left out. */
+    /** GitHub refuses a comment above 65,536 characters. A report stays below this size, with its notes. */
     private static final int MAX_BYTES = 60_000;
+
+    private static final int NOTE_BYTES = 1000;
+
+    /** GitHub turns these into links, except in code. */
+    private static final Pattern LINK = Pattern.compile("(?i)(?<![\\w.-])[\\w.-]*?(?:www\\.|://)[\\w./-]*");
 
     private final Diffs diffs;
     private final StringBuilder text = new StringBuilder();
@@ -37,15 +44,26 @@ final class ReportMarkdown {
     /** @param diffs {@link Diffs#NONE} omits the diffs */
     static String of(ChangeReport report, Diffs diffs) {
         ReportMarkdown whole = of(report, diffs, Long.MAX_VALUE);
-        if (bytes(whole.text) <= MAX_BYTES) {
+        if (bytes(whole.text) < MAX_BYTES) {
             return whole.text.toString();
         }
-        int free = MAX_BYTES - bytes(of(report, diffs, 0).text);
+        // The note on what is left out needs room too, and its length depends on the cut.
+        int room = MAX_BYTES;
+        String shorter;
+        do {
+            room -= NOTE_BYTES;
+            shorter = shortened(report, diffs, room);
+        } while (bytes(shorter) >= MAX_BYTES && room > NOTE_BYTES);
+        return shorter;
+    }
+
+    private static String shortened(ChangeReport report, Diffs diffs, int room) {
+        int free = room - bytes(of(report, diffs, 0).text);
         if (free >= 0) {
             ReportMarkdown some = of(report, diffs, free);
             return some.noted(Messages.text("PlanMarkdown.diffsLeftOut", RunText.count(some.diffsLeftOut, "diff")));
         }
-        return of(report, Diffs.NONE, 0).cut();
+        return of(report, Diffs.NONE, 0).cut(room);
     }
 
     private static ReportMarkdown of(ChangeReport report, Diffs diffs, long bytesForDiffs) {
@@ -55,9 +73,9 @@ final class ReportMarkdown {
     }
 
     /** Returns the whole lines that fit. Without diffs, no line opens something that a later line must close. */
-    private String cut() {
+    private String cut(int room) {
         byte[] all = text.toString().getBytes(StandardCharsets.UTF_8);
-        int end = new String(all, 0, Math.min(all.length, MAX_BYTES), StandardCharsets.UTF_8).lastIndexOf('\n') + 1;
+        int end = new String(all, 0, Math.min(all.length, room), StandardCharsets.UTF_8).lastIndexOf('\n') + 1;
         int lines = (int) text.substring(end).lines().count();
         text.setLength(end);
         List<String> missing = ends.keySet().stream()
@@ -166,6 +184,15 @@ final class ReportMarkdown {
 
     /** Escapes what Markdown would read in a name, such as that of a node or a branch. */
     private static String plain(String name) {
+        StringBuilder plain = new StringBuilder();
+        int done = 0;
+        for (Matcher link = LINK.matcher(name); link.find(); done = link.end()) {
+            plain.append(escaped(name.substring(done, link.start()))).append(code(link.group()));
+        }
+        return plain + escaped(name.substring(done));
+    }
+
+    private static String escaped(String name) {
         return html(name).replaceAll("[\\\\`*\\[\\]|~@#]|(?<![A-Za-z0-9])_|_(?![A-Za-z0-9])", "\\\\$0");
     }
 

@@ -1,6 +1,7 @@
 package dev.suil.cli.documents;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.suil.testkit.TestWorkspace;
 import java.io.ByteArrayOutputStream;
@@ -15,6 +16,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -73,6 +75,10 @@ final class JavaInDocumentsTest {
     Path scratch;
 
     static Stream<String> pieces() {
+        return all().filter(piece -> !piece.startsWith("@Test"));
+    }
+
+    private static Stream<String> all() {
         return Stream.of("../README.md", "embedding.md", "reference/modules.md")
                 .flatMap(page -> FENCE.matcher(Pages.text(Pages.DOCS.resolve(page)))
                         .results()
@@ -105,6 +111,41 @@ final class JavaInDocumentsTest {
                     .getMethod("main", Path.class, Path.class)
                     .invoke(null, workspace(), scratch.resolve("cache"));
         }
+    }
+
+    @Test
+    void policyFindsWorldWritableFiles() throws Exception {
+        String policy =
+                all().filter(piece -> piece.startsWith("@Test")).findFirst().orElseThrow();
+        Path source = Files.writeString(
+                scratch.resolve("Policy.java"), """
+                import dev.suil.*; import dev.suil.diff.*; import dev.suil.resource.Mode; import java.util.List;
+                import org.junit.jupiter.api.Test; import static org.junit.jupiter.api.Assertions.assertTrue;
+                public record Policy(java.nio.file.Path root) { public %s }
+                """.formatted(policy.replace("Path.of(", "root.resolve(")));
+        assertThat(policy.lines()).hasSizeLessThanOrEqualTo(10);
+        assertThat(ToolProvider.getSystemJavaCompiler()
+                        .run(null, null, null, "-cp", System.getProperty("java.class.path"), source.toString()))
+                .isZero();
+        try (URLClassLoader loader =
+                new URLClassLoader(new URL[] {scratch.toUri().toURL()})) {
+            Class<?> type = loader.loadClass("Policy");
+            check(type, "{file: /a/f, mode: '0664'}, {directory: /b, mode: '1777'}");
+            for (String item : List.of("{file: /a/f, mode: 666}", "{directory: /a, source: d, file_mode: o+w}")) {
+                assertThatThrownBy(() -> check(type, item)).cause().hasMessageContaining("web: file /a/f has mode");
+            }
+        }
+    }
+
+    private void check(Class<?> policy, String items) throws Exception {
+        Path root = TestWorkspace.empty()
+                .role("web", "modules: [m]")
+                .node("web", "role: web")
+                .module("m", "module.yaml", "resources: [" + items + "]")
+                .module("m", "files/d/f", "x")
+                .writeTo(Files.createTempDirectory(scratch, "w"));
+        policy.getMethod("noFileIsWorldWritable")
+                .invoke(policy.getConstructor(Path.class).newInstance(root));
     }
 
     private Path workspace() throws IOException {

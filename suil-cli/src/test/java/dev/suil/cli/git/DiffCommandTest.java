@@ -153,4 +153,13 @@ class DiffCommandTest {
 
         assertThat(diff.out()).as(diff.err()).contains("db-02.example.com", "may change");
     }
+
+    @Test
+    void aNewPortOfTheReadyFirewallIsShown() {
+        Repository site = site().file("site/data/roles/web.yaml", "modules: [firewall]\n");
+        site.file("site/modules.yaml", "modules: {firewall: {builtin: true}}\n").commit();
+        site.file("site/data/modules/firewall.yaml", "firewall: {open: {db: {ports: 5432}}}\n");
+
+        assertThat(suil("diff").out()).contains("new, ports 5432");
+    }
 }

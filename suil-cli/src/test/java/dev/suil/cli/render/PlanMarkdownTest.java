@@ -54,11 +54,25 @@ final class PlanMarkdownTest {
         assertThat(markdown(List.of(node(1, "/a", "x".repeat(59_000))))).doesNotContain("too long", "not shown");
     }
 
+    @Test
+    void nodeNameIsNoLink() {
+        ChangeReport report = new ChangeReport(
+                "x",
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of("www.example.com", "db"));
+        assertThat(ReportMarkdown.of(report, Diffs.FULL)).contains("`www.example.com`, db");
+    }
+
     private static String markdown(List<PlannedNode> nodes) {
         SavedPlan plan = new SavedPlan(
                 RunJson.of(Run.all()), null, false, List.of(), false, "now", nodes, List.of(), 1, null, false);
         String text = ReportMarkdown.of(PlanReport.of(plan, new Layout(80, Diffs.FULL)), Diffs.FULL);
-        assertThat(text.getBytes(StandardCharsets.UTF_8).length).isLessThan(65_536);
+        assertThat(text.getBytes(StandardCharsets.UTF_8).length).isLessThan(60_000);
         return text;
     }
 

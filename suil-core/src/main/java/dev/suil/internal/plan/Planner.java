@@ -2,6 +2,7 @@ package dev.suil.internal.plan;
 
 import dev.suil.SuilException;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.packages.AptTrials;
 import dev.suil.plan.HandlerRef;
@@ -287,6 +288,12 @@ public final class Planner {
         needs.forEach(handler -> due(position, handler).add(id));
         List<String> risks = new ArrayList<>(plan.risks());
         risks.retainAll(visible.risks());
+        // A built-in type adds its declared risks itself, if the facts confirm them.
+        if (!plan.operations().isEmpty() && !(BuiltInResource.innermost(shown.resource()) instanceof BuiltInResource)) {
+            shown.resource().declaredRisks().stream()
+                    .filter(risk -> !risks.contains(risk))
+                    .forEach(risks::add);
+        }
         if (isDue && changing.add(parts.get(position).module().module())) {
             risks.addAll(Remarks.risks(parts.get(position).module(), known));
         }

@@ -4,12 +4,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A value that is computed when it is first needed. Thread-safe. */
-final class Lazy<T> implements Supplier<T> {
+public final class Lazy<T> implements Supplier<T> {
 
     private final Supplier<? extends T> compute;
     private volatile @Nullable T value;
 
-    Lazy(Supplier<? extends T> compute) {
+    public Lazy(Supplier<? extends T> compute) {
         this.compute = compute;
     }
 

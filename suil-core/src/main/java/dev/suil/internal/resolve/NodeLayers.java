@@ -6,6 +6,7 @@ import dev.suil.explain.LayerLookup;
 import dev.suil.explain.LayerLookup.State;
 import dev.suil.internal.resolve.explain.Explainer.ExplainedLayer;
 import dev.suil.internal.resolve.merge.Merged;
+import dev.suil.internal.resolve.merge.NearKeys;
 import dev.suil.internal.resolve.merge.SharedMerges;
 import dev.suil.internal.support.data.LabelMap;
 import dev.suil.internal.workspace.CommonFile;
@@ -46,6 +47,7 @@ final class NodeLayers {
     private final List<LayerPattern> ofLabels;
 
     private final SharedMerges merges = new SharedMerges();
+    private final Map<List<String>, NearKeys> nearKeys = new ConcurrentHashMap<>();
     private final Map<Kind, Merged> merged = new ConcurrentHashMap<>();
 
     /** The properties of a node that decide which shared layers it has. */
@@ -275,6 +277,10 @@ final class NodeLayers {
             sofar = sofar.over(layer);
         }
         return sofar;
+    }
+
+    Map<List<String>, NearKeys> nearKeys() {
+        return nearKeys;
     }
 
     private Merged mergeShared(NodeFiles node) {

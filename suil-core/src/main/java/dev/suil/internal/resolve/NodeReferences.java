@@ -37,7 +37,12 @@ final class NodeReferences {
     }
 
     static Resolved resolve(Merged merged, NodeFiles node, WorkspaceData data) {
-        References references = new References(merged.data(), node.name(), node.role(), node.labels());
+        References references = new References(
+                merged.data(),
+                node.name(),
+                node.role(),
+                node.labels(),
+                data.nodeLayers().nearKeys());
         Entries<Written> resolved = references.resolve();
         if (resolved == null) {
             return new Resolved(merged);

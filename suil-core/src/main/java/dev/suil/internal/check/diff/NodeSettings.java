@@ -3,9 +3,11 @@ package dev.suil.internal.check.diff;
 import dev.suil.Node;
 import dev.suil.PhaseRule;
 import dev.suil.SuilException;
+import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
+import dev.suil.data.Value;
 import dev.suil.data.Written;
 import dev.suil.data.WrittenMapping;
 import dev.suil.diff.Difference;
@@ -28,7 +30,7 @@ record NodeSettings(Side before, Side after, Edits edits) {
 
     List<Difference> of(Node old, Node now) {
         List<Difference> found = new ArrayList<>();
-        List<Difference.Detail> details = ResourceFields.details(fields(old, before), fields(now, after), "");
+        List<Difference.Detail> details = ResourceFields.details(fields(old, before), fields(now, after));
         if (!details.isEmpty()) {
             found.addAll(DifferenceCopies.caused(
                     List.of(ofNode(Difference.Kind.CHANGED, "node", details, null)), edits.ofNode(now)));
@@ -37,7 +39,7 @@ record NodeSettings(Side before, Side after, Edits edits) {
             boolean reordered = edit.before() instanceof Mapping && edit.after() instanceof Mapping;
             String key = edit.path().segments().get(edit.path().segments().size() - 1);
             Difference.Detail shown = edit.detail();
-            Difference.Detail detail = key.endsWith("password") || key.equals("bootstrap")
+            Difference.Detail detail = isHidden(key)
                     ? new Difference.Detail(
                             key,
                             edit.before() == null ? null : Redactor.MARK,
@@ -57,9 +59,26 @@ record NodeSettings(Side before, Side after, Edits edits) {
 
     /** A node that only one of the workspaces has. */
     List<Difference> alone(Node node, Difference.Kind kind) {
-        List<Difference.Detail> details =
-                kind == Difference.Kind.ADDED ? ResourceFields.details(Map.of(), fields(node, after), "") : List.of();
+        List<Difference.Detail> details = kind == Difference.Kind.ADDED ? ofNew(node) : List.of();
         return DifferenceCopies.caused(List.of(ofNode(kind, "node", details, null)), edits.ofNode(node));
+    }
+
+    private static boolean isHidden(String key) {
+        return key.endsWith("password") || key.equals("bootstrap");
+    }
+
+    private List<Difference.Detail> ofNew(Node node) {
+        Map<String, Object> fields = fields(node, after);
+        fields.values().removeIf(""::equals);
+        List<Difference.Detail> details = new ArrayList<>(ResourceFields.details(Map.of(), fields));
+        Entries<Value> deployment = node.deployment().entries();
+        for (String key : deployment.keys()) {
+            ValueEdit.between(KeyPath.of("deployment", key), null, deployment.get(key)).stream()
+                    .flatMap(ValueEdit::details)
+                    .map(one -> isHidden(key) ? new Difference.Detail(one.what(), null, Redactor.MARK, null) : one)
+                    .forEach(details::add);
+        }
+        return details;
     }
 
     private static Map<String, Object> fields(Node node, Side side) {
@@ -87,7 +106,7 @@ record NodeSettings(Side before, Side after, Edits edits) {
 
     /** The order and the limits of the phases, which all nodes share. */
     List<Difference> phases() {
-        List<Difference.Detail> details = ResourceFields.details(phases(before), phases(after), "");
+        List<Difference.Detail> details = ResourceFields.details(phases(before), phases(after));
         return details.isEmpty()
                 ? List.of()
                 : DifferenceCopies.caused(

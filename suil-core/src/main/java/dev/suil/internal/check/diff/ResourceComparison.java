@@ -2,30 +2,30 @@ package dev.suil.internal.check.diff;
 
 import dev.suil.diff.Difference;
 import dev.suil.internal.plan.Declarations;
+import dev.suil.internal.plan.prepared.PreparedResource;
+import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.state.prune.Removables;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.account.UserAbsent;
+import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.RunHandlers;
-import dev.suil.internal.types.compose.ComposeAbsent;
-import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.packages.PackageResource;
 import dev.suil.internal.types.remark.Remark;
-import dev.suil.internal.types.remark.Risk;
 import dev.suil.resource.Claim;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.NodeContext;
-import dev.suil.resource.Operation;
 import dev.suil.resource.Removal;
 import dev.suil.resource.ResourceId;
+import dev.suil.resource.UnknownField;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,9 +33,13 @@ import org.jspecify.annotations.Nullable;
 /** Compares two versions of what one module declares for a host. The differences have no causes and no nodes yet. */
 record ResourceComparison(String module, NodeContext host) {
 
+    private static final List<Difference.Detail> UNDECLARED =
+            List.of(new Difference.Detail("declared", "yes", "no", null));
+
     List<Difference> of(Declarations before, Declarations after) {
         Map<String, List<DeclaredResource>> old = byName(before);
         List<Difference> differences = new ArrayList<>();
+        Lazy<Map<String, ResourceId>> kept = new Lazy<>(() -> claims(after));
         byName(after).forEach((name, now) -> {
             List<DeclaredResource> was = new ArrayList<>(Objects.requireNonNullElse(old.remove(name), List.of()));
             List<DeclaredResource> is = new ArrayList<>();
@@ -46,28 +50,72 @@ record ResourceComparison(String module, NodeContext host) {
                 }
             }
             for (int i = 0; i < Math.max(was.size(), is.size()); i++) {
-                differences.add(
+                differences.addAll(
                         i < is.size()
-                                ? changed(i < was.size() ? was.get(i) : null, is.get(i))
-                                : removed(was.get(i), Difference.Kind.CHANGED));
+                                ? changed(i < was.size() ? was.get(i) : null, is.get(i), kept)
+                                : List.of(removed(was.get(i), Difference.Kind.CHANGED, kept)));
             }
         });
-        old.values().forEach(gone -> differences.add(removed(gone.get(0), Difference.Kind.REMOVED)));
-        List<Difference.Detail> order = ResourceFields.details(
-                Map.of("order", order(before, after)), Map.of("order", order(after, before)), "");
+        old.values().forEach(gone -> differences.add(removed(gone.get(0), Difference.Kind.REMOVED, kept)));
+        List<Difference.Detail> order =
+                ResourceFields.details(Map.of("order", order(before, after)), Map.of("order", order(after, before)));
         if (!order.isEmpty()) {
             differences.add(difference(Difference.Kind.CHANGED, "order of " + module, order, List.of(), null));
         }
-        after.handlers().forEach((name, handler) -> {
-            Operation was = before.handlers().get(name);
-            List<Difference.Detail> details = was == null
-                    ? List.of()
-                    : ResourceFields.details(ResourceFields.of(was), ResourceFields.of(handler), name);
-            if (!details.isEmpty()) {
-                differences.add(difference(Difference.Kind.CHANGED, "handler " + name, details, List.of(), null));
+        differences.addAll(handlers(before, after));
+        return differences;
+    }
+
+    private List<Difference> handlers(Declarations before, Declarations after) {
+        Set<String> names = new LinkedHashSet<>(after.handlers().keySet());
+        names.addAll(before.handlers().keySet());
+        Stream.concat(before.resources().stream(), after.resources().stream()).forEach(one -> {
+            if (one.resource() instanceof PreparedResource prepared) {
+                names.removeAll(prepared.handlers().keySet()); // they follow from its fields
             }
         });
+        List<Difference> differences = new ArrayList<>();
+        for (String name : names) {
+            Map<String, Object> old = ResourceFields.of(before, name);
+            Map<String, Object> now = ResourceFields.of(after, name);
+            if (!old.equals(now)) {
+                Difference.Kind kind = old.isEmpty() ? Difference.Kind.ADDED : Difference.Kind.CHANGED;
+                differences.addAll(byCertainty(
+                        difference(
+                                kind,
+                                "handler " + name,
+                                now.isEmpty() ? UNDECLARED : ResourceFields.details(old, now),
+                                List.of(),
+                                null),
+                        old,
+                        now));
+            }
+        }
         return differences;
+    }
+
+    /** Moves the unknown fields of a difference to a second one, which has their reason as its doubt. */
+    private List<Difference> byCertainty(Difference whole, Map<String, Object> old, Map<String, Object> now) {
+        List<Difference.Detail> known = new ArrayList<>();
+        List<Difference.Detail> unknown = new ArrayList<>();
+        String doubt = null;
+        for (Difference.Detail detail : whole.details()) {
+            Object value = now.get(detail.what()) instanceof UnknownField is ? is : old.get(detail.what());
+            if (value instanceof UnknownField field) {
+                doubt = field.reason();
+                unknown.add(detail);
+            } else {
+                known.add(detail);
+            }
+        }
+        if (doubt == null) {
+            return List.of(whole);
+        } else if (known.isEmpty()) {
+            return List.of(DifferenceCopies.doubted(whole, doubt));
+        }
+        return List.of(
+                difference(whole.kind(), whole.subject(), known, whole.handlers(), whole.risk()),
+                DifferenceCopies.doubted(difference(whole.kind(), whole.subject(), unknown, List.of(), null), doubt));
     }
 
     /** A line for each resource that both versions have, and for each place among them where the handlers run. */
@@ -90,23 +138,35 @@ record ResourceComparison(String module, NodeContext host) {
         return order.toString();
     }
 
-    /** The risk of a folder that now loses what is in it. */
-    private static @Nullable String emptied(@Nullable DeclaredResource before, DeclaredResource after) {
-        return empties(after) && (before == null || !empties(before))
-                ? Messages.text("ResourceComparison.empties")
-                : null;
+    private static boolean isSame(DeclaredResource one, DeclaredResource other) {
+        Map<String, Object> old = ResourceFields.of(one);
+        Map<String, Object> now = ResourceFields.of(other);
+        // Other words can declare the same resource, and equal records can come from two class loaders.
+        return old.equals(now) && keys(one).equals(keys(other))
+                || one.resource().equals(other.resource())
+                        && isKnown(one)
+                        && isKnown(other)
+                        && ResourceFields.options(one).equals(ResourceFields.options(other));
     }
 
-    private static boolean empties(DeclaredResource declared) {
-        return declared.resource() instanceof DirectoryResource folder
-                && (folder.absent() ? folder.recurse() : folder.purge());
+    private static boolean isKnown(DeclaredResource declared) {
+        return ResourceFields.of(declared).values().stream().noneMatch(UnknownField.class::isInstance);
+    }
+
+    /** The keys of each mapping, in order. A type can write them into a file in that order. */
+    private static Map<String, Object> keys(DeclaredResource declared) {
+        Map<String, Object> keys = new LinkedHashMap<>();
+        declared.fields().forEach((name, value) -> {
+            if (value instanceof Map<?, ?> map) {
+                keys.put(name, List.copyOf(map.keySet()));
+            }
+        });
+        return keys;
     }
 
     private static boolean removeSame(List<DeclaredResource> among, DeclaredResource one) {
         for (Iterator<DeclaredResource> each = among.iterator(); each.hasNext(); ) {
-            DeclaredResource other = each.next();
-            // Equal records can come from two class loaders, or from two lines.
-            if (other.equals(one) || ResourceFields.of(other).equals(ResourceFields.of(one))) {
+            if (isSame(each.next(), one)) {
                 each.remove();
                 return true;
             }
@@ -120,9 +180,7 @@ record ResourceComparison(String module, NodeContext host) {
         for (DeclaredResource declared : declarations.resources()) {
             Stream<DeclaredResource> single = declared.resource() instanceof PackageResource all
                             && all.names().size() > 1
-                    ? all.names().stream()
-                            .map(name -> declared.with(
-                                    new PackageResource(all.manager(), List.of(name), all.wanted(), all.options())))
+                    ? all.names().stream().map(name -> single(declared, all, name))
                     : Stream.of(declared);
             single.filter(one -> !(one.resource() instanceof RunHandlers))
                     .forEach(one -> byName.computeIfAbsent(one.resource().id().toString(), name -> new ArrayList<>())
@@ -131,65 +189,115 @@ record ResourceComparison(String module, NodeContext host) {
         return byName;
     }
 
-    private Difference changed(@Nullable DeclaredResource before, DeclaredResource after) {
-        ResourceId id = after.resource().id();
-        Map<String, Object> old = before == null ? Map.of() : ResourceFields.of(before);
-        Map<String, Object> now = ResourceFields.of(after);
-        Set<String> kept = after.resource().footprint().claims().stream()
-                .filter(claim -> !claim.removal().equals(Removal.CLEARED))
-                .map(Claim::toString)
-                .collect(Collectors.toSet());
-        boolean ends = before != null && givesAccess(before, claim -> !kept.contains(claim.toString()));
-        if (isAbsent(after, now) && (before == null || !isAbsent(before, old))) {
-            return difference(
-                    Difference.Kind.REMOVED,
-                    id.toString(),
-                    List.of(new Difference.Detail("state", before == null ? null : "present", "absent", null)),
-                    after.notifies(),
-                    ends || Set.of("user", "authorized_key").contains(id.type())
-                            ? Messages.text("ResourceComparison.access")
-                            : emptied(before, after));
-        }
-        String risk = ends
-                ? Messages.text("ResourceComparison.access")
-                : after.resource() instanceof Risk declared && declared.question() == null
-                        ? Messages.text("ResourceComparison.declaredRisk")
-                        : emptied(before, after);
-        return difference(
-                before == null ? Difference.Kind.ADDED : Difference.Kind.CHANGED,
-                id.toString(),
-                ResourceFields.details(old, now, id.name()),
-                after.notifies(),
-                risk);
+    private static DeclaredResource single(DeclaredResource declared, PackageResource all, String name) {
+        Map<String, Object> fields = new LinkedHashMap<>(declared.fields());
+        fields.put("package", List.of(name));
+        return declared.with(new PackageResource(all.manager(), List.of(name), all.wanted(), all.options()))
+                .withFields(fields);
     }
 
-    private static boolean isAbsent(DeclaredResource declared, Map<String, Object> fields) {
-        return "true".equals(fields.get("absent"))
-                || "absent".equals(fields.get("state"))
-                || declared.resource() instanceof UserAbsent
-                || declared.resource() instanceof ComposeAbsent;
+    private List<Difference> changed(
+            @Nullable DeclaredResource before, DeclaredResource after, Lazy<Map<String, ResourceId>> kept) {
+        ResourceId id = after.resource().id();
+        boolean goes = isAbsent(after) && (before == null || !isAbsent(before));
+        Map<String, Object> old = before == null ? new HashMap<>() : ResourceFields.of(before);
+        Map<String, Object> now = ResourceFields.of(after);
+        List<Difference.Detail> details = new ArrayList<>();
+        if (before == null) {
+            now.remove("notify");
+
+            now.remove(id.type(), List.of(id.name()));
+            if (now.get(id.type()) instanceof String name
+                    && id.name().startsWith(name)
+                    && !id.type().equals("command")) {
+                now.remove(id.type());
+            }
+            now.remove(id.type(), id.name());
+        }
+        if (goes) {
+            details.add(new Difference.Detail("state", before == null ? null : "present", "absent", null));
+            old.keySet().retainAll(now.keySet());
+        }
+        details.addAll(
+                before != null && !goes && old.equals(now)
+                        ? ResourceFields.details(keys(before), keys(after))
+                        : ResourceFields.details(old, now));
+        Difference.Kind kind =
+                goes ? Difference.Kind.REMOVED : before == null ? Difference.Kind.ADDED : Difference.Kind.CHANGED;
+        return byCertainty(
+                difference(kind, id.toString(), details, after.notifies(), risk(before, after, kept)), old, now);
+    }
+
+    private @Nullable String risk(
+            @Nullable DeclaredResource before, DeclaredResource after, Lazy<Map<String, ResourceId>> kept) {
+        Set<String> risks = new LinkedHashSet<>(after.resource().declaredRisks());
+        if (before != null) {
+            if (before.resource().equals(after.resource())
+                    || BuiltInResource.innermost(after.resource()) instanceof BuiltInResource own
+                            && own.hasStandingRisks()) {
+                before.resource().declaredRisks().forEach(risks::remove);
+            }
+            // A resource with unknown fields may not know its claims.
+            if ((isKnown(after) || isAbsent(after))
+                    && access(before).anyMatch(claim -> !kept.get().containsKey(claim))) {
+                risks.add(Messages.text("ResourceComparison.access"));
+            }
+        }
+        return risks.isEmpty() ? null : String.join("; ", risks);
+    }
+
+    private static boolean isAbsent(DeclaredResource declared) {
+        return Boolean.TRUE.equals(declared.fields().get("absent"))
+                || "absent".equals(declared.fields().get("state"));
     }
 
     /** What only made sure that a thing is absent, or checked something, leaves nothing behind. */
-    private Difference removed(DeclaredResource before, Difference.Kind kind) {
-        boolean leaves = !isAbsent(before, ResourceFields.of(before)) && !(before.resource() instanceof Remark);
-        List<Difference.Detail> details = leaves && kind == Difference.Kind.REMOVED
-                ? List.of()
-                : List.of(new Difference.Detail("declared", "yes", "no", null));
+    private Difference removed(DeclaredResource before, Difference.Kind kind, Lazy<Map<String, ResourceId>> kept) {
+        String subject = before.resource().id().toString();
+        if (isAbsent(before) || before.resource() instanceof Remark) {
+            return difference(Difference.Kind.CHANGED, subject, UNDECLARED, List.of(), null);
+        }
+        List<String> access = access(before).toList();
+        boolean ends = access.stream().anyMatch(claim -> !kept.get().containsKey(claim));
+        if (kind == Difference.Kind.REMOVED && !access.isEmpty() && !ends) {
+            String heirs = access.stream()
+                    .map(claim -> String.valueOf(kept.get().get(claim)))
+                    .distinct()
+                    .collect(Collectors.joining(", "));
+            return difference(
+                    Difference.Kind.CHANGED,
+                    subject,
+                    List.of(new Difference.Detail("declared as", subject, heirs, null)),
+                    List.of(),
+                    null);
+        }
         return difference(
-                leaves ? kind : Difference.Kind.CHANGED,
-                before.resource().id().toString(),
-                details,
-                leaves ? before.notifies() : List.of(),
-                leaves && givesAccess(before, claim -> true) ? Messages.text("ResourceComparison.access") : null);
+                kind,
+                subject,
+                kind == Difference.Kind.REMOVED ? List.of() : UNDECLARED,
+                before.notifies(),
+                ends ? Messages.text("ResourceComparison.access") : null);
     }
 
-    private boolean givesAccess(DeclaredResource declared, Predicate<Claim> among) {
+    /** The things that a module keeps on its host, each with a resource that claims it. */
+    private static Map<String, ResourceId> claims(Declarations module) {
+        Map<String, ResourceId> claims = new HashMap<>();
+        for (DeclaredResource one : module.resources()) {
+            one.resource().footprint().claims().stream()
+                    .filter(claim -> !claim.removal().equals(Removal.CLEARED)
+                            && !claim.removal().equals(Removal.NONE))
+                    .forEach(claim ->
+                            claims.putIfAbsent(claim.toString(), one.resource().id()));
+        }
+        return claims;
+    }
+
+    /** The claims that let someone log in. */
+    private Stream<String> access(DeclaredResource declared) {
         return declared.resource().footprint().claims().stream()
-                .filter(among)
-                .map(Claim::removal)
-                .anyMatch(removal ->
-                        removal.access() || Removables.of(removal, host).givesAccess());
+                .filter(claim -> claim.removal().access()
+                        || Removables.of(claim.removal(), host).givesAccess())
+                .map(Claim::toString);
     }
 
     private Difference difference(

@@ -18,8 +18,10 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.Spliterator;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -57,9 +59,10 @@ public final class ItemFields extends AbstractMap<String, Object> {
     private Map<String, Object> compute() {
         Map<String, Object> all = new LinkedHashMap<>();
         Resource inner = BuiltInResource.innermost(resource);
-        ResourceType type = item == null && inner instanceof ResourceType itself ? itself : item;
+        ResourceType type =
+                item == null && inner instanceof Record && inner instanceof ResourceType itself ? itself : item;
         if (type != null) {
-            addParts(type, "", TypeRecord.of(type.getClass()).name(), all);
+            addParts(type, null, TypeRecord.of(type.getClass()).name(), all);
             boolean only = read.size() == 1 && !all.containsKey("content");
             read.forEach((path, content) -> all.put(only ? "content" : path, content));
         }
@@ -69,10 +72,16 @@ public final class ItemFields extends AbstractMap<String, Object> {
             all.putAll(part);
         } else if (inner instanceof BuiltInResource own) {
             all.putAll(own.fields(Map.of()));
+        } else if (!(inner instanceof Record)) {
+            all.putIfAbsent("value", converted(inner));
         } else if (!inner.equals(type)) {
             Map<String, Object> parts = new LinkedHashMap<>();
             addParts(inner, "", null, parts);
-            parts.forEach(all::putIfAbsent);
+            parts.forEach((name, value) -> {
+                if (!value.equals(all.get(name))) {
+                    all.put(all.containsKey(name) ? inner.id().type() + "." + name : name, value);
+                }
+            });
         }
         if (resource instanceof RunAs other) {
             all.put("as", other.user());
@@ -80,16 +89,23 @@ public final class ItemFields extends AbstractMap<String, Object> {
         return all;
     }
 
-    /** @param first the name of the first field; null to keep its own */
-    private static void addParts(Object record, String prefix, @Nullable String first, Map<String, Object> fields) {
+    /**
+     * @param prefix starts each name; null for an item, whose nested records only group its fields
+     * @param first the name of the first field; null to keep its own
+     */
+    private static void addParts(
+            Object record, @Nullable String prefix, @Nullable String first, Map<String, Object> fields) {
         RecordComponent[] parts = record.getClass().getRecordComponents();
-        for (int i = 0; parts != null && i < parts.length; i++) {
-            String name = i == 0 && first != null ? first : prefix + RecordField.key(parts[i].getName());
+        for (int i = 0; i < parts.length; i++) {
+            String name = i == 0 && first != null
+                    ? first
+                    : Objects.toString(prefix, "") + RecordField.key(parts[i].getName());
             Object value = value(record, parts[i]);
             if (value instanceof BuiltInResource own) {
+                fields.put(name, own.id().toString());
                 own.fields(Map.of()).forEach((key, part) -> fields.put(name + "." + key, part));
             } else if (value != null && RecordField.isGroup(value.getClass())) {
-                addParts(value, record instanceof ResourceType ? "" : name + ".", i == 0 ? first : null, fields);
+                addParts(value, prefix == null ? null : name + ".", i == 0 ? first : null, fields);
             } else if (parts[i].getType() != boolean.class || Boolean.TRUE.equals(value)) {
                 plain(value).ifPresent(set -> fields.put(name, set));
             }
@@ -129,10 +145,13 @@ public final class ItemFields extends AbstractMap<String, Object> {
             Stream<Object> all = items.stream().flatMap(one -> plain(one).stream());
             return (items instanceof Set ? all.sorted(Comparator.comparing(Object::toString)) : all).toList();
         }
-        Map<String, Object> entries = new TreeMap<>();
+        boolean ordered =
+                value instanceof Map<?, ?> map && map.keySet().spliterator().hasCharacteristics(Spliterator.ORDERED);
+        Map<String, Object> entries = ordered ? new LinkedHashMap<>() : new TreeMap<>();
         if (value instanceof Map<?, ?> map) {
             map.forEach((key, one) -> plain(one).ifPresent(set -> entries.put(String.valueOf(key), set)));
         } else if (value instanceof BuiltInResource own) {
+            entries.put(own.id().type(), own.id().name());
             entries.putAll(own.fields(Map.of()));
         } else if (RecordField.isGroup(value.getClass())) {
             addParts(value, "", null, entries);

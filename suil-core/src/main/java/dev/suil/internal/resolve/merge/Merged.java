@@ -84,7 +84,7 @@ public final class Merged {
          * keywords count.
          */
         private static final Pattern TEMPLATE =
-                Pattern.compile("\\{[{%]|%\\{(?:(?:lookup|alias|hiera)\\(|(?:facts|trusted)\\.|::)");
+                Pattern.compile("\\{[{%]|%\\{(?:(?:lookup|alias|hiera|literal|scope)\\(|(?:facts|trusted)\\.|::)");
 
         private final List<String> path = new ArrayList<>();
         private final List<Problem> found = new ArrayList<>();
@@ -101,6 +101,14 @@ public final class Merged {
         private void entries(Entries<? extends Written> entries) {
             for (int i = 0; i < entries.size(); i++) {
                 path.add(entries.key(i));
+                if (isTemplate(entries.key(i))) {
+                    found.add(Problem.of(
+                                    ProblemCode.WORKSPACE_TEMPLATE,
+                                    entries.keyOrigin(i),
+                                    Messages.text("Merged.templateInKey"))
+                            .withPath(new KeyPath(path))
+                            .withHint(Messages.text("Merged.templateInKeyHint")));
+                }
                 value(entries.value(i));
                 path.remove(path.size() - 1);
             }

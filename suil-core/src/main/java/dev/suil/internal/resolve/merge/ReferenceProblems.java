@@ -1,6 +1,5 @@
 package dev.suil.internal.resolve.merge;
 
-import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.LookupMarker;
 import dev.suil.data.Origin;
@@ -17,8 +16,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** The problems of references that cannot be resolved. */
 final class ReferenceProblems {
@@ -30,14 +29,13 @@ final class ReferenceProblems {
 
     /**
      * @param found how many segments of {@code wanted} exist
-     * @param beside the mapping that lacks the next segment; null if the value there is not a mapping
+     * @param similar the key that is most similar to the next segment
      */
-    static Problem missing(
-            Reference reference, KeyPath wanted, int found, @Nullable Entries<? extends Written> beside) {
+    static Problem missing(Reference reference, KeyPath wanted, int found, Optional<String> similar) {
         KeyPath parent = new KeyPath(wanted.segments().subList(0, found));
         KeyPath rest = new KeyPath(
                 wanted.segments().subList(found + 1, wanted.segments().size()));
-        List<String> keys = new ArrayList<>(beside == null ? List.of() : beside.keys());
+        List<String> keys = new ArrayList<>(similar.stream().toList());
         if (found == 0) {
             keys.addAll(rest.isRoot() ? List.of("node", "role") : List.of("labels"));
         }

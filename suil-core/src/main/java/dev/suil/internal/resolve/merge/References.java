@@ -18,9 +18,13 @@ import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.LabelMap;
 import dev.suil.problem.Problem;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -41,6 +45,8 @@ public final class References {
     private final String node;
     private final String role;
     private final Map<String, String> labels;
+    private final Map<List<String>, NearKeys> nearKeys;
+    private final Set<List<String>> searched = new HashSet<>();
 
     /** The results for the references, lists and mappings that a reference leads to. */
     private @Nullable Map<Written, Written> known;
@@ -87,6 +93,17 @@ public final class References {
     }
 
     public References(Entries<Written> data, String node, String role, Map<String, String> labels) {
+        this(data, node, role, labels, new HashMap<>());
+    }
+
+    /** @param nearKeys by the path of their mapping; all nodes can share them */
+    public References(
+            Entries<Written> data,
+            String node,
+            String role,
+            Map<String, String> labels,
+            Map<List<String>, NearKeys> nearKeys) {
+        this.nearKeys = nearKeys;
         this.data = data;
         this.node = node;
         this.role = role;
@@ -299,17 +316,29 @@ public final class References {
         List<String> segments = wanted.segments();
         Written here = isOfNode(wanted) ? ofNode(segments.get(0), reference.origin()) : data.get(segments.get(0));
         if (here == null) {
-            throw new Failure(ReferenceProblems.missing(reference, wanted, 0, data), wanted);
+            throw missing(reference, wanted, 0, data);
         }
         for (int i = 1; i < segments.size(); i++) {
             Written holder = followed(here);
             Entries<? extends Written> entries = Contents.entries(holder);
             here = entries != null ? entries.get(segments.get(i)) : item(holder, segments.get(i), reference, wanted);
             if (here == null) {
-                throw new Failure(ReferenceProblems.missing(reference, wanted, i, entries), wanted);
+                throw missing(reference, wanted, i, entries);
             }
         }
         return here;
+    }
+
+    private Failure missing(Reference reference, KeyPath wanted, int found, @Nullable Entries<?> beside) {
+        List<String> parent = wanted.segments().subList(0, found);
+        NearKeys keys = nearKeys.computeIfAbsent(parent, any -> new NearKeys());
+        if (beside != null && searched.add(parent)) {
+            keys.add(beside);
+        }
+        Optional<String> similar = beside == null
+                ? Optional.empty()
+                : keys.nearest(wanted.segments().get(found), beside);
+        return new Failure(ReferenceProblems.missing(reference, wanted, found, similar), wanted);
     }
 
     /** Follows references that are exactly one path, so that a path can continue inside their value. */

@@ -114,14 +114,14 @@ public final class PlainSecrets {
      * Whether {@code text} could be a secret. Excludes booleans, empty strings, paths, templates and locked-account
      * markers.
      */
-    private static boolean isText(String text) {
+    static boolean isText(String text) {
         return !text.isBlank()
                 && !text.startsWith("/")
                 && !text.contains("{{")
                 && !Set.of("yes", "no", "on", "off", "!", "*").contains(text.toLowerCase(Locale.ROOT));
     }
 
-    private static boolean namesSecret(String key) {
+    static boolean namesSecret(String key) {
         String[] words = key.replaceAll("([a-z0-9])([A-Z])", "$1_$2")
                 .toLowerCase(Locale.ROOT)
                 .split("[^a-z0-9]+");

@@ -42,6 +42,16 @@ public final class Suggest {
                 : known.stream().filter(name -> isFormOf(word, name)).findFirst();
     }
 
+    /** Orders candidates as {@link #nearest} does: the lowest wins. Negative if it would never choose this one. */
+    public static int rank(String word, String candidate) {
+        if (word.length() > LONGEST) {
+            return -1;
+        }
+        int limit = Math.max(1, word.length() / 3) + 1;
+        int distance = Math.abs(word.length() - candidate.length()) >= limit ? limit : distance(word, candidate);
+        return distance < limit ? distance : isFormOf(word, candidate) ? limit : -1;
+    }
+
     /**
      * Whether {@code word} is the name with different capitalization, without its domain, with a folder, or with a
      * {@code .j2} extension.
@@ -83,7 +93,10 @@ public final class Suggest {
     }
 
     /** The Damerau-Levenshtein distance, with adjacent transpositions. */
-    static int distance(String a, String b) {
+    static int distance(String one, String other) {
+        int same = commonStart(one, other);
+        String a = one.substring(same);
+        String b = other.substring(same);
         int[][] cost = new int[a.length() + 1][b.length() + 1];
         for (int i = 0; i <= a.length(); i++) {
             cost[i][0] = i;

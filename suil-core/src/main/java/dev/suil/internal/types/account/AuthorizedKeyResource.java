@@ -233,4 +233,16 @@ public record AuthorizedKeyResource(
                         .toList());
         return fields;
     }
+
+    @Override
+    public List<String> declaredRisks() {
+        return absent
+                ? List.of(Messages.text("ResourceComparison.access"))
+                : exact ? List.of(Messages.text("AuthorizedKeyResource.othersGo")) : List.of();
+    }
+
+    @Override
+    public boolean hasStandingRisks() {
+        return true;
+    }
 }

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A user to remove.
@@ -123,7 +124,9 @@ public record UserAbsent(String name, boolean removeHome, boolean endProcesses) 
                 endProcesses || !activity.sharing().isEmpty()
                         ? UserScripts.close(name, removeHome, endProcesses)
                         : UserScripts.remove(name, removeHome)));
-        return new Plan(changes, operations, predicted, false, risks(activity));
+        List<String> risks = new ArrayList<>(is.exists() ? losses() : List.of());
+        risks.addAll(risks(activity));
+        return new Plan(changes, operations, predicted, false, risks);
     }
 
     private static void removed(List<Change> changes, String what, boolean exists) {
@@ -147,5 +150,15 @@ public record UserAbsent(String name, boolean removeHome, boolean endProcesses) 
             risks.add(Messages.text("UserAbsent.crontab", name));
         }
         return risks;
+    }
+
+    @Override
+    public List<String> declaredRisks() {
+        return Stream.concat(losses().stream(), Stream.of(Messages.text("ResourceComparison.access")))
+                .toList();
+    }
+
+    private List<String> losses() {
+        return removeHome ? List.of(Messages.text("UserAbsent.homeLost", name)) : List.of();
     }
 }

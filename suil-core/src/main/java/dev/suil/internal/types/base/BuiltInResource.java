@@ -99,4 +99,9 @@ public interface BuiltInResource extends Resource {
     default Map<String, Object> fields(Map<String, Object> item) {
         return item;
     }
+
+    /** Whether its {@link #declaredRisks} hold at every run, so that an edit of another field adds no risk. */
+    default boolean hasStandingRisks() {
+        return false;
+    }
 }

@@ -112,4 +112,9 @@ public record RunAs(Resource resource, String user) implements BuiltInResource {
         BuiltInResource.conditionsOf(resource).forEach((fact, answer) -> conditions.put(asked(fact), answer));
         return conditions;
     }
+
+    @Override
+    public List<String> declaredRisks() {
+        return resource.declaredRisks();
+    }
 }

@@ -220,7 +220,7 @@ public record CommandResource(
                 again ? Messages.text("CommandResource.otherTriggers") : Messages.text("CommandResource.notDone"),
                 "done");
         Plan plan = new Plan(due ? List.of(change) : List.of(), List.of(operation), predicted, true);
-        return irreversible == null ? plan : plan.withRisk(Messages.text("CommandResource.irreversible", name));
+        return irreversible == null ? plan : plan.withRisk(declaredRisks().get(0));
     }
 
     private CommandCheck.Succeeds condition(Command command) {
@@ -267,5 +267,10 @@ public record CommandResource(
                 + (when.onlyIf() == null || mayRun
                         ? ""
                         : condition(when.onlyIf()).script() + QUIET + " || exit 0\n");
+    }
+
+    @Override
+    public List<String> declaredRisks() {
+        return irreversible != null ? List.of(Messages.text("CommandResource.irreversible", name)) : List.of();
     }
 }

@@ -272,4 +272,11 @@ record ComposeResource(
     private FileResource composeFile() {
         return FileResource.of(project.file(), file.content(), new Attributes(null, null, secret ? "0600" : null));
     }
+
+    @Override
+    public List<String> declaredRisks() {
+        return Boolean.TRUE.equals(settings.irreversible())
+                ? List.of(Messages.text("ComposeResource.noWayBack"))
+                : List.of();
+    }
 }

@@ -23,6 +23,7 @@ import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -134,5 +135,12 @@ record ComposeSecrets(
 
     private String path(String name) {
         return project.folder() + "/secrets" + (name.isEmpty() ? "" : "/" + name);
+    }
+
+    @Override
+    public Map<String, Object> fields(Map<String, Object> item) {
+        Map<String, Object> fields = new LinkedHashMap<>(item);
+        fields.keySet().retainAll(Set.of("secrets", "folder", "engine"));
+        return fields;
     }
 }

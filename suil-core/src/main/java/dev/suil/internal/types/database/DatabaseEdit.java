@@ -168,10 +168,7 @@ final class DatabaseEdit {
         if (!removal.removeData() && !before.all("table").isEmpty()) {
             throw new PlanException(Messages.text("DatabaseEdit.notEmpty", before.get("table")));
         } else if (mayExist()) {
-            risk(
-                    removal.removeData()
-                            ? Messages.text("DatabaseEdit.droppedWithData", name, server())
-                            : Messages.text("DatabaseEdit.dropped", name, server()));
+            risks.addAll(removal.risks(name, server()));
         }
         return remove("DROP DATABASE IF EXISTS " + fact.key().server().identifier(name) + ";");
     }

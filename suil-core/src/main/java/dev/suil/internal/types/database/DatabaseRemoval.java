@@ -3,6 +3,7 @@ package dev.suil.internal.types.database;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Description;
 import dev.suil.resource.ResourceType.BadResource;
+import java.util.List;
 import java.util.Set;
 
 /** The fields for removing a database. Removing a non-empty database requires a second field as confirmation. */
@@ -29,5 +30,15 @@ public record DatabaseRemoval(
         if (absent && SYSTEM.contains(name)) {
             throw new BadResource(Messages.text("DatabaseRemoval.systemDatabase", name));
         }
+    }
+
+    List<String> risks(String name, String server) {
+        if (!absent) {
+            return List.of();
+        }
+        return List.of(
+                removeData
+                        ? Messages.text("DatabaseEdit.droppedWithData", name, server)
+                        : Messages.text("DatabaseEdit.dropped", name, server));
     }
 }

@@ -108,4 +108,9 @@ public record MariadbDatabaseType(
         String full = charset.orElse(is.get("charset")) + "_" + wanted;
         return full.equals(is.get("collation")) ? full : wanted;
     }
+
+    @Override
+    public List<String> declaredRisks() {
+        return removal.risks(name, SERVER.toString());
+    }
 }

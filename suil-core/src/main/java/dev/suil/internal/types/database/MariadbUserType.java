@@ -199,4 +199,9 @@ public record MariadbUserType(
             }
         }
     }
+
+    @Override
+    public List<String> declaredRisks() {
+        return absent ? List.of(Messages.text("ResourceComparison.access")) : List.of();
+    }
 }

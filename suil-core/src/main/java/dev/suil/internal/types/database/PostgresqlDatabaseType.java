@@ -185,4 +185,9 @@ public record PostgresqlDatabaseType(
     private DatabaseServer server() {
         return port.server();
     }
+
+    @Override
+    public List<String> declaredRisks() {
+        return removal.risks(name, server().toString());
+    }
 }

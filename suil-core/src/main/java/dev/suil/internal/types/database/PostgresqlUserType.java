@@ -299,4 +299,9 @@ public record PostgresqlUserType(
     private DatabaseServer server() {
         return port.server();
     }
+
+    @Override
+    public List<String> declaredRisks() {
+        return absent ? List.of(Messages.text("ResourceComparison.access")) : List.of();
+    }
 }

@@ -264,4 +264,14 @@ public record DirectoryResource(
         fields.keySet().removeIf(name -> name.equals("content") || name.startsWith("files/"));
         return fields;
     }
+
+    @Override
+    public List<String> declaredRisks() {
+        return (absent ? recurse : purge) ? List.of(Messages.text("ResourceComparison.empties")) : List.of();
+    }
+
+    @Override
+    public boolean hasStandingRisks() {
+        return true;
+    }
 }

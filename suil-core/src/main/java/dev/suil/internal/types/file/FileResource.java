@@ -298,6 +298,9 @@ public record FileResource(
             return item;
         }
         Map<String, Object> fields = attributes.fields("file", path);
+        for (String name : List.of("source", "file_mode")) {
+            Optional.ofNullable(item.get(name)).ifPresent(value -> fields.put(name, value));
+        }
         if (wanted instanceof GivenContent given) {
             fields.put("content", given.bytes());
         }

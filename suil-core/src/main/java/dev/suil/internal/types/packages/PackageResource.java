@@ -23,6 +23,7 @@ import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -250,10 +251,19 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
         if (!others.isEmpty()) {
             risks.add(Messages.text("PackageResource.removedToo", String.join(", ", others)));
         }
-        if (isAbsent() && options.purge() && !purged.isEmpty()) {
-            risks.add(Messages.text("PackageResource.purged", String.join(", ", purged)));
-        }
+        risks.addAll(purging(purged));
         return risks;
+    }
+
+    @Override
+    public List<String> declaredRisks() {
+        return purging(names);
+    }
+
+    private List<String> purging(Collection<String> purged) {
+        return isAbsent() && options.purge() && !purged.isEmpty()
+                ? List.of(Messages.text("PackageResource.purged", String.join(", ", purged)))
+                : List.of();
     }
 
     /** Predicts the possible side effects of packages: new files, and services that may already be running. */

@@ -1,5 +1,6 @@
 package dev.suil.internal.types.remark;
 
+import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Plan;
@@ -39,5 +40,10 @@ public record Risk(String text, @Nullable Question question) implements Remark {
         }
         List<String> lines = question.reply(facts).lines();
         return lines.isEmpty() ? List.of() : List.of(text + ": " + String.join(", ", lines));
+    }
+
+    @Override
+    public List<String> declaredRisks() {
+        return question == null ? List.of(Messages.text("ResourceComparison.declaredRisk")) : List.of();
     }
 }

@@ -133,7 +133,7 @@ public record GitResource(
             gone.put(fact(), Tree.ABSENT);
             Plan plan = new Plan(
                     changes, List.of(Operation.of(Messages.text("Operation.remove", path), removeScript())), gone);
-            return is.exists() ? plan.withRisk(Messages.text("GitResource.deleted", path)) : plan;
+            return is.exists() ? plan.withRisk(declaredRisks().get(0)) : plan;
         }
         String commit = wanted(is).isEmpty() ? version : wanted(is);
         Map<Fact<?, ?>, Object> predicted = new HashMap<>(FilesSource.unsettled(path, facts));
@@ -228,5 +228,10 @@ public record GitResource(
                 suil_is_folder "./$name" && [ -e "./$name/.git" ] || suil_fail "$path is not a Git work tree"
                 """ + MountedBelow.guard(path)
                 + "suil_remove \"$name\"\n";
+    }
+
+    @Override
+    public List<String> declaredRisks() {
+        return url.isEmpty() ? List.of(Messages.text("GitResource.deleted", path)) : List.of();
     }
 }

@@ -64,7 +64,11 @@ public final class PlanWording {
                                 .orElse(old))
                         .toList(),
                 reviewed.handlers(),
-                translateAll(reviewed.risks(), now.risks()),
+                Stream.concat(
+                                translateAll(reviewed.risks(), now.risks()).stream(),
+                                now.risks().stream().filter(PlanWording::isImplied))
+                        .distinct()
+                        .toList(),
                 reviewed.leftovers());
     }
 
@@ -92,6 +96,11 @@ public final class PlanWording {
                         .findFirst()
                         .orElse(text))
                 .toList();
+    }
+
+    /** Released versions did not show this risk. It follows from a field, which the digest of its step covers. */
+    private static boolean isImplied(String risk) {
+        return Wording.occurs("UserAbsent.homeLost", risk);
     }
 
     /** Only a removal can have a message in its name. */
