@@ -41,7 +41,7 @@ public final class Suil {
      * @throws SuilException if {@code data/common.yaml} is missing or invalid
      */
     public static OpenWorkspace open(Path workspace, WorkspaceOptions options) {
-        return new WorkspaceFacade(new LayeredWorkspace(workspace, options.of(workspace)));
+        return options.addModules(new WorkspaceFacade(new LayeredWorkspace(workspace, options.of(workspace))));
     }
 
     /**

@@ -1,5 +1,8 @@
 package dev.suil;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
+import dev.suil.module.Module;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.data.KeyPath;
 import dev.suil.internal.secret.SuppliedSecret;
@@ -33,6 +36,7 @@ public final class WorkspaceOptions {
     private List<Class<? extends ResourceType>> types = List.of();
     private @Nullable Executor executor;
     private List<SuppliedSecret> secrets = List.of();
+private Map<String, Module<?>> modules = Map.of();
 
     private WorkspaceOptions() {}
 
@@ -50,7 +54,7 @@ public final class WorkspaceOptions {
         copy.loader = loader;
         copy.types = types;
         copy.executor = executor;
-        copy.secrets = secrets;
+        copy.secrets = secrets; copy.modules = modules;
         change.accept(copy);
         return copy;
     }
@@ -144,7 +148,18 @@ public final class WorkspaceOptions {
         return with(copy -> copy.secrets = plus(others, secret));
     }
 
-    private static <T> List<T> plus(List<T> list, T item) {
+    /** Gives the module {@code name} its code, like {@link OpenWorkspace#with(String, Module)}. */
+public WorkspaceOptions withModule(String name, Module<?> code) {
+Map<String, Module<?>> more = new LinkedHashMap<>(modules);
+more.put(Objects.requireNonNull(name, "name"), Objects.requireNonNull(code, "code"));
+return with(copy -> copy.modules = more); }
+
+OpenWorkspace addModules(OpenWorkspace workspace) {
+OpenWorkspace all = workspace;
+for (Map.Entry<String, Module<?>> module : modules.entrySet()) { all = all.with(module.getKey(), module.getValue()); }
+return all; }
+
+private static <T> List<T> plus(List<T> list, T item) {
         List<T> longer = new ArrayList<>(list);
         longer.add(item);
         return List.copyOf(longer);

@@ -1,5 +1,6 @@
 package dev.suil.diff;
 
+import dev.suil.internal.check.diff.UnseenInput;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.OpenWorkspace;
 import dev.suil.OsFacts;
@@ -48,7 +49,7 @@ public record WorkspaceDiff(
      * @throws SuilException if the run selects no node in either workspace
      */
     public static WorkspaceDiff of(OpenWorkspace before, OpenWorkspace after, Run run, @Nullable OsFacts os) {
-        return FleetComparison.of(WorkspaceFacade.layered(before), WorkspaceFacade.layered(after), run, os);
+        return FleetComparison.of(WorkspaceFacade.layered(before), WorkspaceFacade.layered(after), run, os, UnseenInput.NONE);
     }
 
     /** The nodes with a difference, sorted. */

@@ -1,5 +1,6 @@
 package dev.suil.resource;
 
+import dev.suil.internal.support.UnreadHost;
 import dev.suil.OsFacts;
 import dev.suil.internal.support.data.LabelMap;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Map;
  *
  * @param host {@code hostname}, {@code kernel}, {@code cpus}, ... (cached or freshly read); empty if the node was never
  *     read
+ *     (in {@code validate} and {@code diff}, asking for a fact that is not saved ends the declaration)
  * @param facts the answers to the module's own probes
  */
 public record NodeContext(
@@ -34,4 +36,8 @@ public record NodeContext(
     public NodeContext with(Facts found) {
         return new NodeContext(name, role, labels, os, host, found);
     }
+
+/** The node's operating system. */
+@Override
+public OsFacts os() { if (host instanceof UnreadHost unread) { unread.readsOs(); } return os; }
 }

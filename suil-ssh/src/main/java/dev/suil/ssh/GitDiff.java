@@ -1,5 +1,10 @@
 package dev.suil.ssh;
 
+import dev.suil.internal.check.diff.FleetComparison;
+import java.util.Objects;
+import dev.suil.internal.workspace.Surroundings;
+import dev.suil.internal.check.diff.UnseenInput;
+import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.OpenWorkspace;
 import dev.suil.OsFacts;
 import dev.suil.Run;
@@ -29,10 +34,12 @@ import org.jspecify.annotations.Nullable;
 public final class GitDiff {
 
     private final Path workspace;
-    private final Path cache;
+    private final @Nullable Path cache;
     private final Map<String, String> environment;
 
-    private GitDiff(Path workspace, Path cache, Map<String, String> environment) {
+    private final WorkspaceOptions options;
+
+private GitDiff(Path workspace, @Nullable Path cache, Map<String, String> environment, WorkspaceOptions options) { this.options = options;
         this.workspace = workspace;
         this.cache = cache;
         this.environment = Map.copyOf(environment);
@@ -40,18 +47,23 @@ public final class GitDiff {
 
     /** @throws SuilException if {@code workspace} is no folder */
     public static GitDiff of(Path workspace) {
-        return new GitDiff(Rejections.requireFolder(workspace), CacheFolder.standard(System.getenv()), System.getenv());
+        return new GitDiff(Rejections.requireFolder(workspace), null, System.getenv(), WorkspaceOptions.defaults());
     }
 
     /** Keeps Git modules in this folder. */
     public GitDiff withCache(Path folder) {
-        return new GitDiff(workspace, folder.toAbsolutePath(), environment);
+        return new GitDiff(workspace, folder.toAbsolutePath(), environment, options);
     }
 
     /** Runs {@code git} with these variables instead of those of this process. */
     public GitDiff withEnvironment(Map<String, String> variables) {
-        return new GitDiff(workspace, cache, variables);
-    }
+        return new GitDiff(workspace, cache, variables, options); }
+
+/**
+ * Opens both revisions with these options, so that they have the program's nodes, modules and types. The folder of
+ * {@link #withCache} wins over that of the options.
+ */
+public GitDiff withOptions(WorkspaceOptions given) { return new GitDiff(workspace, cache, environment, Objects.requireNonNull(given, "options")); }
 
     /**
      * Compares the nodes of {@code run}, with the facts that are saved in the workspace.
@@ -59,7 +71,7 @@ public final class GitDiff {
      * @param from a revision; or {@code A..B}; or {@code A...B} for what B has done since it left A
      * @param to a revision; null for the files as they are, or if {@code from} names both
      * @param os the OS of nodes without a saved one; see {@link WorkspaceDiff#of(OpenWorkspace, OpenWorkspace, Run, OsFacts)}
-     * @throws SuilException if Git lacks a revision, or the new one is no workspace
+     * @throws SuilException if Git lacks a revision, the new one is no workspace, or neither has a node
      */
     public WorkspaceDiff between(String from, @Nullable String to, Run run, @Nullable OsFacts os) throws IOException {
         try (RevisionCopies copies = new RevisionCopies(workspace, environment)) {
@@ -67,24 +79,29 @@ public final class GitDiff {
             String first = range[0].isEmpty() ? "HEAD" : range[0];
             String last = range.length == 1 ? null : range[1].isEmpty() ? "HEAD" : range[1];
             String older = last != null && from.contains("...") ? copies.base(first, last) : copies.commit(first);
-            Path newer = last == null ? workspace : copies.copy(copies.commit(last));
-            SuilException.throwIfAny(install(newer));
-            OpenWorkspace after = open(newer);
+            String commit = last == null ? null : copies.commit(last);
+Path newer = commit == null ? workspace : copies.copy(commit);
+Path empty = copies.newFolder();
+Files.createFile(Files.createDirectory(empty.resolve("data")).resolve("common.yaml"));
+Surroundings given = WorkspaceFacade.layered(Suil.open(empty, options)).surroundings();
+Path modules = cache == null ? given.cache() : cache;
+WorkspaceOptions both = options.withCache(modules).withState(given.state().equals(empty) ? workspace : given.state());
+            SuilException.throwIfAny(install(newer, modules));
+            OpenWorkspace after = Suil.open(newer, both);
             Path old = copies.copy(older);
-            List<Problem> warnings = new ArrayList<>(install(old));
+            List<Problem> warnings = new ArrayList<>(install(old, modules));
             OpenWorkspace before;
             boolean broken = false;
             try {
-                before = open(old);
+                before = Suil.open(old, both);
             } catch (SuilException e) {
                 // The first commit of a workspace adds everything.
                 warnings.addAll(e.problems());
-                broken = Files.isDirectory(old.resolve("data"));
-                Path empty = copies.newFolder();
-                Files.createFile(Files.createDirectory(empty.resolve("data")).resolve("common.yaml"));
-                before = open(empty);
+                broken = Files.isDirectory(old.resolve("data")); before = Suil.open(empty, both);
             }
-            WorkspaceDiff diff = WorkspaceDiff.of(before, after, run, os);
+            WorkspaceDiff diff = FleetComparison.of(WorkspaceFacade.layered(before), WorkspaceFacade.layered(after), run, os, new UnseenInput(copies.leavingLinks(), () -> copies.changed(older, commit)));
+if (diff.problems().isEmpty() && WorkspaceFacade.layered(before).nodeNames().isEmpty() && WorkspaceFacade.layered(after).nodeNames().isEmpty()) {
+throw Rejections.usage(Messages.text("GitDiff.noNodes"), Messages.text("GitDiff.noNodesHint")); }
             warnings.addAll(diff.warnings());
             List<Difference> differences = broken
                     ? diff.differences().stream()
@@ -99,10 +116,10 @@ public final class GitDiff {
         }
     }
 
-    private List<Problem> install(Path folder) {
+    private List<Problem> install(Path folder, Path modules) {
         try {
             return GitModules.of(folder)
-                    .withCache(cache)
+                    .withCache(modules)
                     .withEnvironment(environment)
                     .install()
                     .problems();
@@ -111,7 +128,5 @@ public final class GitDiff {
         }
     }
 
-    private OpenWorkspace open(Path folder) {
-        return Suil.open(folder, WorkspaceOptions.defaults().withCache(cache).withState(workspace));
-    }
+    
 }

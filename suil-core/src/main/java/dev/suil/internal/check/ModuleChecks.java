@@ -1,5 +1,8 @@
 package dev.suil.internal.check;
 
+import dev.suil.internal.module.yaml.LastResults;
+import dev.suil.internal.module.OfflineHost;
+import dev.suil.internal.module.UnknownResource;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.Node.NodeModule;
@@ -67,12 +70,13 @@ public final class ModuleChecks {
 
     private final Set<String> withoutFacts = new ConcurrentSkipListSet<>();
 
-    /** The last desired state of each module without secrets. Nodes with equal input share their declarations. */
-    private final Map<String, Open> open = new ConcurrentHashMap<>();
+    /** The last result of each module. Nodes with equal input share it. */
+private final Map<String, Result> last = new ConcurrentHashMap<>();
 
     private volatile List<Desired> lastCorrect = List.of();
 
-    private record Open(Declarations declarations, Desired desired) {}
+    /** @param desired null if the module cannot be declared without its host */
+private record Result(Mapping configuration, OsFacts os, NodeReads reads, String values, @Nullable Desired desired, Set<String> asked) {}
 
     private ModuleChecks(LayeredWorkspace workspace, ModuleLoader.Loaded loaded) {
         this.workspace = workspace;
@@ -160,15 +164,15 @@ public final class ModuleChecks {
      * those already in {@code directory}.
      */
     public Directory check(Directory directory) {
-        return check(directory, node -> SavedFacts.NONE);
+        return check(directory, node -> null);
     }
 
-    /** Like {@link #check(Directory)}, but also declares the modules whose facts are saved. */
+    /** Like {@link #check(Directory)}, but with the saved facts. It also declares the modules that ask their host. */
     Directory checkWithSavedFacts(Directory directory) {
         return check(directory, node -> SavedFacts.read(workspace.withFactsOf(node.name()), node.name()));
     }
 
-    private Directory check(Directory directory, Function<Node, SavedFacts> facts) {
+    private Directory check(Directory directory, Function<Node, @Nullable SavedFacts> facts) {
         ProblemCollector all = new ProblemCollector();
         all.addAll(directory.problems());
         all.addAll(problems);
@@ -186,13 +190,13 @@ public final class ModuleChecks {
     }
 
     /** The problems in the node's modules. Saved facts can be old, so a problem that needs them is a warning. */
-    private List<Problem> problems(Node node, SavedFacts saved) {
+    private List<Problem> problems(Node node, @Nullable SavedFacts saved) {
         List<Problem> found = problems(node, saved, withoutFacts);
-        if (found.isEmpty() || saved.named().isEmpty()) {
+        if (found.isEmpty() || saved == null || saved.equals(SavedFacts.NONE)) {
             return found;
         }
         Set<Problem> certain = new HashSet<>(problems(node, SavedFacts.NONE, new HashSet<>()));
-        certain.addAll(problems(node, saved.opposite(), new HashSet<>()));
+        
         found.stream()
                 .filter(problem -> !certain.contains(problem))
                 .forEach(problem -> warn(
@@ -202,7 +206,7 @@ public final class ModuleChecks {
     }
 
     /** @param skipped receives the modules whose facts are not in {@code saved} */
-    private List<Problem> problems(Node node, SavedFacts saved, Set<String> skipped) {
+    private List<Problem> problems(Node node, @Nullable SavedFacts saved, Set<String> skipped) {
         Problems found = new Problems();
         List<Desired> desired = new ArrayList<>();
         ModuleSupport support = ModuleSupport.of(
@@ -220,8 +224,7 @@ public final class ModuleChecks {
                 @Nullable OsFacts os = node.os();
                 found.addAll(
                         os == null
-                                ? onAnyOs(module, configuration, node)
-                                : problems(module, configuration, context(node, os), saved, desired, skipped));
+                                ? onAnyOs(module, configuration, node) : problems(module, configuration, node, os, saved, desired, skipped));
             }
         }
         if (complete && Collections.disjoint(code(node), broken)) {
@@ -246,15 +249,7 @@ public final class ModuleChecks {
         return found;
     }
 
-    @SuppressWarnings("ReferenceEquality")
-    private Desired open(String module, Declarations declarations) {
-        Open known = open.get(module);
-        if (known == null || known.declarations() != declarations) {
-            known = new Open(declarations, Desired.open(module, declarations));
-            open.put(module, known);
-        }
-        return known.desired();
-    }
+    
 
     /** The problems that do not depend on the OS: those that two very different systems have in common. */
     private List<Problem> onAnyOs(LoadedModule module, Mapping configuration, Node node) {
@@ -264,7 +259,7 @@ public final class ModuleChecks {
             return certain;
         }
         Function<OsFacts, List<Problem>> on = os ->
-                problems(module, configuration, context(node, os), SavedFacts.NONE, new ArrayList<>(), new HashSet<>());
+                problems(module, configuration, node, os, null, new ArrayList<>(), new HashSet<>());
         List<Problem> all = on.apply(STAND_INS.get(0)).stream()
                 .filter(problem -> !dependsOnOs || problem.code() == ProblemCode.WORKSPACE_INCOMPLETE)
                 .toList();
@@ -273,43 +268,33 @@ public final class ModuleChecks {
                 : all.stream().filter(on.apply(STAND_INS.get(1))::contains).toList();
     }
 
-    /** {@code node} on a made-up host. */
-    static NodeContext madeUp(Node node) {
-        return context(node, Objects.requireNonNullElse(node.os(), STAND_INS.get(0)));
-    }
+    /** {@code node} without its host, and with any OS if its own is unknown. */
+static NodeContext withoutHost(Node node) { return Rendered.context(node, Objects.requireNonNullElse(node.os(), STAND_INS.get(0))); }
 
-    private static NodeContext context(Node node, OsFacts os) {
-        return new NodeContext(node.name(), node.role(), os, HostFacts.orStandIn(node.name(), os, Map.of()))
-                .labelled(node.labels());
-    }
+/**
+ * @param saved null to read no facts, and to leave out a module that asks its host
+ * @param desired receives what the module declares
+ */
+private List<Problem> problems(LoadedModule module, Mapping configuration, Node node, OsFacts os, @Nullable SavedFacts saved, List<Desired> desired, Set<String> skipped) {
+try {
+ if (saved == null && module.hasFacts()) {
+  module.probes(configuration, OfflineHost.unknown(Rendered.context(node, os)));
+  return module.check(configuration);
+ }
+ SavedFacts facts = Objects.requireNonNullElse(saved, SavedFacts.NONE);
+ String key = module.name() + module.digest() + os.family();
+ Result result = last.get(key);
+ if (result == null || !result.os().equals(os) || !LastResults.same(result.configuration(), configuration) || !result.values().equals(result.reads().values(node, module.name(), facts))) {
+  result = declare(module, configuration, node, os, facts);
+  last.put(key, result);
+ }
+ if (result.desired() == null || (module.hasFacts() && !facts.of(module).keySet().containsAll(result.asked()))) { skipped.add(module.name()); }
+ if (result.desired() != null) { checkScripts(result.desired(), node.name()); desired.add(result.desired()); }
+ return List.of();
+} catch (SuilException e) { return e.problems(); }
+}
 
-    /** @param desired receives what the module declares */
-    private List<Problem> problems(
-            LoadedModule module,
-            Mapping configuration,
-            NodeContext context,
-            SavedFacts saved,
-            List<Desired> desired,
-            Set<String> skipped) {
-        try {
-            Desired declared;
-            if (module.probes(configuration, context).isEmpty()) {
-                declared = desired(module, configuration, context);
-            } else if (saved.answers(module, configuration, context)) {
-                declared = desired(module.assuming(saved.of(module)), configuration, saved.on(context));
-            } else {
-                skipped.add(module.name());
-                return module.check(configuration);
-            }
-            checkScripts(declared, context.name());
-            desired.add(declared);
-            return List.of();
-        } catch (SuilException e) {
-            return e.problems();
-        }
-    }
-
-    /** The modules that {@link #check} could not declare, because they need facts of a host. */
+/** The modules that {@link #check} could not declare in full, because they need facts of a host. */
     Set<String> withoutFacts() {
         return withoutFacts;
     }
@@ -318,23 +303,23 @@ public final class ModuleChecks {
      * Returns the module's desired state. Renders secrets with two different values, to detect declarations that depend
      * on a secret but must not.
      */
-    private Desired desired(LoadedModule module, Mapping configuration, NodeContext context) {
-        AtomicBoolean secrets = new AtomicBoolean();
-        Declarations shown = module.declare(
-                configuration,
-                secret -> {
-                    secrets.set(true);
-                    return secret.digest();
-                },
-                context,
-                false);
-        return secrets.get()
-                ? Desired.of(
-                        module.name(),
-                        shown,
-                        module.declare(configuration, ModuleChecks::anotherDigest, context, false))
-                : open(module.name(), shown);
-    }
+    private static Result declare(LoadedModule module, Mapping configuration, Node node, OsFacts os, SavedFacts facts) {
+AtomicBoolean secrets = new AtomicBoolean();
+NodeContext context = Rendered.context(node, os);
+Rendered shown = Rendered.of(module, configuration, context, facts, secret -> { secrets.set(true); return secret.digest(); });
+Declarations open = built(shown);
+Rendered other = secrets.get() ? Rendered.of(module, configuration, context, facts, ModuleChecks::anotherDigest) : shown;
+Declarations closed = secrets.get() ? built(other) : open;
+NodeReads reads = NodeReads.of(shown, other);
+return new Result(configuration, os, reads, reads.values(node, module.name(), facts), open == null || closed == null ? null : Desired.of(module.name(), open, closed), shown.reads().questions().keySet());
+}
+
+/** What each host gets, as far as its type could build it. */
+private static @Nullable Declarations built(Rendered rendered) {
+SuilException.throwIfAny(rendered.problems());
+Declarations all = rendered.declarations();
+return all == null || !rendered.reads().metUnknown() ? all : new Declarations(rendered.certain().stream().filter(one -> !(one.resource() instanceof UnknownResource)).toList(), all.handlers(), all.goesBack());
+}
 
     private static String anotherDigest(Secret secret) {
         String hex = secret.digest().substring(secret.digest().indexOf(':') + 1);

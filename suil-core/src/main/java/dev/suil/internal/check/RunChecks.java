@@ -68,7 +68,7 @@ public final class RunChecks {
                         .toList());
                 node.config(module.name())
                         .ifPresent(configuration ->
-                                warnings.addAll(module.warnings(configuration, ModuleChecks.madeUp(node)).stream()
+                                warnings.addAll(module.warnings(configuration, ModuleChecks.withoutHost(node)).stream()
                                         .map(warning -> warning.withNode(node.name()))
                                         .toList()));
             }

@@ -63,36 +63,5 @@ public record SavedFacts(Map<String, Object> host, Map<String, Map<String, @Null
         return named.getOrDefault(module.name(), Map.of());
     }
 
-    /** Whether every fact of {@code module} is saved. Those of a Java module have no names, so they never are. */
-    public boolean answers(LoadedModule module, Mapping configuration, NodeContext node) {
-        Set<String> names = of(module).isEmpty()
-                ? Set.of()
-                : module.assuming(Map.of()).facts(configuration, node).keySet();
-        return !names.isEmpty() && of(module).keySet().containsAll(names);
-    }
-
-    /** {@code node} with the saved host facts, if there are any. */
-    public NodeContext on(NodeContext node) {
-        return host.isEmpty()
-                ? node
-                : new NodeContext(node.name(), node.role(), node.os(), host).labelled(node.labels());
-    }
-
-    /** The facts of a host on which every answer is different. A problem with both sets does not come from a fact. */
-    SavedFacts opposite() {
-        Map<String, Map<String, @Nullable Object>> other = new LinkedHashMap<>();
-        named.forEach((module, facts) -> {
-            Map<String, @Nullable Object> own = new LinkedHashMap<>();
-            facts.forEach((name, value) -> own.put(name, opposite(value)));
-            other.put(module, own);
-        });
-        return new SavedFacts(Map.of(), other);
-    }
-
-    private static @Nullable Object opposite(@Nullable Object value) {
-        if (value instanceof List<?> list) {
-            return list.isEmpty() ? List.of("1") : List.of();
-        }
-        return Python.isTrue(value) ? null : "1";
-    }
+    
 }

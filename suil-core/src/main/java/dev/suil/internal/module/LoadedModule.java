@@ -82,7 +82,7 @@ public interface LoadedModule {
         return List.of();
     }
 
-    /** Like {@link #warnings(Mapping)}, and also those that only rendering finds. {@code node} can be made up. */
+    /** Like {@link #warnings(Mapping)}, and also those that only rendering finds. The host of {@code node} is not used. */
     default List<Problem> warnings(Mapping configuration, NodeContext node) {
         return warnings(configuration);
     }
@@ -132,14 +132,8 @@ public interface LoadedModule {
         return this;
     }
 
-    /**
-     * Values for the module's named facts, of the kinds that a host could give; none for a module in Java.
-     *
-     * @param present whether the host has everything that is asked for, or nothing
-     */
-    default Map<String, @Nullable Object> standIns(boolean present) {
-        return Map.of();
-    }
+    /** Whether the module has named facts that it asks its host for. */
+default boolean hasFacts() { return false; }
 
     /**
      * The resources that the module declares for a node. Called once with secrets replaced by digests. An apply calls

@@ -115,8 +115,9 @@ public record ModuleScope(Set<String> keys, @Nullable ConfigSchema schema, Varia
             NodeContext node,
             @Nullable Map<String, @Nullable Object> facts,
             Function<Secret, String> reveal) {
-        return Variables.of(names.with(OF_EACH), secret -> values(configuration, node, facts, secret), reveal)
-                .with(rules);
+        OfflineHost offline = OfflineHost.of(node);
+return Variables.of(names.with(OF_EACH), secret -> values(configuration, node, facts, secret), reveal)
+                .with(offline == null ? rules : rules.recording(offline.reads()));
     }
 
     /** The values of the names on a node, for a module that asks for no facts by name. */
@@ -140,7 +141,7 @@ public record ModuleScope(Set<String> keys, @Nullable ConfigSchema schema, Varia
         self.put("labels", LabelMap.written(node.labels()));
         values.put("node", self);
         values.put("os", node.os().asMap());
-        values.put("host", HostFacts.forTemplates(node.host()));
+        values.put("host", HostFacts.forTemplates(node.host() instanceof OfflineHost offline ? offline.withUnknowns() : node.host()));
         if (facts != null && !(facts.isEmpty() && values.containsKey(FACTS))) {
             values.put(FACTS, facts);
         }

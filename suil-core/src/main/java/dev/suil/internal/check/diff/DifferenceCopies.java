@@ -1,5 +1,7 @@
 package dev.suil.internal.check.diff;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Set;
 import dev.suil.diff.Difference;
 import java.util.Collection;
 import java.util.List;
@@ -10,14 +12,16 @@ public final class DifferenceCopies {
 
     private DifferenceCopies() {}
 
-    public static Difference doubted(Difference one, String doubt) {
+    public static Difference doubted(Difference one, String doubt) { return one.doubt() == null ? withDoubt(one, doubt) : one; }
+
+static Difference withDoubt(Difference one, @Nullable String doubt) {
         return new Difference(
                 one.kind(),
                 one.module(),
                 one.subject(),
                 one.details(),
                 one.handlers(),
-                one.doubt() == null ? doubt : one.doubt(),
+                doubt,
                 one.risk(),
                 one.causes(),
                 one.nodes());
@@ -50,9 +54,8 @@ public final class DifferenceCopies {
     }
 
     static List<Difference> caused(List<Difference> differences, List<Edits.Edit> edits) {
-        List<List<Difference.Cause>> causes = Edits.assigned(differences, edits);
-        return IntStream.range(0, differences.size())
-                .mapToObj(i -> placed(differences.get(i), causes.get(i), List.of()))
-                .toList();
+        Causes causes = new Causes();
+causes.add(edits);
+return causes.assign(differences, subject -> Set.of());
     }
 }

@@ -1,5 +1,10 @@
 package dev.suil.internal.check.diff;
 
+import dev.suil.internal.resolve.LayerFiles;
+import java.util.LinkedHashSet;
+import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import dev.suil.Node;
 import dev.suil.data.Origin;
 import dev.suil.data.Written;
@@ -33,55 +38,114 @@ import java.util.stream.Stream;
 /** Finds the places that were edited between two workspaces. Thread-safe. */
 final class Edits {
 
-    /** What only gives a resource its content. */
-    private static final Pattern ASSET = Pattern.compile("modules/[^/]+/(files|templates)/");
+    
 
     private final LayeredWorkspace before;
     private final LayeredWorkspace after;
     private final Map<String, List<Edit>> files = new ConcurrentHashMap<>();
 
-    /** @param traces texts by which the edit can be recognised in what it changes */
-    record Edit(Difference.Cause place, List<String> traces) {}
+    private final Map<String, LayerEdits> layers = new ConcurrentHashMap<>();
+private final Map<String, Set<String>> layersOfNodes = new ConcurrentHashMap<>();
+private final List<Side> sides;
+private @Nullable List<Edit> anywhere;
 
-    Edits(LayeredWorkspace before, LayeredWorkspace after) {
-        this.before = before;
-        this.after = after;
-    }
+/**
+ * @param traces texts by which the edit can be recognised in what it changes
+ * @param lines how many lines of the new version it has
+ */
+record Edit(Difference.Cause place, List<String> traces, int lines) {
+ Edit(Difference.Cause place, List<String> traces) { this(place, traces, 1); }
 
-    /** Where a value was changed. If neither of its places was edited, the node has got other layers. */
-    List<Edit> of(ValueEdit edit, Node node) {
-        Origin now = edit.after() == null
-                ? null
-                : Objects.requireNonNullElse(edit.key(), edit.after().origin());
-        Origin old = edit.before() == null
-                ? null
-                : Objects.requireNonNullElse(edit.key(), edit.before().origin());
-        if (now != null && isEdited(now.file())) {
-            return List.of(new Edit(new Difference.Cause(now.file(), now.line(), false), edit.traces()));
-        } else if (old != null && isEdited(old.file())) {
-            return List.of(new Edit(new Difference.Cause(old.file(), old.line(), true), edit.traces()));
-        }
-        Origin place = Objects.requireNonNull(now == null ? old : now);
-        List<Edit> edits = new ArrayList<>(ofNode(node));
-        if (!place.file().isEmpty()) {
-            edits.add(new Edit(new Difference.Cause(place.file(), place.line(), now == null), edit.traces()));
-        }
-        return edits;
-    }
+ boolean covers(int line) { return line >= place.line() && line - place.line() < lines; }
+}
 
-    /** The edits in the files that give a node its role, labels, modules and phase. */
-    List<Edit> ofNode(Node node) {
-        WorkspaceData data = after.data();
-        return Stream.of(data.nodeFile(node.name()), data.roleFile(node.role()), CommonFile.FILE, ModulesFile.FILE)
-                .flatMap(path -> (file(path).isEmpty() ? file(YamlFiles.asYml(path)) : file(path)).stream())
-                .toList();
-    }
+Edits(Side before, Side after) {
+ this.before = before.workspace();
+ this.after = after.workspace();
+ this.sides = List.of(before, after);
+}
 
-    private boolean isEdited(String file) {
-        return Revision.covers(file) && !file(file).isEmpty();
-    }
+/** The edits that changed a value: at its own place, or else in another layer, or else in the choice of layers. */
+List<Edit> of(ValueEdit edit, Node node) {
+ Origin now = edit.after() == null ? null : Objects.requireNonNullElse(edit.key(), edit.after().origin());
+ Origin old = edit.before() == null ? null : Objects.requireNonNullElse(edit.key(), edit.before().origin());
+ Optional<Difference.Cause> own = at(now, false).or(() -> at(old, true));
+ if (own.isPresent()) { return List.of(new Edit(own.get(), edit.traces())); }
+ Origin place = Objects.requireNonNull(now == null ? old : now);
+ return first(List.of(
+  () -> inLayers(node, change -> change.path().isPrefixOf(edit.path()) || edit.path().isPrefixOf(change.path())),
+  () -> ofStructure(node),
+  // A lookup finds other nodes, or a reference another value.
+  () -> layer(place.file()).changes().isEmpty() ? List.of() : file(place.file()),
+  () -> inLayers(node, change -> true),
+  this::anywhere,
+  () -> List.of(new Edit(new Difference.Cause(place.file(), place.line(), now == null), edit.traces()))));
+}
 
-    List<Edit> file(String path) {
+private Optional<Difference.Cause> at(@Nullable Origin place, boolean old) {
+ return place == null ? Optional.empty() : layer(place.file()).at(place, old);
+}
+
+private static List<Edit> first(List<Supplier<List<Edit>>> searches) {
+ return searches.stream().map(Supplier::get).filter(found -> !found.isEmpty()).findFirst().orElse(List.of());
+}
+
+/** The edits that give a node its role, labels, modules and phase. */
+List<Edit> ofNode(Node node) {
+ List<Edit> own = file(after.data().nodeFile(node.name()));
+ return first(List.of(
+  () -> sides.stream().allMatch(side -> side.systems().containsKey(node.name())) ? List.of() : own,
+  () -> ofStructure(node), () -> inLayers(node, change -> true), this::anywhere));
+}
+
+/** The edits that give a module to a node, or take it away. */
+List<Edit> ofModule(Node node, String module) {
+ List<Edit> named = inLayers(node, change -> isStructure(change) && change.words().contains(module));
+ return !named.isEmpty() ? named : node.modules().stream().filter(one -> one.name().equals(module)).findFirst().map(Node.NodeModule::requiredBy).map(by -> ofModule(node, by)).orElseGet(() -> ofNode(node));
+}
+
+private List<Edit> ofStructure(Node node) {
+ return first(List.of(() -> inLayers(node, Edits::isStructure), () -> file(after.data().revision().files().stored(ModulesFile.FILE))));
+}
+
+private static boolean isStructure(LayerEdits.Change change) {
+ return change.path().isRoot() || LayerFiles.OWN.contains(change.path().segments().get(0)) || Set.of("hierarchy", "phases").contains(change.path().segments().get(0)) || change.place().file().contains("/requires.");
+}
+
+private List<Edit> inLayers(Node node, Predicate<LayerEdits.Change> wanted) {
+ return layersOfNodes.computeIfAbsent(node.name(), this::editedLayers).stream().flatMap(file -> layer(file).changes().stream()).filter(wanted).map(change -> new Edit(change.place(), change.words())).toList();
+}
+
+private Set<String> editedLayers(String node) {
+ Set<String> all = new LinkedHashSet<>();
+ for (Side side : sides) {
+  if (side.systems().containsKey(node)) { all.addAll(side.workspace().filesOf(node, side.systems())); }
+ }
+ all.removeIf(file -> layer(file).changes().isEmpty());
+ return all;
+}
+
+/** The edits of all YAML files that either workspace has read to resolve its nodes and load their modules. */
+synchronized List<Edit> anywhere() {
+ if (anywhere == null) {
+  anywhere = sides.stream().flatMap(side -> side.read().stream()).filter(path -> YamlFiles.isYaml(path) && !layer(path).changes().isEmpty()).distinct().sorted().flatMap(path -> file(path).stream()).toList();
+ }
+ return anywhere;
+}
+
+private LayerEdits layer(String path) {
+ return layers.computeIfAbsent(path, unused -> Revision.covers(path) && !file(path).isEmpty() ? new LayerEdits(path, written(before, path), written(after, path), file(path)) : new LayerEdits(path, null, null, List.of()));
+}
+
+private static @Nullable Written written(LayeredWorkspace workspace, String path) {
+ try {
+  return read(workspace.data().revision().files(), path).map(bytes -> YamlReader.readLayer(bytes.toArray(), path).root()).orElse(null);
+ } catch (IOException e) {
+  return null; // resolving has reported it
+ }
+}
+
+List<Edit> file(String path) {
         return files.computeIfAbsent(path, unused -> {
             try {
                 return FileEdits.between(
@@ -135,7 +199,7 @@ final class Edits {
                 : file(ModulesFile.FILE);
     }
 
-    /** Nix also reads the trees that are no code for suil. */
+    
     /** The edits of the file that names the edition. */
     List<Edit> ofEdition() {
         return file(CommonFile.FILE);
@@ -144,9 +208,14 @@ final class Edits {
     private static Set<String> paths(ModuleFolder from, ModuleFolder to, boolean built) throws IOException {
         Set<String> paths = new TreeSet<>(from.code());
         paths.addAll(to.code());
-        if (built) {
+for (String folder : List.of("files", "templates")) {
+ for (ModuleFolder one : List.of(from, to)) {
+  one.names(folder).forEach(name -> paths.add(folder + "/" + name));
+ } }
+        if (built) { // Nix also reads the trees that are no code for suil
+
             Stream.concat(from.names("").stream(), to.names("").stream())
-                    .filter(path -> !path.matches("(data|tests)/.*|result|.*\\.md"))
+                    .filter(path -> !path.matches("(data|tests)/.*|result|(.*/)?\\.git"))
                     .forEach(paths::add);
         }
         return paths;
@@ -161,52 +230,5 @@ final class Edits {
         return roots.size() == 2 && ValueEdit.isSame(roots.get(0), roots.get(1));
     }
 
-    /** The causes of each difference. Those whose text shows in it come first. If there are any, those that show only in others are left out. */
-    static List<List<Difference.Cause>> assigned(List<Difference> differences, List<Edit> edits) {
-        List<Difference.Cause> all = edits.stream().map(Edit::place).distinct().toList();
-        if (all.size() < 2) {
-            return Collections.nCopies(differences.size(), all);
-        }
-        List<String> texts = differences.stream().map(Edits::changedText).toList();
-        List<Set<Difference.Cause>> shown = texts.stream()
-                .map(text -> edits.stream()
-                        .filter(edit -> edit.traces().stream()
-                                .anyMatch(trace -> (trace.length() > 2 || trace.matches("/.")) && text.contains(trace)))
-                        .map(Edit::place)
-                        .collect(Collectors.toSet()))
-                .toList();
-        Set<Difference.Cause> anywhere = shown.stream().flatMap(Set::stream).collect(Collectors.toSet());
-        return IntStream.range(0, differences.size())
-                .mapToObj(i -> {
-                    Set<Difference.Cause> own = shown.get(i);
-                    boolean hasContent =
-                            differences.get(i).subject().matches("(?s)(file|directory|link|archive|module) .*")
-                                    || differences.get(i).details().stream().anyMatch(detail -> detail.diff() != null);
-                    List<Difference.Cause> likely = all.stream()
-                            .filter(cause -> own.contains(cause)
-                                    || (!anywhere.contains(cause)
-                                                    || own.isEmpty()
-                                                            && !cause.file().contains("/files/"))
-                                            && (hasContent
-                                                    || !ASSET.matcher(cause.file())
-                                                            .find()))
-                            .sorted(Comparator.comparing((Difference.Cause cause) -> !own.contains(cause))
-                                    .thenComparing(anywhere::contains))
-                            .toList();
-                    return likely.isEmpty() ? all : likely;
-                })
-                .toList();
-    }
-
-    private static String changedText(Difference difference) {
-        StringBuilder text = new StringBuilder(difference.subject());
-        for (Difference.Detail detail : difference.details()) {
-            text.append('\n').append(detail.from()).append('\n').append(detail.to());
-            Objects.requireNonNullElse(detail.diff(), "")
-                    .lines()
-                    .filter(line -> line.startsWith("+") || line.startsWith("-"))
-                    .forEach(line -> text.append('\n').append(line));
-        }
-        return text.toString();
-    }
+    
 }

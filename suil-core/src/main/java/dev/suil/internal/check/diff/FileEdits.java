@@ -39,19 +39,18 @@ final class FileEdits {
             Run replaced = gone.remove(after);
             edits.add(edit(
                     file,
-                    run.line(),
-                    false,
+                    run.line(), run.lines().size(), false,
                     Stream.concat(
                             run.lines().stream(), replaced == null ? Stream.empty() : replaced.lines().stream())));
         });
-        gone.values().forEach(run -> edits.add(edit(file, run.line(), true, run.lines().stream())));
+        gone.values().forEach(run -> edits.add(edit(file, run.line(), 0, true, run.lines().stream())));
         return old.isEmpty() || now.isEmpty() || edits.isEmpty() || edits.size() > PLACES
                 ? List.of(whole(file, is.isEmpty()))
                 : edits;
     }
 
     static Edits.Edit whole(String file, boolean old) {
-        return edit(file, 0, old, Stream.empty());
+        return edit(file, 0, old ? 0 : Integer.MAX_VALUE, old, Stream.empty());
     }
 
     /** By the number of common lines before them. A comment in YAML is no edit. */
@@ -84,13 +83,13 @@ final class FileEdits {
         return runs;
     }
 
-    private static Edits.Edit edit(String file, int line, boolean old, Stream<String> lines) {
+    private static Edits.Edit edit(String file, int line, int count, boolean old, Stream<String> lines) {
         Stream<String> parts = YamlFiles.isYaml(file) ? lines.flatMap(YAML_PARTS::splitAsStream) : lines;
         String name = "/" + file.substring(file.lastIndexOf('/') + 1);
         return new Edits.Edit(
                 new Difference.Cause(file, line, old),
                 Stream.concat(Stream.of(name), parts.map(String::strip).limit(100))
-                        .toList());
+                        .toList(), count);
     }
 
     private static List<String> lines(Optional<Bytes> content) {

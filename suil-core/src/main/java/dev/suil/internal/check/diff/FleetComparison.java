@@ -1,5 +1,7 @@
 package dev.suil.internal.check.diff;
 
+import dev.suil.internal.module.ModuleSupport;
+import dev.suil.internal.check.Rendered;
 import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.Run;
@@ -49,15 +51,15 @@ public final class FleetComparison {
 
     private record Joined(Set<Difference.Cause> causes, Set<String> nodes) {}
 
-    private FleetComparison(Side before, Side after) {
+    private FleetComparison(Side before, Side after, UnseenInput unseen) {
         this.before = before;
         this.after = after;
-        this.edits = new Edits(before.workspace(), after.workspace());
+        this.edits = new Edits(before, after);
         this.settings = new NodeSettings(before, after, edits);
-        this.modules = new ModuleComparison(edits, problems, oldProblems);
+        this.modules = new ModuleComparison(edits, unseen);
     }
 
-    public static WorkspaceDiff of(LayeredWorkspace before, LayeredWorkspace after, Run run, @Nullable OsFacts os) {
+    public static WorkspaceDiff of(LayeredWorkspace before, LayeredWorkspace after, Run run, @Nullable OsFacts os, UnseenInput unseen) {
         if (before.data().revision().equals(after.data().revision())) {
             before.data().revision().takenOver().ifPresent(file -> {
                 throw new SuilException(List.of(Problem.of(
@@ -68,7 +70,7 @@ public final class FleetComparison {
             });
         }
         Side now = new Side(after, run, os, Map.of());
-        return new FleetComparison(new Side(before, run, os, now.systems()), now).compare(run);
+        return new FleetComparison(new Side(before, run, os, now.systems()), now, unseen).compare(run);
     }
 
     private WorkspaceDiff compare(Run run) {
@@ -103,7 +105,8 @@ public final class FleetComparison {
                 differences.add(DifferenceCopies.placed(difference, where.causes(), where.nodes())));
         differences.sort(Comparator.comparingInt(FleetComparison::rank)
                 .thenComparing(one -> -one.nodes().size()));
-        return new WorkspaceDiff(all.size(), differences, problems.list(), oldProblems.list());
+        modules.problems(problems, oldProblems);
+return new WorkspaceDiff(all.size(), differences, problems.list(), oldProblems.list());
     }
 
     private void join(Difference difference, String node) {
@@ -156,6 +159,10 @@ public final class FleetComparison {
         Map<String, ModuleComparison.Input> is = inputs(after, now);
         Set<String> names = new LinkedHashSet<>(is.keySet());
         names.addAll(was.keySet());
+if (!after.isOsAssumed(now.name())) {
+ModuleSupport support = after.support(now);
+modules.report(support.errors(module -> true), now);
+names.removeIf(support::isRefused); }
         AtomicReference<@Nullable SavedFacts> read = new AtomicReference<>();
         Supplier<SavedFacts> facts = () ->
                 Objects.requireNonNull(read.updateAndGet(known -> known == null ? after.facts(now.name()) : known));

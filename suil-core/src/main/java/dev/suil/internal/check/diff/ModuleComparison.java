@@ -1,257 +1,215 @@
 package dev.suil.internal.check.diff;
 
-import dev.suil.Node;
-import dev.suil.data.KeyPath;
-import dev.suil.data.Mapping;
-import dev.suil.data.Scalar;
-import dev.suil.data.Sequence;
-import dev.suil.data.Value;
-import dev.suil.diff.Difference;
-import dev.suil.internal.check.SavedFacts;
-import dev.suil.internal.support.data.BareWords;
-import dev.suil.internal.support.problem.ProblemCollector;
-import dev.suil.internal.support.text.Messages;
-import dev.suil.problem.Problem;
-import dev.suil.resource.NodeContext;
 import java.util.ArrayList;
-import java.util.HashSet;
+import dev.suil.internal.support.data.BareWords;
+import java.util.function.BooleanSupplier;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import dev.suil.internal.support.data.Contents;
+import dev.suil.internal.plan.Declarations;
+import dev.suil.diff.Difference;
+import java.util.function.Function;
+import dev.suil.data.KeyPath;
 import java.util.List;
+import dev.suil.internal.module.LoadedModule;
 import java.util.Map;
+import dev.suil.data.Mapping;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.module.ModuleFolder;
+import dev.suil.Node;
+import dev.suil.internal.check.NodeReads;
+import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Optional;
+import dev.suil.problem.Problem;
+import dev.suil.internal.support.problem.ProblemCollector;
+import dev.suil.internal.module.template.RecordedReads;
+import dev.suil.internal.check.Rendered;
+import dev.suil.internal.check.SavedFacts;
+import dev.suil.data.Scalar;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-
-/** Compares one module on one node. Nodes that give a module the same input share the work. Thread-safe. */
+import dev.suil.SuilException;
+import java.util.function.Supplier;
+import dev.suil.data.Value;
+/** Compares one module on one node. Nodes share the work if all that it read is equal. Thread-safe. */
 final class ModuleComparison {
+/** How many results are kept for other nodes. */
+private static final int KEPT = 256;
 
-    /** How many results are kept for other nodes. */
-    private static final int KEPT = 256;
+private final Edits edits;
+private final UnseenInput unseen;
+private final Map<List<ModuleCode>, List<Edits.Edit>> code = new ConcurrentHashMap<>();
+private final Map<List<Object>, Shared<Outcome>> outcomes = new ConcurrentHashMap<>();
+private final Map<List<Object>, Shared<Rendered>> renderings = new ConcurrentHashMap<>();
+private final Map<String, List<Problem>> problems = new ConcurrentSkipListMap<>();
+private final Map<String, List<Problem>> oldProblems = new ConcurrentSkipListMap<>();
+private @Nullable List<Edits.Edit> elsewhere;
 
-    private static final int SHOWN_VALUES = 20;
+/** A module with its input, in one of the workspaces. */
+record Input(ModuleCode code, Node node, Mapping configuration) {
+ Rendered render(SavedFacts facts) { return code.render(configuration, node, facts); }
 
-    private final Edits edits;
-    private final Map<List<ModuleCode>, List<Edits.Edit>> code = new ConcurrentHashMap<>();
-    private final Map<List<Object>, Outcome> outcomes = new ConcurrentHashMap<>();
-    private final Map<List<Object>, Rendered> renderings = new ConcurrentHashMap<>();
-    private final ProblemCollector problems;
-    private final ProblemCollector oldProblems;
+ /** All that every declaration reads. The text has the order of the keys. */
+ List<Object> key() { return List.of(code, configuration, configuration.toString(), words(configuration).toList(), node.osValues()); }
 
-    /** A module with its input, in one of the workspaces. */
-    record Input(ModuleCode code, Node node, Mapping configuration) {
+ /** For each value, its truth if it is a word without quotes. */
+ private static Stream<Optional<Boolean>> words(Value value) {
+  return Contents.leaves(value).map(leaf -> Optional.ofNullable(leaf instanceof Scalar word ? BareWords.truth(word.text()) : null));
+ }
+}
 
-        Rendered render(SavedFacts facts) {
-            return Rendered.of(code, configuration, Side.context(node), facts);
-        }
+/** The last result for a key, with what it read of its node. */
+private record Shared<T>(T result, NodeReads reads, String values) {}
 
-        /** Equal for inputs that give the same result. The text has the order of the keys. */
-        List<Object> key(String module, SavedFacts facts) {
-            return List.of(
-                    code,
-                    configuration,
-                    configuration.toString(),
-                    words(configuration).toList(),
-                    code.readsNode() ? List.of(node.name(), node.role(), node.labels()) : "",
-                    node.osValues(),
-                    facts.named().getOrDefault(module, Map.of()),
-                    code.readsHost() ? facts.host() : facts.host().getOrDefault("init", ""));
-        }
+/**
+ * @param doubt why there can be more differences; null if there cannot
+ */
+private record Outcome(List<Difference> differences, @Nullable String doubt, Rendered before, Rendered after, Traces traces) {
+ boolean reads(String variable) { return before.reads(variable) || after.reads(variable); }
+}
 
-        /** For each value, its truth if it is a word without quotes. */
-        private static Stream<Optional<Boolean>> words(Value value) {
-            if (value instanceof Mapping mapping) {
-                return IntStream.range(0, mapping.entries().size())
-                        .mapToObj(mapping.entries()::value)
-                        .flatMap(Input::words);
-            } else if (value instanceof Sequence list) {
-                return list.items().stream().flatMap(Input::words);
-            }
-            return Stream.of(Optional.ofNullable(value instanceof Scalar word ? BareWords.truth(word.text()) : null));
-        }
-    }
+ModuleComparison(Edits edits, UnseenInput unseen) { this.edits = edits; this.unseen = unseen; }
 
-    /** @param doubt why there can be more differences; null if there cannot */
-    private record Outcome(
-            List<Difference> differences, @Nullable String doubt, List<Problem> problems, List<Problem> oldProblems) {}
+/**
+ * @param before null if the node did not have the module
+ * @param after null if it no longer has it
+ * @param fleetChanged whether the data of any node differs
+ */
+List<Difference> of(String module, @Nullable Input before, @Nullable Input after, Supplier<SavedFacts> facts, boolean osAssumed, BooleanSupplier fleetChanged) {
+ Input any = Objects.requireNonNull(after == null ? before : after);
+ boolean linked = unseen.isLinked(module);
+ List<ValueEdit> values = List.of();
+ List<Edits.Edit> general = new ArrayList<>();
+ boolean moved = false;
+ if (before == null || after == null) {
+  general.addAll(edits.ofModule(any.node(), module));
+ } else {
+  values = ValueEdit.between(KeyPath.of(module), before.configuration(), after.configuration());
+  general.addAll(code.computeIfAbsent(List.of(before.code(), after.code()), both -> edits.ofCode(both.get(0), both.get(1))));
+  if (before.code().edition() != after.code().edition()) { general.addAll(edits.ofEdition()); }
+  if (general.isEmpty() && (linked || after.code().isBuilt())) { general.addAll(elsewhere()); }
+  if (general.isEmpty() && values.isEmpty() && after.code().isBuilt() && fleetChanged.getAsBoolean()) { general.addAll(edits.anywhere()); }
+  moved = !before.node().role().equals(after.node().role()) || !before.node().labels().equals(after.node().labels());
+  // Compiled code, also the type of another module, can differ without a sign in this folder.
+  if (general.isEmpty() && values.isEmpty() && !moved && !after.code().isCompiled() && !after.code().isBuilt()) { return List.of(); }
+ }
+ if (after != null && after.code().broken()) { return List.of(); }
+ Outcome outcome = outcome(module, before, after, facts.get());
+ report(outcome.after().problems(), any.node(), problems);
+ report(outcome.before().problems(), any.node(), oldProblems);
+ moved &= outcome.reads("node") || outcome.doubt() != null;
 
-    ModuleComparison(Edits edits, ProblemCollector problems, ProblemCollector oldProblems) {
-        this.edits = edits;
-        this.problems = problems;
-        this.oldProblems = oldProblems;
-    }
+ List<Difference> found = new ArrayList<>(outcome.differences());
+ String secret = Messages.text("ModuleComparison.secret");
+ if (general.isEmpty() && !moved && !values.isEmpty() && values.stream().allMatch(ValueEdit::isOfSecrets)) {
+  found.replaceAll(one -> DifferenceCopies.withDoubt(one, secret));
+ }
+ String doubt = outcome.doubt();
+ if (doubt == null && linked && (!general.isEmpty() || any.code().loaded() == null)) { doubt = Messages.text("ModuleComparison.linked"); }
+ // If only the OS is in doubt, the resources already show what the values do.
+ boolean showsValues = doubt != null || found.isEmpty();
+ if (doubt == null && osAssumed && (outcome.reads("os") || isForOtherSystems(before, after))) {
+  doubt = Messages.text("Side.osUnknown");
+ } else if (doubt == null && found.isEmpty() && any.code().loaded() != null && values.stream().anyMatch(ValueEdit::isOfSecrets)) {
+  doubt = secret;
+ }
+ Difference.Kind kind = before == null ? Difference.Kind.ADDED : after == null ? Difference.Kind.REMOVED : Difference.Kind.CHANGED;
+ boolean inputDiffers = kind != Difference.Kind.CHANGED || !general.isEmpty() || !values.isEmpty() || moved || (any.code().isBuilt() && fleetChanged.getAsBoolean());
+ if (doubt != null && inputDiffers && outcome.after().problems().isEmpty()) {
+  found.add(new Difference(kind, module, "module " + module, showsValues ? values.stream().flatMap(ValueEdit::details).toList() : List.of(), List.of(), doubt, null, List.of(), List.of()));
+ }
+ if (found.isEmpty()) { return found; }
+ Causes causes = causes(any, general, values);
+ if (moved) { causes.add("node/", edits.ofNode(any.node())); }
+ return causes.assign(found, subject -> subject.equals("module " + module) ? Set.of("") : outcome.traces().reads(subject));
+}
 
-    /**
-     * @param before null if the node did not have the module
-     * @param after null if it no longer has it
-     * @param fleetChanged whether the data of any node differs
-     */
-    List<Difference> of(
-            String module,
-            @Nullable Input before,
-            @Nullable Input after,
-            Supplier<SavedFacts> facts,
-            boolean osAssumed,
-            BooleanSupplier fleetChanged) {
-        Input any = Objects.requireNonNull(after == null ? before : after);
-        List<ValueEdit> values = List.of();
-        List<Edits.Edit> causes = new ArrayList<>();
-        boolean inputDiffers = true;
-        boolean onlySecrets = false;
-        if (before == null || after == null) {
-            causes.addAll(edits.ofNode(any.node()));
-        } else {
-            values = ValueEdit.between(KeyPath.of(module), before.configuration(), after.configuration());
-            causes.addAll(code.computeIfAbsent(
-                    List.of(before.code(), after.code()), both -> edits.ofCode(both.get(0), both.get(1))));
-            if (before.code().edition() != after.code().edition()) {
-                causes.addAll(edits.ofEdition());
-            }
-            boolean moved = !before.node().role().equals(after.node().role())
-                    || !before.node().labels().equals(after.node().labels());
-            if (moved && after.code().readsNode()) {
-                causes.addAll(edits.ofNode(any.node()));
-            }
-            onlySecrets = causes.isEmpty()
-                    && !moved
-                    && !values.isEmpty()
-                    && values.stream().allMatch(ValueEdit::isOfSecrets);
-            inputDiffers = !causes.isEmpty()
-                    || !values.isEmpty()
-                    || moved && after.code().readsNode()
-                    || after.code().isBuilt() && fleetChanged.getAsBoolean();
-            values.forEach(value -> causes.addAll(edits.of(value, any.node())));
-            // Compiled code, also the type of another module, can differ without a sign in this folder.
-            if (!inputDiffers && !after.code().isCompiled()) {
-                return List.of();
-            }
-        }
-        if (after != null && after.code().broken()) {
-            return List.of();
-        }
-        Outcome outcome = before != null && before.code().broken()
-                ? new Outcome(List.of(), Messages.text("ModuleComparison.wasBroken"), List.of(), List.of())
-                : outcome(module, before, after, facts.get());
-        report(outcome.problems(), any.node(), problems);
-        report(outcome.oldProblems(), any.node(), oldProblems);
-        List<Difference> found = new ArrayList<>(outcome.differences());
-        String secret = Messages.text("ModuleComparison.secret");
-        if (onlySecrets) {
-            found.replaceAll(one -> DifferenceCopies.doubted(one, secret));
-        }
-        String doubt = outcome.doubt() != null
-                ? outcome.doubt()
-                : any.code().isBuilt()
-                        ? Messages.text("ModuleComparison.built")
-                        : osAssumed && any.code().readsOs()
-                                ? Messages.text("Side.osUnknown")
-                                : found.isEmpty()
-                                                && any.code().loaded() != null
-                                                && values.stream().anyMatch(ValueEdit::isOfSecrets)
-                                        ? secret
-                                        : null;
-        if (doubt != null && inputDiffers && outcome.problems().isEmpty()) {
-            // If only the OS is in doubt, the resources already show what the values do.
-            List<Difference.Detail> shown =
-                    outcome.doubt() == null && !found.isEmpty() && !any.code().isBuilt()
-                            ? List.of()
-                            : values.stream()
-                                    .flatMap(ValueEdit::details)
-                                    .limit(SHOWN_VALUES)
-                                    .toList();
-            found.add(new Difference(
-                    before == null
-                            ? Difference.Kind.ADDED
-                            : after == null ? Difference.Kind.REMOVED : Difference.Kind.CHANGED,
-                    module,
-                    "module " + module,
-                    shown,
-                    List.of(),
-                    doubt,
-                    null,
-                    List.of(),
-                    List.of()));
-        }
-        return DifferenceCopies.caused(found, causes);
-    }
+private Causes causes(Input input, List<Edits.Edit> ofFiles, List<ValueEdit> values) {
+ Causes causes = new Causes();
+ ModuleFolder folder = input.code().folder();
+ String home = folder == null ? "" : folder.shown();
+ for (Edits.Edit edit : ofFiles) {
+  String file = edit.place().file();
+  if (file.startsWith(home + "/files/") || file.startsWith(home + "/templates/")) { causes.add(file.substring(home.length()) + "/", List.of(edit)); } else { causes.add(List.of(edit)); }
+ }
+ for (ValueEdit value : values) {
+  List<Edits.Edit> own = edits.of(value, input.node());
+  value.reads().stream().distinct().forEach(path -> causes.add(path, own));
+ }
+ return causes;
+}
 
-    private static void report(List<Problem> found, Node node, ProblemCollector to) {
-        synchronized (to) {
-            to.addAll(
-                    found.stream().map(problem -> problem.withNode(node.name())).toList());
-        }
-    }
+private static boolean isForOtherSystems(@Nullable Input before, @Nullable Input after) {
+ LoadedModule old = before == null ? null : before.code().loaded();
+ LoadedModule now = after == null ? null : after.code().loaded();
+ try { return old != null && now != null && !old.supports().equals(now.supports()); } catch (SuilException e) { return true; }
+}
 
-    /** What a module declares, for a removal that needs to know the whole node. */
-    Rendered rendered(String module, Input input, SavedFacts facts) {
-        return kept(renderings, input.key(module, facts), () -> input.render(facts));
-    }
+private synchronized List<Edits.Edit> elsewhere() {
+ if (elsewhere == null) { elsewhere = unseen.changed().get().stream().map(file -> FileEdits.whole(file, false)).toList(); }
+ return elsewhere;
+}
 
-    private static <T> T kept(Map<List<Object>, T> known, List<Object> key, Supplier<T> compute) {
-        T value = known.get(key);
-        if (value == null) {
-            value = compute.get();
-            if (known.size() >= KEPT) {
-                known.clear();
-            }
-            known.put(key, value);
-        }
-        return value;
-    }
+/** Adds errors of the new workspace. */
+void report(List<Problem> found, Node node) { report(found, node, problems); }
 
-    private Outcome outcome(String module, @Nullable Input before, @Nullable Input after, SavedFacts facts) {
-        NodeContext context = Side.context(
-                Objects.requireNonNull(after == null ? before : after).node());
-        List<Object> key =
-                List.of(before == null ? "" : before.key(module, facts), after == null ? "" : after.key(module, facts));
-        return kept(
-                outcomes,
-                key,
-                () -> compare(
-                        new ResourceComparison(module, context),
-                        before == null ? Rendered.NOTHING : before.render(facts),
-                        after == null ? Rendered.NOTHING : after.render(facts),
-                        before != null && after != null));
-    }
+private static void report(List<Problem> found, Node node, Map<String, List<Problem>> to) {
+ found.forEach(problem -> to.computeIfAbsent(node.name(), any -> new ArrayList<>()).add(problem.withNode(node.name())));
+}
 
-    private static Outcome compare(ResourceComparison resources, Rendered before, Rendered after, boolean both) {
-        String doubt = !before.problems().isEmpty()
-                ? Messages.text("ModuleComparison.wasBroken")
-                : after.unknown() != null
-                        ? after.unknown()
-                        : before.unknown() != null
-                                ? before.unknown()
-                                : both && !before.asks().equals(after.asks())
-                                        ? Messages.text("ModuleComparison.otherQuestions")
-                                        : null;
-        if (before.outcomes().isEmpty() || after.outcomes().isEmpty()) {
-            return new Outcome(List.of(), doubt, after.problems(), before.problems());
-        }
-        List<Difference> first = resources.of(before.outcome(0), after.outcome(0));
-        if (doubt == null || before.outcomes().size() + after.outcomes().size() == 2) {
-            return new Outcome(first, doubt, after.problems(), before.problems());
-        }
-        List<Difference> second = resources.of(before.outcome(1), after.outcome(1));
-        Set<Difference> certain = new HashSet<>(first);
-        certain.retainAll(new HashSet<>(second));
-        // The values of a made-up host are not shown.
-        List<Difference> found = Stream.concat(first.stream(), second.stream())
-                .map(one -> certain.contains(one)
-                        ? one
-                        : DifferenceCopies.doubted(DifferenceCopies.withDetails(one, withoutValues(one)), doubt))
-                .distinct()
-                .toList();
-        return new Outcome(found, doubt, after.problems(), before.problems());
-    }
+/** Passes on the errors of both workspaces, in the order of the nodes. */
+void problems(ProblemCollector now, ProblemCollector old) {
+ problems.values().forEach(now::addAll);
+ oldProblems.values().forEach(old::addAll);
+}
 
-    /** A removal without details has left the data, so one that is declared as absent keeps that detail. */
-    private static List<Difference.Detail> withoutValues(Difference one) {
-        return one.kind() == Difference.Kind.REMOVED && !one.details().isEmpty()
-                ? List.of(new Difference.Detail("state", null, "absent", null))
-                : List.of();
-    }
+/** What a module declares, for a removal that needs to know the whole node. */
+Rendered rendered(String module, Input input, SavedFacts facts) {
+ return shared(renderings, input.key(), reads -> reads.values(input.node(), module, facts), () -> input.render(facts), NodeReads::of);
+}
+
+/** @param readBy returns null for a result that must not be shared */
+private static <T> T shared(Map<List<Object>, Shared<T>> known, List<Object> key, Function<NodeReads, String> values, Supplier<T> compute, Function<T, @Nullable NodeReads> readBy) {
+ Shared<T> last = known.get(key);
+ if (last != null) {
+  String own = values.apply(last.reads());
+  Shared<T> same = own.equals(last.values()) ? last : known.get(List.of(key, last.reads(), own));
+  if (same != null) { return same.result(); }
+ }
+ T result = compute.get();
+ NodeReads reads = readBy.apply(result);
+ if (reads != null) {
+  if (known.size() >= KEPT) { known.clear(); }
+  known.put(key, new Shared<>(result, reads, values.apply(reads)));
+  if (last != null) { known.put(List.of(key, last.reads(), last.values()), last); }
+ }
+ return result;
+}
+
+private Outcome outcome(String module, @Nullable Input before, @Nullable Input after, SavedFacts facts) {
+ return shared(outcomes, List.of(before == null ? "" : before.key(), after == null ? "" : after.key()),
+  reads -> (before == null ? "" : reads.values(before.node(), module, facts)) + (after == null ? "" : reads.values(after.node(), module, facts)),
+  () -> compare(module, before, after, facts),
+  // A problem names its node and the places of its values.
+  one -> one.before().problems().isEmpty() && one.after().problems().isEmpty() ? NodeReads.of(one.before(), one.after()) : null);
+}
+
+private static Outcome compare(String module, @Nullable Input old, @Nullable Input now, SavedFacts facts) {
+ Input any = Objects.requireNonNull(now == null ? old : now);
+ Rendered before = old == null ? Rendered.NOTHING : old.render(facts);
+ Rendered after = now == null ? Rendered.NOTHING : now.render(facts);
+ Traces traces = new Traces(before, after);
+ boolean wasBroken = !before.problems().isEmpty() || (old != null && old.code().broken());
+ // Equal expressions have equal values only in the same language.
+ boolean otherLanguage = old != null && now != null && (old.code().edition() != now.code().edition() || before.reads().all().contains(RecordedReads.JINJA) != after.reads().all().contains(RecordedReads.JINJA));
+ String doubt = null;
+ if (wasBroken) { doubt = Messages.text("ModuleComparison.wasBroken");
+ } else if (any.code().isBuilt()) { doubt = Messages.text("ModuleComparison.built");
+ } else if (traces.usesOtherQuestions()) { doubt = Messages.text("ModuleComparison.otherQuestions");
+ } else if (otherLanguage || before.reads().isIncomplete() || after.reads().isIncomplete()) { doubt = after.unknown() != null ? after.unknown() : before.unknown(); }
+ Declarations from = before.declarations();
+ Declarations to = after.declarations();
+ return new Outcome(wasBroken || from == null || to == null ? List.of() : traces.judge(module, new ResourceComparison(module, Side.context(any.node())).of(from, to)), doubt, before, after, traces);
+}
 }

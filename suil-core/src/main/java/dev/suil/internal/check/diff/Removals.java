@@ -1,5 +1,6 @@
 package dev.suil.internal.check.diff;
 
+import dev.suil.internal.check.Rendered;
 import dev.suil.diff.Difference;
 import dev.suil.internal.plan.Declarations;
 import dev.suil.internal.types.file.DirectoryResource;

@@ -1,5 +1,6 @@
 package dev.suil.internal.check.diff;
 
+import dev.suil.internal.check.Rendered;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.OsFacts;
@@ -41,6 +42,7 @@ public final class Side {
 
     private final LayeredWorkspace workspace;
     private final Directory directory;
+private final List<String> read;
     private final Set<String> assumed = new HashSet<>();
     private final Map<String, OsFacts> systems = new HashMap<>();
     private final Map<String, ModuleCode> modules = new ConcurrentHashMap<>();
@@ -65,6 +67,7 @@ public final class Side {
         directory = workspace.resolveLeniently(run, systems);
         problems.addAll(directory.problems());
         problems.addAll(load(directory.nodes()));
+read = List.copyOf(workspace.data().revision().paths());
     }
 
     private List<Problem> load(List<Node> nodes) {
@@ -118,12 +121,14 @@ public final class Side {
     Map<String, ModuleCode> modules(Node node) {
         Map<String, ModuleCode> own = new LinkedHashMap<>();
         node.modules().forEach(module -> own.put(module.name(), Objects.requireNonNull(modules.get(module.code()))));
-        List<LoadedModule> loaded = own.values().stream()
-                .flatMap(code -> Stream.ofNullable(code.loaded()))
-                .toList();
-        own.keySet().removeIf(ModuleSupport.of(node, node.os(), loaded)::isLeftOut);
-        return own;
-    }
+        own.keySet().removeIf(support(node)::isLeftOut);
+return own; }
+
+ModuleSupport support(Node node) {
+return ModuleSupport.of(node, node.os(), node.modules().stream().flatMap(module -> Stream.ofNullable(Objects.requireNonNull(modules.get(module.code())).loaded())).toList()); }
+
+/** The paths that were read to resolve the nodes and to load their modules. */
+List<String> read() { return read; }
 
     SavedFacts facts(String node) {
         return SavedFacts.read(workspace.withFactsOf(node), node);
@@ -134,9 +139,7 @@ public final class Side {
     }
 
     static NodeContext context(Node node) {
-        OsFacts os = Objects.requireNonNull(node.os());
-        return new NodeContext(node.name(), node.role(), os, HostFacts.orStandIn(node.name(), os, Map.of()))
-                .labelled(node.labels());
+        return Rendered.context(node, Objects.requireNonNull(node.os()));
     }
 
     /** @throws SuilException if the data or a module is invalid */
@@ -147,7 +150,7 @@ public final class Side {
             Map<String, String> incomplete = new LinkedHashMap<>();
             SavedFacts facts = facts(node.name());
             modules(node).forEach((name, code) -> {
-                Rendered rendered = Rendered.of(code, configuration(node, name), context(node), facts);
+                Rendered rendered = code.render(configuration(node, name), node, facts);
                 SuilException.throwIfAny(rendered.problems());
                 resources.put(name, rendered.certain());
                 if (rendered.unknown() != null) {

@@ -35,20 +35,23 @@ import org.jspecify.annotations.Nullable;
  *
  * @param before null if it is new
  * @param after null if it is gone
+ * @param reads where it is in either version, as the paths of recorded reads, which have list positions
  * @param key the place of the key that is new or gone; null if there is none
  */
 record ValueEdit(
         KeyPath path,
         @Nullable Value before,
         @Nullable Value after,
-        @Nullable Origin key) {
+        @Nullable Origin key, List<String> reads) {
 
     /** A longer mapping or list is only named. */
     private static final int LONGEST = 60;
 
     /** The innermost values that differ. The order of keys counts, because modules loop over them. */
     static List<ValueEdit> between(KeyPath path, @Nullable Value before, @Nullable Value after) {
-        List<ValueEdit> edits = new ArrayList<>();
+        return between(path, before, after, "", ""); }
+
+private static List<ValueEdit> between(KeyPath path, @Nullable Value before, @Nullable Value after, String from, String to) { List<ValueEdit> edits = new ArrayList<>();
         if (isSame(before, after)) {
             return edits;
         } else if (before instanceof Mapping old && after instanceof Mapping now) {
@@ -59,35 +62,32 @@ record ValueEdit(
                 Value is = now.entries().get(key);
                 if (was == null || is == null) {
                     Entries<Value> only = (was == null ? now : old).entries();
-                    edits.add(new ValueEdit(path.child(key), was, is, only.keyOrigin(only.indexOf(key))));
+                    edits.add(new ValueEdit(path.child(key), was, is, only.keyOrigin(only.indexOf(key)), List.of(from + key + "/", to + key + "/")));
                 } else {
-                    edits.addAll(between(path.child(key), was, is));
+                    edits.addAll(between(path.child(key), was, is, from + key + "/", to + key + "/"));
                 }
             }
         } else if (before instanceof Sequence old && after instanceof Sequence now) {
-            List<Value> gone = without(old.items(), now.items());
-            List<Value> added = without(now.items(), old.items());
+            List<Integer> gone = without(old.items(), now.items());
+            List<Integer> added = without(now.items(), old.items());
             for (int i = 0; i < Math.max(gone.size(), added.size()); i++) {
                 edits.addAll(
-                        between(path, i < gone.size() ? gone.get(i) : null, i < added.size() ? added.get(i) : null));
+                        between(path, i < gone.size() ? old.items().get(gone.get(i)) : null, i < added.size() ? now.items().get(added.get(i)) : null, from + (i < gone.size() ? gone : added).get(i) + "/", to + (i < added.size() ? added : gone).get(i) + "/"));
             }
         }
         if (edits.isEmpty()) {
-            edits.add(new ValueEdit(path, before, after, null));
+            edits.add(new ValueEdit(path, before, after, null, List.of(from, to)));
         }
         return edits;
     }
 
-    private static List<Value> without(List<Value> all, List<Value> others) {
-        Map<Value, Integer> left = new HashMap<>();
-        others.forEach(other -> left.merge(other, 1, Integer::sum));
-        List<Value> rest = new ArrayList<>();
-        for (Value item : all) {
-            if (left.merge(item, -1, Integer::sum) < 0) {
-                rest.add(item);
-            }
-        }
-        return rest;
+    /** The positions of the items that {@code others} lacks. */
+static List<Integer> without(List<? extends Written> all, List<? extends Written> others) {
+Map<Written, Integer> left = new HashMap<>();
+others.forEach(other -> left.merge(other, 1, Integer::sum));
+List<Integer> rest = new ArrayList<>();
+for (int i = 0; i < all.size(); i++) { if (left.merge(all.get(i), -1, Integer::sum) < 0) { rest.add(i); } }
+return rest;
     }
 
     /** Whether a module cannot tell the two apart. */
@@ -127,7 +127,7 @@ record ValueEdit(
             return only.entries().keys().stream().flatMap(name -> {
                 Value value = only.entries().get(name);
                 return new ValueEdit(
-                                path.child(name), before == null ? null : value, after == null ? null : value, null)
+                                path.child(name), before == null ? null : value, after == null ? null : value, null, reads)
                         .details();
             });
         }

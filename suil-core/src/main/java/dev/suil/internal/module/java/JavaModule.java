@@ -1,5 +1,6 @@
 package dev.suil.internal.module.java;
 
+import dev.suil.internal.module.OfflineHost;
 import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
@@ -144,7 +145,12 @@ record JavaModule(
             Mapping configuration, Function<Secret, String> reveal, NodeContext node, boolean force) {
         return ask(configuration, reveal, node, (code, bound, variables, problems) -> {
                     JavaResources resources = new JavaResources(this, node, force, configuration, variables, problems);
-                    code.declare(bound, resources);
+                    if (node.host() instanceof OfflineHost offline) {
+offline.reads().add(""); // the code has the whole configuration
+Declarations declared = offline.inCode(() -> { code.declare(bound, resources); return resources; }).declarations();
+offline.requireKnown(offline.reads().takeRendered());
+return declared; }
+code.declare(bound, resources);
                     return resources.declarations();
                 })
                 .withPrepared(resource -> resource.configured(configuration));

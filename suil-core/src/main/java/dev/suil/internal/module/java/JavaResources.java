@@ -1,5 +1,6 @@
 package dev.suil.internal.module.java;
 
+import dev.suil.internal.module.OfflineHost;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
@@ -116,7 +117,9 @@ final class JavaResources implements Resources {
 
     @Override
     public String template(String name) {
-        return content.template(name);
+        String text = content.template(name);
+if (node.host() instanceof OfflineHost offline) { offline.requireKnown(offline.reads().takeRendered()); }
+return text;
     }
 
     @Override

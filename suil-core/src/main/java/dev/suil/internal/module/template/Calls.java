@@ -55,7 +55,9 @@ record Calls(boolean jinja, String file) implements Builtin.Library {
             return all;
         }
 
-        ArgumentsNode node(int line) {
+        @Nullable List<String> names() { return named.isEmpty() ? null : List.copyOf(named.keySet()); }
+
+ArgumentsNode node(int line) {
             List<NamedArgumentNode> names = new ArrayList<>();
             named.forEach((name, value) -> names.add(new NamedArgumentNode(name, value)));
             return new ArgumentsNode(
@@ -172,7 +174,7 @@ record Calls(boolean jinja, String file) implements Builtin.Library {
         Expression<?> source = !jinja && name.equals("ternary") ? new Operators(false).condition(input) : input;
         boolean timed = kind == Term.Kind.FILTER && !FOR_MISSING.contains(name);
         boolean catches = !jinja && FOR_MISSING.contains(name);
-        return new Term(kind, name, given.after(source), line, (self, context) -> {
+        return new Term(kind, name, given.after(source), line, given.names(), (self, context) -> {
             Object value;
             try {
                 value = source.evaluate(self, context);
@@ -201,11 +203,11 @@ record Calls(boolean jinja, String file) implements Builtin.Library {
 
     Term method(Expression<?> input, String name, Given given, int line) {
         ArgumentsNode arguments = given.node(line);
-        return new Term(Term.Kind.METHOD, name, given.after(input), line, (self, context) -> {
+        return new Term(Term.Kind.METHOD, name, given.after(input), line, given.names(), (self, context) -> {
             Object value = value(input.evaluate(self, context));
             if (value instanceof MacroAttributeProvider imported) {
                 return imported.macro(context, name, arguments, false, line);
-            } else if (Rendering.isUnknown(value)) {
+            } else if (Rendering.isUnknown(value) || Rendering.guardsFor(value) != null) {
                 return Term.values(given.after(null), self, context); // the result becomes a digest of them
             } else if (jinja ? Undefined.EMPTY.equals(value) : value == null && !context.isStrictVariables()) {
                 return value;

@@ -1,5 +1,6 @@
 package dev.suil.internal.module.template;
 
+import org.jspecify.annotations.Nullable;
 import dev.suil.internal.support.data.Truth;
 import io.pebbletemplates.pebble.node.expression.Expression;
 import io.pebbletemplates.pebble.template.EvaluationContextImpl;
@@ -12,9 +13,9 @@ final class Condition {
 
     private Condition() {}
 
-    static boolean isTrue(Expression<?> operand, PebbleTemplateImpl self, EvaluationContextImpl context) {
-        return Truth.ofObject(operand.evaluate(
-                self, context.isStrictVariables() ? context(self, context, false, context.getScopeChain()) : context));
+    static @Nullable Object value(Expression<?> operand, PebbleTemplateImpl self, EvaluationContextImpl context) {
+        return operand.evaluate(
+                self, context.isStrictVariables() ? context(self, context, false, context.getScopeChain()) : context);
     }
 
     /**

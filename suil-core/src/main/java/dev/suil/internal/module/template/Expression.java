@@ -19,7 +19,10 @@ public interface Expression {
     Variables.Found find(Variables variables);
 
     /** Whether it is true. A secret counts as its digest, and except in Jinja a missing value as empty. */
-    boolean isTrue(Variables variables);
+    default boolean isTrue(Variables variables) { return Boolean.TRUE.equals(truth(variables)); }
+
+/** Like {@link #isTrue}, as a boolean or an {@link Unknown}. */
+Object truth(Variables variables);
 
     /** Returns a problem for each name that is not in {@code known}. */
     List<Problem> check(VariableNames known);
@@ -45,7 +48,7 @@ public interface Expression {
         }
 
         @Override
-        public boolean isTrue(Variables variables) {
+        public Object truth(Variables variables) {
             return value;
         }
 

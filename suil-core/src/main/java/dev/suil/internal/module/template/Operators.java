@@ -1,5 +1,6 @@
 package dev.suil.internal.module.template;
 
+import dev.suil.internal.support.data.Truth;
 import dev.suil.internal.module.template.python.Numbers;
 import dev.suil.internal.module.template.python.Python;
 import dev.suil.internal.module.template.python.Undefined;
@@ -40,8 +41,12 @@ record Operators(boolean jinja) {
     }
 
     boolean isTrue(Expression<?> operand, PebbleTemplateImpl self, EvaluationContextImpl context) {
-        return jinja ? Python.isTrue(operand.evaluate(self, context)) : Condition.isTrue(operand, self, context);
-    }
+        return isTrue(tested(operand, self, context)); }
+
+private boolean isTrue(@Nullable Object value) { return jinja ? Python.isTrue(value) : Truth.ofObject(value); }
+
+private @Nullable Object tested(Expression<?> operand, PebbleTemplateImpl self, EvaluationContextImpl context) {
+return jinja ? operand.evaluate(self, context) : Condition.value(operand, self, context); }
 
     Term condition(Expression<?> operand) {
         return new Term(
@@ -79,7 +84,13 @@ record Operators(boolean jinja) {
                 "",
                 List.of(condition(condition), then, other),
                 line,
-                (self, context) -> (isTrue(condition, self, context) ? then : other).evaluate(self, context));
+                (self, context) -> {
+Object value = tested(condition, self, context);
+Guards guards = Rendering.guardsFor(value);
+if (guards == null) { return (isTrue(value) ? then : other).evaluate(self, context); }
+String guard = Unknown.operand(value);
+return Unknown.of(Unknown.operand(guards.under(guard, context, () -> then.evaluate(self, context))) + " if " + guard + " else " + Unknown.operand(guards.under("not " + guard, context, () -> other.evaluate(self, context))));
+});
     }
 
     Term sign(String symbol, Expression<?> operand, int line) {
@@ -99,11 +110,17 @@ record Operators(boolean jinja) {
         if (symbol.equals("and") || symbol.equals("or")) {
             boolean stopsAt = symbol.equals("or");
             return new Term(Term.Kind.LOGIC, symbol, parts, line, (self, context) -> {
-                if (!jinja) {
-                    return isTrue(left, self, context) == stopsAt ? stopsAt : isTrue(right, self, context);
-                }
-                Object first = left.evaluate(self, context);
-                return Python.isTrue(first) == stopsAt ? first : right.evaluate(self, context);
+                Object first = tested(left, self, context);
+Guards guards = Rendering.guardsFor(first);
+if (guards != null) {
+ String start = Unknown.operand(first) + " " + symbol + " ";
+ Object second = guards.under(start, context, () -> tested(right, self, context));
+ if (jinja || Unknown.is(second)) { return Unknown.of(start + Unknown.operand(second)); }
+ return isTrue(second) == stopsAt ? (Object) stopsAt : Unknown.of(start + !stopsAt);
+} else if (isTrue(first) == stopsAt) { return jinja ? first : (Object) stopsAt; }
+Object second = tested(right, self, context);
+if (jinja) { return second; }
+return Rendering.guardsFor(second) == null ? (Object) isTrue(second) : Unknown.of(Unknown.operand(second) + " and true");
             });
         }
         boolean compares = precedence(symbol) == 30;

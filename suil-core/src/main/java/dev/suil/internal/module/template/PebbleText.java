@@ -34,7 +34,7 @@ record PebbleText(
 
     @Override
     public String render(Variables variables) {
-        return attempt(variables, () -> template.render(variables.revealed()));
+        return String.valueOf(attempt(variables, () -> template.render(variables.revealed())));
     }
 
     @Override
@@ -56,14 +56,16 @@ record PebbleText(
     }
 
     @Override
-    public boolean isTrue(Variables variables) {
+    public Object truth(Variables variables) {
         Expression<?> only = condition();
         Variables known = variables.unbroken();
-        boolean open = attempt(known, () -> Truth.ofObject(template.evaluate(only, known.open())));
+        Object value = attempt(known, true, () -> template.evaluate(only, known.open()));
+if (known.isUnknown(value)) { return String.valueOf(value); }
+boolean open = Truth.ofObject(value);
         if (known.confidential()
                 && known.secrets().hasPlainText()
                 && !known.rules().expectsDigests()
-                && open != attempt(known, () -> Truth.ofObject(template.evaluate(only, known.revealed())))) {
+                && open != Truth.ofObject(attempt(known, true, () -> template.evaluate(only, known.revealed())))) {
             throw new TemplateException(
                     Problem.of(ProblemCode.MODULE_TEMPLATE, place, Messages.text("PebbleText.secretDecides"))
                             .withOther(known.lastSecret())
@@ -178,7 +180,9 @@ record PebbleText(
                         .withHint(Jinja.variable(one, null).orElseGet(() -> Messages.text("Jinja.otherFact"))))));
     }
 
-    private <T extends @Nullable Object> T attempt(Variables variables, Supplier<T> step) {
+    private @Nullable Object attempt(Variables variables, Supplier<@Nullable Object> step) { return attempt(variables, false, step); }
+
+private @Nullable Object attempt(Variables variables, boolean condition, Supplier<@Nullable Object> step) {
         List<Problem> unknown = new ArrayList<>();
         check(template, variables.names(), unknown);
         unknownCalls(unknown);
@@ -188,9 +192,9 @@ record PebbleText(
         if (!unknown.isEmpty()) {
             throw new TemplateException(unknown.get(0));
         }
-        try {
-            return new Rendering(variables, (file, line) -> errors.place(file, line, place, null)).run(step);
-        } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
+        Rendering rendering = new Rendering(variables, condition, (file, line) -> errors.place(file, line, place, null));
+try { return rendering.run(step); } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
+if (rendering.lacksFile()) { return Unknown.of("template"); }
             throw errors.rendering(e, place, variables);
         }
     }

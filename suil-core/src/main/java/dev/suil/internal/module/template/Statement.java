@@ -1,5 +1,6 @@
 package dev.suil.internal.module.template;
 
+import io.pebbletemplates.pebble.node.SetNode;
 import dev.suil.internal.module.template.python.Builtins;
 import dev.suil.internal.support.text.Messages;
 import io.pebbletemplates.pebble.extension.NodeVisitor;
@@ -54,17 +55,28 @@ record Statement(
     static Statement assignment(AssignedNames target, Expression<?> value, boolean jinja, int line) {
         return new Statement(List.of(value), target.names(), null, List.of(), line, (self, writer, context) -> {
             ScopeChain scopes = context.getScopeChain();
-            target.assign(value.evaluate(self, context), jinja ? scopes::put : scopes::set);
+            target.assign(value.evaluate(self, context), (name, one) -> {
+Object now = Rendering.assigned(() -> scopes.get(name), one);
+if (jinja) { scopes.put(name, now); } else { scopes.set(name, now); } });
         });
     }
 
-    /** {@code set namespace.key} */
+    /** {@code set} with one name, in suil's own language. */
+static SetNode set(String name, Expression<?> value, int line) {
+return new SetNode(line, name, value) {
+@Override
+public void render(PebbleTemplateImpl self, Writer writer, EvaluationContextImpl context) {
+ScopeChain scopes = context.getScopeChain();
+scopes.set(name, Rendering.assigned(() -> scopes.get(name), value.evaluate(self, context)));
+} }; }
+
+/** {@code set namespace.key} */
     static Statement inNamespace(Expression<?> namespace, String key, Expression<?> value, int line) {
         return new Statement(List.of(namespace, value), List.of(), null, List.of(), line, (self, writer, context) -> {
             if (!(namespace.evaluate(self, context) instanceof Builtins.Namespace keys)) {
                 throw new IllegalArgumentException(Messages.text("Statement.notNamespace"));
             }
-            keys.put(key, value.evaluate(self, context));
+            keys.put(key, Rendering.assigned(() -> keys.get(key), value.evaluate(self, context)));
         });
     }
 

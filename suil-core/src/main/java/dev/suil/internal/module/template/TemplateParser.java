@@ -159,7 +159,7 @@ final class TemplateParser implements Parser {
         } while (reader.take("elif") || reader.take("elseif"));
         BodyNode otherwise = reader.take("else") ? body("endif") : null;
         reader.expect("endif");
-        return new IfNode(line, branches, otherwise);
+        return new Branches(line, branches, otherwise);
     }
 
     private RenderableNode loop(int line) {
@@ -182,7 +182,7 @@ final class TemplateParser implements Parser {
             return Statement.inNamespace(DataAttributes.variable(target.name(), jinja, line), key, value, line);
         }
         return target.name() != null && !jinja
-                ? new SetNode(line, target.name(), value)
+                ? Statement.set(target.name(), value, line)
                 : Statement.assignment(target, value, jinja, line);
     }
 

@@ -225,8 +225,8 @@ public final class Templates {
         }
 
         @Override
-        public boolean isTrue(Variables variables) {
-            return value.isTrue(variables.publicly()); // a secret is always true
+        public Object truth(Variables variables) {
+            return value.truth(variables.publicly()); // a secret is always true
         }
 
         @Override
@@ -285,7 +285,7 @@ public final class Templates {
             }
             @Nullable Object here = first(values, variables);
             for (String key : rest()) {
-                if (!DataAttributes.keys(here).contains(key)) {
+                if (variables.isUnknown(here)) { here = Unknown.child(here, key); continue; } else if (!DataAttributes.keys(here).contains(key)) {
                     throw variables.isSecret(here)
                             ? errors.missingInSecret(place, null)
                             : errors.missing(place, key, DataAttributes.keys(here));
@@ -296,7 +296,9 @@ public final class Templates {
         }
 
         private @Nullable Object first(Map<String, @Nullable Object> values, Variables variables) {
-            return SharedName.first(
+            RecordedReads reads = variables.reads();
+if (reads != null) { reads.variable(keys.segments()); }
+return SharedName.first(
                     values, keys.segments(), note -> variables.rules().warn(place, note.get()));
         }
 
@@ -305,12 +307,11 @@ public final class Templates {
         }
 
         @Override
-        public boolean isTrue(Variables variables) {
+        public Object truth(Variables variables) {
             @Nullable Object here = first(variables.open(), variables);
             for (String key : rest()) {
-                here = DataAttributes.child(here, key);
-            }
-            return Truth.ofObject(here);
+                here = variables.isUnknown(here) ? Unknown.child(here, key) : DataAttributes.child(here, key); }
+return variables.isUnknown(here) ? String.valueOf(here) : (Object) Truth.ofObject(here);
         }
 
         @Override

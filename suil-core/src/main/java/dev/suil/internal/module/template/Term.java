@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the variable, filter, test, method, function or operator
  * @param parts its operands; the input of a filter, test or method comes first
- * @param constant the value of a literal
+ * @param constant the value of a literal, or the names of the named arguments of a call
  */
 record Term(
         Kind kind,

@@ -69,7 +69,7 @@ public sealed interface Text
     record YesOrNo(Expression condition) implements Text {
         @Override
         public String render(Variables variables) {
-            return String.valueOf(condition.isTrue(variables));
+            return String.valueOf(condition.truth(variables));
         }
 
         @Override

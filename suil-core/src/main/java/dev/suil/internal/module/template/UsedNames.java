@@ -152,7 +152,7 @@ final class UsedNames {
         }
     }
 
-    private static boolean changes(Term term) {
+    static boolean changes(Term term) {
         return term.kind() == Term.Kind.METHOD && CHANGING.contains(term.name());
     }
 

@@ -1,5 +1,7 @@
 package dev.suil.internal.module.yaml;
 
+import dev.suil.internal.module.template.RecordedReads;
+import dev.suil.internal.module.OfflineHost;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Secret;
@@ -158,7 +160,10 @@ record Definitions(
         Map<String, @Nullable Object> values = new LinkedHashMap<>();
         if (assumed != null) {
             facts.forEach(fact -> values.put(fact.name(), assumed.get(fact.name())));
-        } else if (!facts.isEmpty()) {
+        } else if (!facts.isEmpty() && node.host() instanceof OfflineHost offline) {
+Variables variables = forFacts(configuration, node, Secret::digest);
+facts.forEach(fact -> values.put(fact.name(), offline.reads().fact(fact.name(), fact.question(variables))));
+} else if (!facts.isEmpty()) {
             Variables variables = forFacts(configuration, node, Secret::digest);
             for (NamedFact fact : facts) {
                 Optional<HostQuery<?>> query = fact.query(variables, node, problems)
@@ -193,7 +198,9 @@ record Definitions(
         }
         for (ModuleVariable one : vars) {
             try {
-                defined = defined.with(Map.of(one.name(), one.render(defined)));
+                Variables known = defined;
+RecordedReads reads = known.reads();
+defined = known.with(Map.of(one.name(), reads == null ? one.render(known) : reads.defining(one.name(), () -> one.render(known))));
             } catch (TemplateException e) {
                 defined = defined.broken(one.name(), e.problem());
             }

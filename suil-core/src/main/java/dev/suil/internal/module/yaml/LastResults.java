@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * What a module computed last. A run declares each node several times, and most nodes of a role have the same input.
  * Nothing is kept if a secret went into it. Thread-safe.
  */
-final class LastResults {
+public final class LastResults {
 
     /** The ways in which the ready modules read a value of one node. */
     private static final Pattern OF_ONE_NODE =
@@ -165,7 +165,7 @@ final class LastResults {
 
     /** Equal, and written at the same places: resources point to them. */
     @SuppressWarnings("ReferenceEquality") // nodes share most values
-    static boolean same(Value one, Value other) {
+    public static boolean same(Value one, Value other) {
         if (one == other) {
             return true;
         } else if (one instanceof Mapping a && other instanceof Mapping b) {

@@ -1,5 +1,7 @@
 package dev.suil.internal.module.yaml;
 
+import java.util.HashMap;
+import dev.suil.internal.module.template.Unknown;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.internal.json.JsonTrees;
@@ -170,29 +172,17 @@ record NamedFact(
         return null;
     }
 
-    /** What a host could answer that has the thing, or lacks it. */
-    @Nullable
-    Object standIn(boolean present) {
-        return switch (kind) {
-            case PATH ->
-                present ? Map.of("type", "file", "mode", "0644", "owner", "root", "group", "root", "size", 1L) : null;
-            case PACKAGE -> present ? "1" : null;
-            case SERVICE -> present ? Map.of("running", true, "enabled", true) : null;
-            case USERS ->
-                present
-                        ? List.of(
-                                Map.of("name", "a", "uid", 1L, "gid", 1L, "home", "/a", "shell", "/a", "password", "a"))
-                        : List.of();
-            case COMMAND ->
-                switch (output) {
-                    case TEXT -> present ? "1" : "0";
-                    case LINES -> present ? List.of("1") : List.of();
-                    case JSON -> present ? Map.of() : null;
-                };
-        };
-    }
+    /** What the fact asks, as text. The answer to one question says nothing about another. */
+String question(Variables variables) {
+if (users != null) {
+ Map<String, Variables.Found> user = new HashMap<>();
+ HostQuery.USER_FIELDS.forEach(field -> user.put(field, Variables.Found.of(Unknown.of(field))));
+ try { return kind + " " + users.truth(variables.knowing(HostQuery.USER_FIELDS).with(user)); } catch (TemplateException e) { return e.problem().message(); }
+}
+return kind + " " + output + (about == null ? "" : " " + about.render(variables, new Problems()));
+}
 
-    private static Map<String, Variables.Found> fields(Map<?, ?> user) {
+private static Map<String, Variables.Found> fields(Map<?, ?> user) {
         Map<String, Variables.Found> fields = new LinkedHashMap<>();
         user.forEach((name, value) -> fields.put(String.valueOf(name), Variables.Found.of(value)));
         return fields;

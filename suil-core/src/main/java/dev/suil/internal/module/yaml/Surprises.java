@@ -45,7 +45,7 @@ final class Surprises {
     private @Nullable Mapping last;
     private List<Problem> found = List.of();
 
-    /** Declares the module for a made-up host. */
+    /** Declares the module without a host. */
     interface Trial {
         void run(Set<String> numberKeys, Consumer<Problem> warnings);
     }

@@ -1,5 +1,7 @@
 package dev.suil.internal.module.yaml;
 
+import dev.suil.internal.module.template.RecordedReads;
+import dev.suil.internal.module.OfflineHost;
 import dev.suil.SuilException;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
@@ -144,14 +146,12 @@ record YamlModule(
                 name -> definitions.names(configuration).parts().containsKey(name)));
         surprises
                 .of(configuration, (numberKeys, found) -> {
-                    Map<String, @Nullable Object> facts = standIns(true);
+                    
                     with(
                                     new ModuleScope(
                                             scope.keys(),
                                             scope.schema(),
-                                            scope.rules().warning(numberKeys, found)),
-                                    facts)
-                            .declare(configuration, Secret::digest, node, facts, new Problems());
+                                            scope.rules().warning(numberKeys, found)), null).declareWithoutHost(configuration, node);
                 })
                 .stream()
                 .filter(warning -> !lines.contains(line(warning)))
@@ -210,9 +210,7 @@ record YamlModule(
 
     @Override
     public Set<Fact<?, ?>> probes(Mapping configuration, NodeContext node) {
-        return definitions.assumed() != null || definitions.facts().isEmpty()
-                ? Set.of()
-                : last.probes(configuration, node, () -> checkedProbes(configuration, node));
+        return !hasFacts() ? Set.of() : OfflineHost.of(node) != null ? checkedProbes(configuration, node) : last.probes(configuration, node, () -> checkedProbes(configuration, node));
     }
 
     /** Refuses what must not wait for the host's answers. {@link #declare} reports the other problems. */
@@ -220,20 +218,22 @@ record YamlModule(
         List<Problem> problems = new ArrayList<>();
         StandInSecrets.ALL.forEach(other -> problems.addAll(definitions.secretsInFacts(configuration, node, other)));
         if (isIncomplete()) {
-            problems.addAll(notFetched(configuration, node, standIns(false)));
-            problems.addAll(notFetched(configuration, node, standIns(true)));
+            problems.addAll(notFetched(configuration, node));
         }
         if (!problems.isEmpty()) {
             problems.addAll(check(configuration));
             throw new SuilException(ofNode(problems, node));
         }
-        return definitions.reads(configuration, node, new Problems());
+        return OfflineHost.of(node) != null ? Set.of() : definitions.reads(configuration, node, new Problems());
     }
 
-    /** The files that a host with these facts needs, and that Git has not fetched. */
-    private List<Problem> notFetched(Mapping configuration, NodeContext node, Map<String, @Nullable Object> facts) {
-        try {
-            declare(configuration, Secret::digest, node, facts, new Problems());
+    private void declareWithoutHost(Mapping configuration, NodeContext node) {
+NodeContext offline = OfflineHost.unknown(node);
+Problems problems = new Problems();
+declare(configuration, Secret::digest, offline, definitions.values(configuration, offline, problems), problems); }
+
+/** The files that a host may need, and that Git has not fetched. */
+private List<Problem> notFetched(Mapping configuration, NodeContext node) { try { declareWithoutHost(configuration, node);
             return List.of();
         } catch (SuilException e) {
             return e.problems().stream()
@@ -257,10 +257,7 @@ record YamlModule(
     }
 
     @Override
-    public Map<String, @Nullable Object> standIns(boolean present) {
-        Map<String, @Nullable Object> values = new LinkedHashMap<>();
-        definitions.facts().forEach(fact -> values.put(fact.name(), fact.standIn(present)));
-        return values;
+    public boolean hasFacts() { return definitions.assumed() == null && !definitions.facts().isEmpty();
     }
 
     @Override
@@ -268,7 +265,7 @@ record YamlModule(
         return with(definitions.scope(), facts);
     }
 
-    private YamlModule with(ModuleScope scope, Map<String, @Nullable Object> facts) {
+    private YamlModule with(ModuleScope scope, @Nullable Map<String, @Nullable Object> facts) {
         return new YamlModule(
                 digest,
                 folder,
@@ -318,8 +315,7 @@ record YamlModule(
         }
         Problems problems = new Problems();
         Map<String, @Nullable Object> facts = definitions.values(configuration, node, problems);
-        return problems.isEmpty()
-                ? last.declarations(
+        return problems.isEmpty() && OfflineHost.of(node) == null ? last.declarations(
                         configuration, node, facts, reveal, how -> declare(configuration, how, node, facts, problems))
                 : declare(configuration, reveal, node, facts, problems);
     }
@@ -338,7 +334,8 @@ record YamlModule(
         YamlResources declaration = declaration(configuration, node, problems);
         Optional<UserData> data = UserData.of(folder, configuration);
         YamlResources.Inherited outside = YamlResources.Inherited.NOTHING.about(data);
-        yaml.items().forEach(item -> declaration.declare(item, variables, outside, resources));
+        if (templates.isJinja() && node.host() instanceof OfflineHost offline) { offline.reads().add(RecordedReads.JINJA); }
+yaml.items().forEach(item -> declaration.declare(item, variables, outside, resources));
         Map<String, Operation> handlers = new LinkedHashMap<>();
         Map<String, Map<String, Object>> handlerFields = new HashMap<>();
         yaml.handlers()

@@ -1,5 +1,6 @@
 package dev.suil.internal.types.base;
 
+import dev.suil.internal.support.UnreadHost;
 import dev.suil.OsFacts;
 import dev.suil.internal.module.template.KnownKeys;
 import dev.suil.internal.support.text.Messages;
@@ -37,8 +38,7 @@ public final class HostFacts {
     }
 
     /**
-     * Returns {@code known}, or example values if nothing is known yet. Templates can then be checked without the host:
-     * an error with these values is an error on every host.
+     * Returns {@code known}, or example values if nothing is known yet, as for module tests and {@code render}.
      */
     public static Map<String, Object> orStandIn(String node, OsFacts os, Map<String, Object> known) {
         if (known.containsKey("ipv4")) {
@@ -81,7 +81,8 @@ public final class HostFacts {
 
     /** The init system of a node: from the host's data if it is known, otherwise the default of the OS family. */
     public static String init(NodeContext node) {
-        return node.host().get("init") instanceof String known ? known : init(node.os());
+        Object init = node.host() instanceof UnreadHost unread ? unread.savedInit() : node.host().get("init");
+return init instanceof String known ? known : init(node.os());
     }
 
     private static String init(OsFacts os) {

@@ -1,0 +1,70 @@
+package dev.suil.internal.check;
+
+import dev.suil.internal.module.template.RecordedReads;
+import java.util.Collections;
+import dev.suil.internal.plan.Declarations;
+import dev.suil.resource.DeclaredResource;
+import java.util.function.Function;
+import java.util.IdentityHashMap;
+import java.util.List;
+import dev.suil.internal.module.LoadedModule;
+import java.util.Map;
+import dev.suil.data.Mapping;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.Node;
+import dev.suil.resource.NodeContext;
+import org.jspecify.annotations.Nullable;
+import dev.suil.internal.module.OfflineHost;
+import dev.suil.OsFacts;
+import dev.suil.problem.Problem;
+import dev.suil.data.Secret;
+import java.util.Set;
+import dev.suil.SuilException;
+/**
+ * What a module declares for a node without its host.
+ *
+ * @param declarations null if it has problems, or is written in Java and needs an unknown value
+ * @param host what was read and declared
+ */
+public record Rendered(@Nullable Declarations declarations, OfflineHost host, List<Problem> problems) {
+
+public static final Rendered NOTHING = new Rendered(new Declarations(List.of(), Map.of()), new OfflineHost(Map.of(), new RecordedReads(Map.of(), false)), List.of());
+
+/** The node without anything of its host. */
+public static NodeContext context(Node node, OsFacts os) { return new NodeContext(node.name(), node.role(), os, Map.of()).labelled(node.labels()); }
+
+/** @param reveal null if the plain text of a secret is unknown */
+public static Rendered of(LoadedModule module, Mapping configuration, NodeContext node, SavedFacts saved, @Nullable Function<Secret, String> reveal) {
+ OfflineHost host = new OfflineHost(saved.host(), new RecordedReads(saved.of(module), reveal == null));
+ boolean java = module.usedTypes().isEmpty();
+ try {
+  if (module.probes(configuration, module.hasFacts() ? OfflineHost.unknown(node) : host.under(node)).isEmpty()) {
+   Declarations declared = module.declare(configuration, reveal == null ? Secret::digest : reveal, host.under(node), false);
+   return new Rendered(java && host.wasStopped() ? null : declared, host, List.of());
+  }
+  host.reads().add("facts/");
+ } catch (SuilException e) {
+  if (!java || !host.wasStopped()) { return new Rendered(null, host, e.problems()); }
+ }
+ host.reads().add("node/");
+ host.reads().giveUp();
+ return new Rendered(null, host, module.check(configuration));
+}
+
+public RecordedReads reads() { return host.reads(); }
+
+/** Whether anything of the variable {@code name} was read. */
+public boolean reads(String name) { return reads().all().stream().anyMatch(read -> read.startsWith(name + "/")); }
+
+/** Why a host can get other resources or values; null if it cannot. */
+public @Nullable String unknown() { return reads().metUnknown() ? host.reason(reads().all()) : null; }
+
+
+
+/** The resources that each host gets. Some of their fields can be unknown. */
+public List<DeclaredResource> certain() {
+ Set<DeclaredResource> doubtful = Collections.newSetFromMap(new IdentityHashMap<>());
+ host.traces().stream().filter(trace -> !trace.isCertain()).forEach(trace -> doubtful.addAll(trace.resources()));
+ return declarations == null ? List.of() : declarations.resources().stream().filter(one -> !doubtful.contains(one)).toList();
+}
+}
