@@ -125,14 +125,13 @@ class WorkspaceDiffTest {
                 .map(line -> line.replaceFirst(" \\[data.*", ""))
                 .containsExactlyInAnyOrder(
                         "changed file /etc/sure [a, b]",
-                        "maybe changed file /etc/unsure [a]",
-                        "maybe changed module m [a]",
+                        "changed file /etc/unsure [a]", "maybe changed file /etc/rare [a]",
                         "changed file /etc/unsure [b]",
                         "changed file /etc/rare [b]");
         assertThat(NodeResources.of(open(), Run.node("a"), null))
                 .singleElement()
                 .satisfies(node -> {
-                    assertThat(node.resources().get("m")).hasSize(1);
+                    assertThat(node.resources().get("m")).hasSize(2);
                     assertThat(node.incomplete()).containsOnlyKeys("m");
                 });
         assertThat(diff("modules/m/module.yaml", "# a comment\n" + files.get("modules/m/module.yaml")))
@@ -248,7 +247,7 @@ class WorkspaceDiffTest {
 
     @Test
     void aNewMappingIsShownWithoutItsPlainPassword() throws IOException {
-        files.put("modules/m/module.yaml", "facts: {kind: {command: cat /etc/kind}}\nresources: [{directory: /a}]");
+        files.put("modules/m/module.yaml", "facts: {kind: {command: cat /etc/kind}}\nresources: [{file: /a, template: '{{ facts.kind }}'}]");
 
         assertThat(WorkspaceDiff.of(
                                 open(),

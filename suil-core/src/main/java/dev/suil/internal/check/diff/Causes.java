@@ -33,8 +33,11 @@ void add(String path, List<Edits.Edit> edits) {
  all.addAll(edits);
  at.computeIfAbsent(path, any -> new LinkedHashSet<>()).addAll(edits);
  starts(path).forEach(start -> below.computeIfAbsent(start, any -> new LinkedHashSet<>()).addAll(edits));
- BETWEEN_WORDS.splitAsStream(path).forEach(word -> byWord.computeIfAbsent(word, any -> new LinkedHashSet<>()).addAll(edits));
-}
+ }
+
+/** Notes the words by which a resource can be named after the entry that {@code edits} are in. */
+void name(String words, List<Edits.Edit> edits) {
+BETWEEN_WORDS.splitAsStream(words).forEach(word -> byWord.computeIfAbsent(word, any -> new LinkedHashSet<>()).addAll(edits)); }
 
 private static List<String> starts(String path) {
  List<String> starts = new ArrayList<>(List.of(""));

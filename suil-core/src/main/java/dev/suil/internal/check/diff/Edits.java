@@ -40,7 +40,10 @@ final class Edits {
 
     
 
-    private final LayeredWorkspace before;
+    /** The keys that decide which layers, modules and phase a node has. */
+private static final Set<String> STRUCTURE = Set.of("role", "labels", "modules", "hierarchy", "phases");
+
+private final LayeredWorkspace before;
     private final LayeredWorkspace after;
     private final Map<String, List<Edit>> files = new ConcurrentHashMap<>();
 
@@ -109,7 +112,7 @@ private List<Edit> ofStructure(Node node) {
 }
 
 private static boolean isStructure(LayerEdits.Change change) {
- return change.path().isRoot() || LayerFiles.OWN.contains(change.path().segments().get(0)) || Set.of("hierarchy", "phases").contains(change.path().segments().get(0)) || change.place().file().contains("/requires.");
+ return change.path().isRoot() || STRUCTURE.contains(change.path().segments().get(0)) || change.place().file().contains("/requires.");
 }
 
 private List<Edit> inLayers(Node node, Predicate<LayerEdits.Change> wanted) {

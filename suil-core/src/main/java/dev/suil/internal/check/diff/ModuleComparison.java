@@ -136,6 +136,7 @@ private Causes causes(Input input, List<Edits.Edit> ofFiles, List<ValueEdit> val
  for (ValueEdit value : values) {
   List<Edits.Edit> own = edits.of(value, input.node());
   value.reads().stream().distinct().forEach(path -> causes.add(path, own));
+causes.name(value.names(input.configuration()), own);
  }
  return causes;
 }

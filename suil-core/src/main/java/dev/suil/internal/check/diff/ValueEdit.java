@@ -175,4 +175,16 @@ return rest;
         }
         return traces;
     }
+
+/** Its keys, and the scalars of the list items that it is in. */
+String names(Mapping configuration) {
+StringBuilder names = new StringBuilder(path + " " + traces());
+Value at = configuration;
+for (String key : reads.get(1).split("/", 0)) {
+ if (at instanceof Sequence list && key.matches("\\d{1,9}") && Integer.parseInt(key) < list.items().size()) {
+  at = list.items().get(Integer.parseInt(key));
+  Contents.leaves(at).limit(LONGEST).forEach(leaf -> names.append(' ').append(leaf instanceof Scalar word ? word.text() : ""));
+ } else { at = at instanceof Mapping mapping ? mapping.entries().get(key) : null; }
+}
+return names.toString(); }
 }

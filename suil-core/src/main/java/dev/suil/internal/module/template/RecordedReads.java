@@ -74,8 +74,7 @@ String outer = item;
 item = path;
 try { return into(own, step); } finally { item = outer; } }
 
-/** The path of {@code item} in the configuration; null if it has none. */
-public @Nullable String item() { return item; }
+
 
 /** Where the value at {@code keys} is; null if it is computed. */
 public @Nullable String place(List<String> keys) {

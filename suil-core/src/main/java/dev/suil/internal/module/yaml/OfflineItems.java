@@ -1,5 +1,19 @@
 package dev.suil.internal.module.yaml;
 
+import java.util.ArrayList;
+import java.util.function.BiFunction;
+import dev.suil.resource.Bytes;
+import java.util.function.Function;
+import java.util.HashSet;
+import dev.suil.internal.module.ItemOptions;
+import dev.suil.internal.module.ModuleContent;
+import java.util.Objects;
+import dev.suil.resource.Operation;
+import java.util.Optional;
+import dev.suil.resource.ResourceType;
+import dev.suil.internal.module.Texts;
+import dev.suil.resource.UnknownField;
+import dev.suil.internal.module.template.Variables;
 import dev.suil.internal.module.template.RecordedReads;
 import java.util.stream.Collectors;
 import dev.suil.internal.support.data.Contents;
@@ -45,13 +59,62 @@ List<Problem> certain(List<Problem> found, YamlItem item) {
  return found.stream().filter(problem -> literal || problem.code() == ProblemCode.WORKSPACE_INCOMPLETE).toList();
 }
 
+/** @param settings its own fields and options, with those of its groups */
+record Item(YamlItem.Typed typed, Rounds.Round round, YamlResources.Inherited settings, ModuleContent content, Binding binding) {}
+
+/** The known names of a list are declared apart from the unknown ones. */
+List<DeclaredResource> declare(Item item, Value names, Problems problems) {
+ List<Value> parts = List.of(names);
+ if (Unknown.is(text(names)) && names instanceof Sequence list && !item.typed().type().name().equals("command")) { parts = list.items(); }
+ List<DeclaredResource> all = new ArrayList<>();
+ for (Value part : parts) {
+  Map<String, String> texts = new LinkedHashMap<>();
+  item.settings().as().ifPresent(user -> texts.put("as", user));
+  List<DeclaredResource> resources = bind(item, part, texts, problems);
+  boolean named = !Unknown.is(text(part));
+  if (!named) { texts.put(item.typed().type().name(), text(part)); }
+  if (texts.values().stream().anyMatch(Unknown::is)) { resources = resources.stream().map(one -> one.withFields(withUnknown(one.fields(), texts))).toList(); }
+  texts.putIfAbsent(item.typed().type().name(), text(part));
+  texts.put("notify", String.join(", ", item.settings().notifies()));
+  texts.put("optional", String.valueOf(item.settings().optional()));
+  host.traces().add(new OfflineHost.Trace(resources, null, item.round().reads(), item.round().guard(), texts, named));
+  all.addAll(resources);
+ }
+ return all;
+}
+
+private Map<String, Object> withUnknown(Map<String, Object> fields, Map<String, String> texts) {
+ Map<String, Object> all = new LinkedHashMap<>(fields);
+ texts.forEach((name, text) -> {
+  if (Unknown.is(text) && !name.equals("title")) { all.put(name, new UnknownField(Unknown.shown(text), host.reason(reads.current()))); }
+ });
+ return all;
+}
+
 /**
- * The resources of an item.
+ * The operation of a handler.
  *
- * @param texts has its options, and receives its fields, with their {@link Unknown} parts
+ * @param fields the fields of all handlers, to which {@code build} adds
  */
-List<DeclaredResource> bind(YamlItem.Typed item, Value names, Map<String, Value> fields, Map<String, String> texts, Binding binding, Problems problems) {
- Map<String, Value> shown = new LinkedHashMap<>();
+Optional<Operation> handler(String name, ModuleYaml.Handler handler, Variables variables, Map<String, Map<String, Object>> fields, Function<ModuleYaml.Handler, Optional<Operation>> build) {
+ return reads.into(new HashSet<>(), () -> {
+  Map<String, String> texts = new LinkedHashMap<>();
+  BiFunction<String, @Nullable Texts, Optional<Texts>> known = (field, written) -> {
+   Optional.ofNullable(written).flatMap(given -> given.render(variables, new Problems())).ifPresent(text -> texts.put(field, String.join(", ", text.texts())));
+   return Optional.ofNullable(written).filter(given -> !Unknown.is(texts.get(field)));
+  };
+  Optional<Operation> operation = build.apply(new ModuleYaml.Handler(known.apply("command", handler.command()).orElse(handler.command()), known.apply("as", handler.as()).orElse(null), known.apply("environment", handler.environment()).orElse(null), known.apply("stdin", handler.stdin()).orElse(null), known.apply("chdir", handler.chdir()).orElse(null), handler.goBack()));
+  fields.computeIfPresent(name, (same, own) -> withUnknown(own, texts));
+  host.traces().add(new OfflineHost.Trace(List.of(), name, reads.current(), "", texts, true));
+  return operation;
+ });
+}
+
+/** @param texts receives the fields, with their {@link Unknown} parts */
+private List<DeclaredResource> bind(Item whole, Value names, Map<String, String> texts, Problems problems) {
+YamlItem.Typed item = whole.typed();
+Map<String, Value> fields = whole.settings().fields();
+Map<String, Value> shown = new LinkedHashMap<>();
  Map<String, Value> known = new LinkedHashMap<>();
  fields.forEach((name, value) -> {
   texts.put(name, text(value));
@@ -60,24 +123,57 @@ List<DeclaredResource> bind(YamlItem.Typed item, Value names, Map<String, Value>
  });
  boolean named = !reads.isUnknown(text(names));
  Problems found = new Problems();
- List<DeclaredResource> resources = attempt(item, () -> binding.bind(shown(names), shown, found));
+ List<DeclaredResource> resources = attempt(item, () -> whole.binding().bind(shown(names), shown, found));
  String content = reads.takeRendered();
  if (content != null) { texts.put("content", content); }
  if (resources != null && found.isEmpty()) { return resources; }
  // A file takes any content, so an unknown one is never the reason.
  boolean sure = named && (item.type().name().equals("file") ? fields.keySet().stream().allMatch(name -> known.containsKey(name) || name.equals("content")) : known.size() == fields.size() && !Unknown.is(content));
- found.list().stream().filter(problem -> sure || problem.code() != ProblemCode.MODULE_RESOURCE || isAbout(problem, known.keySet())).forEach(problems::add);
- if (fields.containsKey("source")) { reads.giveUp(); }
- List<? extends Written> each = item.type().name().equals("command") ? List.of(names) : Contents.items(names);
- return each.stream().map(name -> new DeclaredResource(new UnknownResource(new ResourceId(item.type().name(), Unknown.shown(text(name)))), List.of(), item.place())).toList();
+ 
+if (sure && resources != null) {
+ found.list().forEach(problems::add);
+ return List.of();
 }
+found.list().stream().filter(problem -> isAbout(problem, known.keySet())).forEach(problems::add);
+Map<String, Object> values = item.type().knownFields(known, KeyPath.ROOT, new Problems());
+ItemOptions.keys(item.type()).stream().filter(key -> known.containsKey(key) && !key.equals("title")).forEach(key -> values.put(key, texts.getOrDefault(key, "")));
+whole.settings().as().ifPresent(user -> values.put("as", user));
+content(whole, texts, problems).ifPresent(bytes -> values.put("content", bytes));
+List<? extends Written> each = item.type().name().equals("command") ? List.of(names) : Contents.items(names);
+List<DeclaredResource> unbuilt = new ArrayList<>();
+for (Written one : each) {
+ String name = Unknown.shown(text(one));
+ values.put(item.type().name(), name);
+ unbuilt.add(new DeclaredResource(new UnknownResource(new ResourceId(item.type().name(), name)), whole.settings().notifies().stream().map(Unknown::shown).toList(), whole.settings().optional(), item.place()).withFields(values));
+}
+return unbuilt;
+}
+
+/** The template or file of an item that its type did not build. */
+private Optional<Bytes> content(Item item, Map<String, String> texts, Problems problems) {
+ String template = texts.getOrDefault("template", "");
+ String source = texts.getOrDefault("source", "");
+ if (Unknown.is(template + source) || !isBuiltIn(item.typed())) { reads.giveUp(); return Optional.empty(); }
+ try {
+  if (template.isEmpty()) { return source.isEmpty() ? Optional.empty() : Optional.of(item.content().moduleBytes(source)); }
+  Bytes content = Bytes.of(item.content().template(template));
+  texts.put("content", Objects.requireNonNull(reads.takeRendered()));
+  return Optional.of(content);
+ } catch (ResourceType.BadResource e) {
+  reads.giveUp(); // a source can also be a folder
+  e.problems().stream().filter(problem -> problem.code() != ProblemCode.MODULE_RESOURCE).forEach(problem -> problems.add(ModuleContent.placed(problem, item.typed().place())));
+  return Optional.empty();
+ }
+}
+
+private static boolean isBuiltIn(YamlItem.Typed item) { return item.type().type().getName().startsWith(SuilException.class.getPackageName() + ".internal.types."); }
 
 /** Null if the type has asked for an unknown value. */
 private @Nullable List<DeclaredResource> attempt(YamlItem.Typed item, Supplier<List<DeclaredResource>> bind) {
  Class<?> type = item.type().type();
- boolean builtIn = type.getName().startsWith(SuilException.class.getPackageName() + ".internal.types.");
+ 
  if (PreparedType.class.isAssignableFrom(type)) { reads.add(""); }
- try { return builtIn ? bind.get() : host.inCode(bind); } catch (OfflineHost.UnknownValueException e) { return null; }
+ try { return isBuiltIn(item) ? bind.get() : host.inCode(bind); } catch (OfflineHost.UnknownValueException e) { return null; }
 }
 
 private static boolean isAbout(Problem problem, Set<String> fields) {

@@ -1,5 +1,10 @@
 package dev.suil.internal.module.yaml;
 
+import dev.suil.internal.module.OfflineHost;
+import dev.suil.internal.module.template.RecordedReads;
+import dev.suil.data.Scalar;
+import dev.suil.internal.module.template.Unknown;
+import dev.suil.internal.module.yaml.Rounds.Round;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
@@ -69,39 +74,34 @@ record YamlResources(
      *
      * @param fields by name
      * @param data what the item is about, in a ready module
-     * @param entry {@code item} and {@code key} of the nearest {@code each}; empty outside any
      */
     record Inherited(
             Map<String, Value> fields,
             List<String> notifies,
             Optional<String> as,
             boolean optional,
-            Optional<UserData> data,
-            Map<String, Variables.Found> entry) {
+            Optional<UserData> data) {
         static final Inherited NOTHING =
-                new Inherited(Map.of(), List.of(), Optional.empty(), false, Optional.empty(), Map.of());
+                new Inherited(Map.of(), List.of(), Optional.empty(), false, Optional.empty());
 
         Inherited about(Optional<UserData> other) {
-            return new Inherited(fields, notifies, as, optional, other, entry);
+            return new Inherited(fields, notifies, as, optional, other);
         }
 
-        Inherited in(Round round) {
-            return new Inherited(fields, notifies, as, optional, data, round.entry());
-        }
+        
     }
 
-    /** One repetition of an item. {@code key} is null without {@code each}. */
-    private record Round(Variables variables, @Nullable Object key, Map<String, Variables.Found> entry) {}
+    
 
     /** Renders {@code template} for each item that uses it. */
     List<Rendering> render(String template, List<YamlItem> items, Variables variables) {
-        return render(template, items, new Round(variables, null, Map.of()));
+        return render(template, items, Round.outermost(variables));
     }
 
     private List<Rendering> render(String template, List<YamlItem> items, Round outside) {
         List<Rendering> renderings = new ArrayList<>();
         for (YamlItem item : items) {
-            rounds(item.common(), outside.variables(), outside.entry()).forEach(round -> {
+            new Rounds(configuration, definitions, problems).of(item.common(), outside).forEach(round -> {
                 Variables inside = round.variables();
                 if (item instanceof YamlItem.Group group) {
                     renderings.addAll(render(template, group.items(), round));
@@ -127,100 +127,23 @@ record YamlResources(
                         .isPresent();
     }
 
-    void declare(YamlItem item, Variables variables, Inherited inherited, List<DeclaredResource> resources) {
+    void declare(YamlItem item, Round outside, Inherited inherited, List<DeclaredResource> resources) {
         YamlItem.@Nullable Each each = item.common().each();
         Optional<KeyPath> path = each == null ? Optional.empty() : each.path();
-        for (Round round : rounds(item.common(), variables, inherited.entry())) {
-            if (inherited.data().isEmpty() || path.isEmpty()) {
-                declareRound(item, round.variables(), inherited.in(round), resources);
-                continue;
-            }
-            UserData entry = inherited.data().get().entry(path.get(), round.key());
-            Problems own = new Problems();
-            new YamlResources(folder, templates, notifications, configuration, definitions, node, own)
-                    .declareRound(item, round.variables(), inherited.in(round).about(Optional.of(entry)), resources);
-            own.list().forEach(problem -> problems.add(entry.moved(problem)));
-        }
-    }
+        for (Round round : new Rounds(configuration, definitions, problems).of(item.common(), outside)) {
+Optional<UserData> entry = inherited.data().flatMap(data -> path.map(list -> data.entry(list, round.key())));
+Problems own = new Problems();
+List<Problem> found = round.recording(() -> {
+ new YamlResources(folder, templates, notifications, configuration, definitions, node, own).declareRound(item, round, entry.isEmpty() ? inherited : inherited.about(entry), resources);
+ return own.list();
+});
+if (!round.guard().isEmpty() && node.host() instanceof OfflineHost offline) { found = new OfflineItems(offline).certain(found, item); }
+found.forEach(problem -> problems.add(entry.map(data -> data.moved(problem)).orElse(problem)));
+} }
 
-    /** The variables for each time that an item is declared; none if its condition is false. */
-    private List<Round> rounds(YamlItem.Common common, Variables variables, Map<String, Variables.Found> outer) {
-        try {
-            if (!common.asksOfEach() && !wanted(common, variables)) {
-                return List.of();
-            } else if (common.each() == null) {
-                return List.of(new Round(variables, null, outer));
-            }
-            List<Round> rounds = new ArrayList<>();
-            for (Map<String, Variables.Found> one : each(common.each(), variables)) {
-                Variables inside =
-                        definitions.withOuter(configuration, variables, outer).with(one);
-                if (!common.asksOfEach() || wanted(common, inside)) {
-                    rounds.add(new Round(
-                            inside, Objects.requireNonNull(one.get("key")).open(), one));
-                }
-            }
-            return rounds;
-        } catch (TemplateException e) {
-            problems.add(e.problem());
-            return List.of();
-        }
-    }
-
-    private static boolean wanted(YamlItem.Common common, Variables variables) {
-        return common.when() == null || common.when().isTrue(variables);
-    }
-
-    /** The variables {@code item} and {@code key} for each repetition. */
-    private List<Map<String, Variables.Found>> each(YamlItem.Each each, Variables variables) {
-        Variables.Found found = each.find(variables);
-        @Nullable Map<?, ?> open = entries(found.open());
-        @Nullable Map<?, ?> revealed = entries(found.revealed());
-        if (open == null || revealed == null
-                ? variables.isSecret(found.open())
-                : !open.keySet().equals(revealed.keySet())) {
-            problems.add(
-                    Problem.of(ProblemCode.MODULE_RESOURCE, each.place(), Messages.text("YamlResources.secretDecides"))
-                            .withPath(RESOURCES.child("each"))
-                            .withOther(variables.lastSecret())
-                            .withHint(Messages.text("YamlResources.secretDecidesHint")));
-            return List.of();
-        } else if (open == null || revealed == null) {
-            Optional<Value> value = each.path().flatMap(path -> ResolvedNode.at(configuration, path));
-            String what = value.map(Kinds::one).orElse("this");
-            problems.add(Problem.of(
-                            ProblemCode.MODULE_RESOURCE,
-                            each.place(),
-                            each.path()
-                                    .map(path -> Messages.text("YamlResources.pathNotIterable", path, what))
-                                    .orElse(Messages.text("YamlResources.notIterable")))
-                    .withPath(RESOURCES.child("each"))
-                    .withOther(value.map(Value::origin).orElse(null)));
-            return List.of();
-        }
-        List<Map<String, Variables.Found>> rounds = new ArrayList<>();
-
-        open.forEach((key, value) -> rounds.add(
-                Map.of("key", Variables.Found.of(key), "item", new Variables.Found(value, revealed.get(key)))));
-        return rounds;
-    }
-
-    /**
-     * Returns a mapping's entries, or a list's items keyed by index. Returns an empty map for null, and null for any
-     * other value.
-     */
-    private static @Nullable Map<?, ?> entries(@Nullable Object value) {
-        if (value instanceof Collection<?> list) {
-            Map<Long, @Nullable Object> entries = new LinkedHashMap<>();
-            list.forEach(one -> entries.put((long) entries.size(), one));
-            return entries;
-        }
-        return value == null ? Map.of() : value instanceof Map<?, ?> map ? map : null;
-    }
-
-    private void declareRound(
-            YamlItem item, Variables variables, Inherited inherited, List<DeclaredResource> resources) {
-        int before = problems.list().size();
+private void declareRound(YamlItem item, Round round, Inherited inherited, List<DeclaredResource> resources) {
+Variables variables = round.variables();
+int before = problems.list().size();
         List<String> notifies = Stream.concat(
                         inherited.notifies().stream(), notifies(item.common().notifies(), variables).stream())
                 .distinct()
@@ -231,8 +154,8 @@ record YamlResources(
             Map<String, Value> fields = new LinkedHashMap<>(inherited.fields());
             fields.putAll(fields(group.fields(), variables));
             if (problems.list().size() == before) {
-                Inherited all = new Inherited(fields, notifies, as, optional, inherited.data(), inherited.entry());
-                group.items().forEach(one -> declare(one, variables, all, resources));
+                Inherited all = new Inherited(fields, notifies, as, optional, inherited.data());
+                group.items().forEach(one -> declare(one, round, all, resources));
             }
             return;
         }
@@ -257,35 +180,22 @@ record YamlResources(
         if (names.isEmpty() || problems.list().size() > before) {
             return;
         }
-        int first = resources.size();
-        new ResourceList(node, new ModuleContent(folder, templates, variables), resources, problems, RESOURCES)
-                .add(
-                        typed.type(),
-                        typed.place(),
-                        names.get().value(typed.names().place()),
-                        fields,
-                        as,
-                        notifies,
-                        optional);
-        Origin place = inherited
-                .data()
-                .flatMap(UserData::first)
-                .map(UserData.Spot::place)
-                .orElse(typed.place());
-        resources
-                .subList(first, resources.size())
-                .replaceAll(declared -> new DeclaredResource(
-                        settled(declared.resource(), typed, variables),
-                        declared.notifies(),
-                        declared.optional(),
-                        place,
-                        declared.once(),
-                        declared.retries(),
-                        declared.title(),
-                        declared.fields()));
-    }
+        Origin place = inherited.data().flatMap(UserData::first).map(UserData.Spot::place).orElse(typed.place());
+boolean offline = variables.reads() != null;
+List<String> handlers = offline ? notifies.stream().map(Unknown::shown).toList() : notifies;
+OfflineItems.Binding binding = (about, given, found) -> {
+ List<DeclaredResource> own = new ArrayList<>();
+ new ResourceList(node, new ModuleContent(folder, templates, variables), own, found, RESOURCES).add(typed.type(), typed.place(), about, given, as.map(Unknown::shown), handlers, optional);
+ own.replaceAll(declared -> new DeclaredResource(settled(declared.resource(), typed, variables), declared.notifies(), declared.optional(), place, declared.once(), declared.retries(), declared.title(), declared.fields()));
+ return own;
+};
+Value about = names.get().value(typed.names().place());
+resources.addAll(node.host() instanceof OfflineHost host
+ ? new OfflineItems(host).declare(new OfflineItems.Item(typed, round, new Inherited(fields, notifies, as, optional, inherited.data()), new ModuleContent(folder, templates, variables), binding), about, problems)
+ : binding.bind(about, fields, problems));
+}
 
-    /** Lets an assertion know what its condition uses. */
+/** Lets an assertion know what its condition uses. */
     private Resource settled(Resource resource, YamlItem.Typed item, Variables variables) {
         @Nullable Texts condition = item.fields().get("that");
         if (condition == null || !(resource instanceof Assertion assertion)) {
@@ -304,7 +214,7 @@ record YamlResources(
         Map<String, Value> fields = fields(written(item, variables), variables);
         List<RecordField> known = item.type().fields();
         boolean owned = known.stream().map(RecordField::name).toList().containsAll(OWNER);
-        if (owned && !Truth.of(fields.get("absent"))) {
+        if (owned && !isAbsent(fields.get("absent"), variables)) {
             known.forEach(field -> Optional.ofNullable(inherited.fields().get(field.name()))
                     .filter(common -> !ItemOptions.KEYS.contains(field.name()))
                     .ifPresent(common -> fields.putIfAbsent(field.name(), common)));
@@ -324,7 +234,7 @@ record YamlResources(
         if (absent == null
                 || absent.parts().stream().allMatch(Text.Literal.class::isInstance)
                 || !absent.render(variables, new Problems())
-                        .filter(value -> Truth.of(value.value(absent.place())))
+                        .filter(value -> isAbsent(value.value(absent.place()), variables))
                         .isPresent()) {
             return item.fields();
         }
@@ -349,7 +259,7 @@ record YamlResources(
         return as.render(variables, problems).flatMap(rendered -> {
             if (rendered.texts().size() != 1 || rendered.texts().get(0).isEmpty()) {
                 return Optional.empty();
-            } else if (!ResourceList.isUser(rendered.texts().get(0))) {
+            } else if (!ResourceList.isUser(rendered.texts().get(0)) && !variables.isUnknown(rendered.texts().get(0))) {
                 wrong(as, Messages.text("JavaResources.invalidUser"));
                 return Optional.empty();
             }
@@ -362,7 +272,10 @@ record YamlResources(
             return false;
         }
         Binder binder = Binder.ofFields(variables.confidential(), problems);
-        return optional.render(variables, problems)
+        Optional<Texts.Rendered> text = optional.render(variables, problems);
+RecordedReads reads = variables.reads();
+if (reads != null && text.isPresent() && text.get().texts().stream().anyMatch(reads::isUnknown)) { reads.giveUp(); return false; }
+return text
                 .map(rendered -> rendered.value(optional.place()))
                 .map(value -> binder.value(value, boolean.class, optional.path(), optional.place()))
                 .filter(Boolean.TRUE::equals)
@@ -378,14 +291,16 @@ record YamlResources(
                 .toList();
         for (String name : names) {
             notifications
-                    .refuse(name)
+                    .refuse(name).filter(hint -> !variables.isUnknown(name))
                     .ifPresent(hint -> problems.add(
                             ItemReader.noHandler(variables.confidential() ? "..." : name, notifies, hint)));
         }
         return names;
     }
 
-    private void wrong(Texts texts, String message) {
+    private static boolean isAbsent(@Nullable Value absent, Variables variables) { return !(absent instanceof Scalar word && variables.isUnknown(word.text())) && Truth.of(absent); }
+
+private void wrong(Texts texts, String message) {
         problems.add(
                 Problem.of(ProblemCode.MODULE_RESOURCE, texts.place(), message).withPath(texts.path()));
     }

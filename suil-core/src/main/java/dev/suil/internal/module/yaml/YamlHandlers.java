@@ -1,0 +1,108 @@
+package dev.suil.internal.module.yaml;
+
+import dev.suil.internal.module.config.Binder;
+import dev.suil.resource.Bytes;
+import dev.suil.internal.types.base.Check;
+import dev.suil.resource.Command;
+import dev.suil.internal.types.command.CommandRun;
+import java.util.function.Function;
+import java.util.List;
+import java.util.Map;
+import dev.suil.internal.support.text.Messages;
+import org.jspecify.annotations.Nullable;
+import dev.suil.resource.Operation;
+import java.util.Optional;
+import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
+import dev.suil.internal.support.problem.Problems;
+import dev.suil.data.Secret;
+import dev.suil.internal.module.Texts;
+import dev.suil.internal.module.template.Variables;
+import dev.suil.resource.ResourceType.BadResource;
+
+/** Turns the handlers of a {@code module.yaml} into operations. */
+final class YamlHandlers {
+private YamlHandlers() {}
+
+    /**
+     * The operation of a handler; empty if there are problems.
+     *
+     * @param scope builds the variables, given a function that converts secrets to strings
+     */
+    static Optional<Operation> operation(
+            String name,
+            ModuleYaml.Handler handler,
+            Variables variables,
+            Function<Function<Secret, String>, Variables> scope,
+            Map<String, Map<String, Object>> fields,
+            Problems problems) {
+        Texts texts = handler.command();
+        Optional<Texts.Rendered> command = texts.render(variables, problems);
+        if (command.isEmpty()) {
+            return Optional.empty();
+        } else if (holdsSecret(texts, scope) || (handler.chdir() != null && holdsSecret(handler.chdir(), scope))) {
+            problems.add(
+                    Problem.of(ProblemCode.MODULE_RESOURCE, texts.place(), Messages.text("YamlModule.secretInCommand"))
+                            .withPath(texts.path())
+                            .withHint(Messages.text("YamlModule.secretHint")));
+            return Optional.empty();
+        } else if (command.get().texts().stream().allMatch(String::isBlank)) {
+            problems.add(
+                    Problem.of(ProblemCode.MODULE_RESOURCE, texts.place(), Messages.text("YamlModule.commandEmpty"))
+                            .withPath(texts.path()));
+            return Optional.empty();
+        }
+        try {
+            Command line = new Command(command.get().texts(), !command.get().list());
+            CommandRun run = new CommandRun(
+                    line,
+                    given(handler.chdir(), variables, problems).stream()
+                            .filter(path -> !path.isEmpty())
+                            .findFirst()
+                            .map(Check::path)
+                            .orElse(null),
+                    CommandRun.environment(environment(handler.environment(), variables, problems)),
+                    given(handler.stdin(), variables, problems).stream()
+                            .findFirst()
+                            .map(Bytes::of)
+                            .orElse(null));
+            fields.put(name, run.fields());
+            Operation operation = run.operation(name, "");
+            return Optional.of(given(handler.as(), variables, problems).stream()
+                    .filter(user -> !user.isEmpty())
+                    .findFirst()
+                    .map(operation::as)
+                    .orElse(operation));
+        } catch (BadResource e) {
+            problems.add(Problem.of(ProblemCode.MODULE_RESOURCE, texts.place(), String.valueOf(e.getMessage()))
+                    .withPath(texts.path()));
+            return Optional.empty();
+        }
+    }
+
+    @SuppressWarnings("unchecked") // the binder makes a map of strings
+    private static Map<String, String> environment(@Nullable Texts texts, Variables variables, Problems problems) {
+        if (texts == null) {
+            return Map.of();
+        }
+        Binder binder = Binder.ofFields(variables.confidential(), problems);
+        return texts.render(variables, problems)
+                .map(rendered -> (Map<String, String>)
+                        binder.value(rendered.value(texts.place()), Map.class, texts.path(), texts.place()))
+                .orElse(Map.of());
+    }
+
+    /** The strings of a field; none if the field is missing. */
+    private static List<String> given(@Nullable Texts texts, Variables variables, Problems problems) {
+        return texts == null
+                ? List.of()
+                : texts.render(variables, problems).map(Texts.Rendered::texts).orElse(List.of());
+    }
+
+    /** Whether the strings contain a secret: if so, they change when secrets are replaced with another string. */
+    private static boolean holdsSecret(Texts texts, Function<Function<Secret, String>, Variables> scope) {
+        Optional<Texts.Rendered> one = texts.render(scope.apply(Secret::digest), new Problems());
+        Optional<Texts.Rendered> other = texts.render(scope.apply(secret -> "x"), new Problems());
+        return !one.equals(other);
+    }
+}

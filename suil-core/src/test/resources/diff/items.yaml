@@ -1,0 +1,64 @@
+# The items that FieldEditsTest edits. It adds a field to those that are not complete.
+resources:
+  - {command: "true", name: migrate, triggers: "1", irreversible: yes}
+  - {command: "true", name: build, creates: /srv/app/*.o, unless: "false", chdir: /srv}
+  - {group: shop, gid: 2000}
+  - {user: ann, uid: 2000, groups: shop, home: /srv/ann}
+  - {authorized_key: ann, key: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIMXrQTb4zjlL4NnbE3hLaXwq1mOvBkDq8Yy8mN6nWQ0B}
+  - {known_host: git.example.com, key: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIMXrQTb4zjlL4NnbE3hLaXwq1mOvBkDq8Yy8mN6nWQ0B}
+  - {directory: /srv/app, mode: "0750", recurse: yes}
+  - {file: /srv/app/plain, content: "a\n"}
+  - {file: /srv/app/fetched, url: "file:///srv/fetched"}
+  - {file: /etc/ssh/sshd_config, content: "Port 22\n"}
+  - {link: /srv/app/link, target: plain}
+  - {line: /etc/fstab, text: "# a"}
+  - {block: /srv/app/blocks, content: b, create: yes}
+  - {replace: /etc/os-release, match: bookworm, text: other}
+  - {archive: /srv/unpacked, url: "file:///srv/app.tar", strip: 1}
+  - {git: /srv/tree, repository: /srv/repository, version: v1}
+  - {repository: example, uris: "https://packages.example.com", suites: stable, components: main, key_url: "file:///srv/key"}
+  - {package: example}
+  - {upgrade: all}
+  - {service: example, running: yes, enabled: yes}
+  - {cron: backup, schedule: 30 4 * * *, command: /srv/backup}
+  - {firewall: web, ports: 22}
+  - {firewall: default, policy: drop}
+  - {certificate: /srv/app/own.pem, self_signed: www.example.com, key: /srv/app/own.key}
+  - {certificate: /srv/app/other.pem, days: 14}
+  - {postgresql_user: shop}
+  - {postgresql_database: shop, owner: shop}
+  - {mariadb_user: shop}
+  - {mariadb_database: shop}
+  - {selinux_boolean: httpd_can_network_connect, enabled: yes}
+  - {selinux_port: 2222, type: ssh_port_t}
+  - {selinux_fcontext: /srv/app, type: httpd_sys_content_t}
+  - {sysctl: example.value, value: 10}
+  - {mount: /srv/mounted, device: tmpfs, type: tmpfs, mounted: yes}
+  - {hostname: other}
+  - {timezone: UTC}
+  - {locale: en_GB.UTF-8, default: yes}
+  - {alternative: example, path: /srv/app/plain}
+  - {run_handlers: yes}
+  - {wait_for: /srv/ready}
+  - {wait_for: 5432}
+  - {wait_for: "127.0.0.2:5432"}
+  - {http: "http://localhost/health", status: 200, contains: fine}
+  - {assert: it listens, unit: example, listens: 80}
+  - {assert: it works, command: "false"}
+  - {risk: jobs are replaced, command: echo backup}
+  - {user: ann}
+  - {file: /a}
+  - {directory: /a}
+  - {link: /a}
+  - {block: /a}
+  - {group: g}
+  - {cron: c}
+  - {firewall: f}
+  - {git: /a}
+  - {repository: r}
+  - {archive: /a.d}
+  - {mount: /a}
+  - {sysctl: a.b}
+  - {assert: a}
+  - {risk: a}
+  - {certificate: /a}
