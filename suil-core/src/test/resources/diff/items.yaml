@@ -62,3 +62,8 @@ resources:
   - {assert: a}
   - {risk: a}
   - {certificate: /a}
+  - {compose: shop}
+  - {compose: shop, content: "services: {other: {image: a4}}"}
+  - {cron: c, command: a}
+  - {line: /a, text: b, match: c}
+  - {postgresql_database: shop, absent: yes}

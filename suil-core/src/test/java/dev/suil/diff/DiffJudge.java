@@ -50,7 +50,7 @@ OpenWorkspace open(Map<String, String> files, boolean saved) throws IOException 
  all.putIfAbsent("data/common.yaml", "");
  for (String node : NODES) {
   all.putIfAbsent("data/nodes/" + node + ".yaml", "role: web");
-  all.put("facts/" + node + "/suil.yaml", "{family: debian, release: '12'}");
+  all.put("facts/" + node + "/suil.yaml", "{family: debian, release: '12', distribution: debian, codename: bookworm}");
   if (saved) {
    all.put("facts/" + node + "/host.yaml", RecordJson.line(host(node)));
    all.put("facts/" + node + "/facts.yaml", RecordJson.line(Map.of("m", facts(node))));

@@ -39,7 +39,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** The law of {@link DiffTruthTest}, for an edit of each field of each built-in type. */
 class FieldEditsTest {
-private static final List<String> VALUES = List.of("yes", "no", "7", "0750", "other", "/srv/other", "A=b", "https://example.com/a.tar", "a".repeat(64), "sha256:" + "a".repeat(64), "192.0.2.1", "2030-01-01", "true %s", "204", "1G", "daily", "udp", "a@example.com", "$6$salt$hash");
+private static final List<String> VALUES = List.of("yes", "no", "7", "0750", "other", "/srv/other", "A=b", "https://example.com/a.tar", "a".repeat(64), "sha256:" + "a".repeat(64), "192.0.2.1", "2030-01-01", "true %s", "204", "1G", "daily", "udp", "a@example.com", "$6$salt$hash", "15/main", "# {mark} a", "a.tar", "b.tar", "shop=ALL", "shop=all", "shop.*=ALL");
 private static final NodeContext NODE = new NodeContext("a", "web", OsFacts.named("debian/12").orElseThrow(), Map.of());
 
 @TempDir
@@ -53,7 +53,7 @@ static Stream<String> types() { return TypeRecord.installed().stream().filter(ty
 void holdsForEachField(String name) throws IOException {
  TypeRecord type = TypeRecord.installed().stream().filter(one -> one.name().equals(name)).findFirst().orElseThrow();
  DiffJudge judge = new DiffJudge(scratch);
- ModuleFolder folder = ModuleFolder.of(WorkspaceFacade.layered(judge.open(module("m", Map.of()), false)).moduleHomes().find("m", new Problems()).orElseThrow());
+ ModuleFolder folder = ModuleFolder.of(WorkspaceFacade.layered(judge.open(module( Map.of()), false)).moduleHomes().find("m", new Problems()).orElseThrow());
  ModuleContent files = new ModuleContent(folder, ModuleContent.templates(folder), Variables.of(new VariableNames(Map.of()), reveal -> Map.of(), Secret::digest));
  Map<String, String> old = new HashMap<>();
  Map<String, String> now = new HashMap<>();
@@ -63,8 +63,8 @@ void holdsForEachField(String name) throws IOException {
   // Some fields need another one beside them.
   Stream.concat(items.stream(), items.stream().flatMap(item -> type.fields().stream().flatMap(other -> variants(item, other))))
    .filter(item -> !declared(type, item, files).isEmpty())
-   .flatMap(item -> variants(item, field).filter(other -> !declared(type, other, files).isEmpty() && !declared(type, other, files).equals(declared(type, item, files))).map(other -> List.of(item, other)))
-   .findFirst().ifPresent(pair -> { edited.add(field.name()); old.putAll(module("m", pair.get(0))); now.putAll(module("m", pair.get(1))); });
+   .flatMap(item -> Stream.concat(variants(item, field), field.name().equals("absent") ? Stream.of(absent(type, item)) : Stream.empty()).filter(other -> !declared(type, other, files).isEmpty() && !declared(type, other, files).equals(declared(type, item, files))).map(other -> List.of(item, other)))
+   .findFirst().ifPresent(pair -> { edited.add(field.name()); old.putAll(module( pair.get(0))); now.putAll(module( pair.get(1))); });
   if (edited.contains(field.name())) {
    assertThat(judge.check(old, now, false, Run.node("a")).differences()).as(field.name()).isNotEmpty().allMatch(row -> row.doubt() == null);
   }
@@ -72,9 +72,9 @@ void holdsForEachField(String name) throws IOException {
  assertThat(type.fields().stream().map(RecordField::name).filter(field -> !edited.contains(field))).as("fields without an edit").isEmpty();
 }
 
-private static Map<String, String> module(String name, Map<String, Object> item) {
- Map<String, String> files = new HashMap<>(Map.of("data/roles/web.yaml", "modules: [" + name + "]", "modules/" + name + "/module.yaml", "resources: [" + RecordJson.line(item) + "]"));
- Stream.of("files/other", "files/7", "files/daily/a", "templates/other", "templates/7").forEach(file -> files.put("modules/" + name + "/" + file, file));
+private static Map<String, String> module(Map<String, Object> item) {
+ Map<String, String> files = new HashMap<>(Map.of("data/roles/web.yaml", "modules: [m]", "modules/m/module.yaml", "resources: [" + RecordJson.line(item) + "]"));
+ Stream.of("files/other", "files/7", "files/a.tar", "files/b.tar", "files/daily/a", "templates/other", "templates/7").forEach(file -> files.put("modules/m/" + file, "services: {a: {image: " + file + "}}"));
  return files;
 }
 
@@ -92,6 +92,12 @@ private static Stream<Map<String, Object>> variants(Map<String, Object> item, Re
   return other;
  });
 }
+
+private static Map<String, Object> absent(TypeRecord type, Map<String, Object> item) {
+Map<String, Object> other = new LinkedHashMap<>(item);
+type.fields().stream().filter(field -> !field.canBeWithAbsent()).forEach(field -> other.remove(field.name()));
+other.put("absent", "yes");
+return other; }
 
 /** Empty if the item is invalid. */
 private static List<Resource> declared(TypeRecord type, Map<String, Object> item, ModuleContent files) {

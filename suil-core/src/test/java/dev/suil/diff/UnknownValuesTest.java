@@ -83,7 +83,7 @@ void nodesShareNoResultThatReadsThem(String text) throws IOException {
 }
 
 @ParameterizedTest
-@ValueSource(strings = {"modules: [firewall]\nfirewall: {open: {web: {ports: [8080]}}}", "modules: [nginx]\nnginx: {port: 8080, sites: {www: {root: /srv}}}"})
+@ValueSource(strings = {"modules: [firewall]\nfirewall: {open: {web: {ports: [8080]}}}", "modules: [nginx]\nnginx: {ports: {http: 8080}, sites: {www: {root: /srv}}}"})
 void aNewPortOfAReadyModuleIsCertainWithoutFacts(String role) throws IOException {
  files.put(ROLE, role);
 
@@ -127,6 +127,7 @@ void eachOfManyEditsIsTheCauseOfItsOwnChange(String each) throws IOException {
 @Test
 void aNewModuleIsCausedByTheLineThatNamesIt() throws IOException {
  template("text");
+files.put("modules/x/module.yaml", "resources: [{directory: /b}]");
  files.put(ROLE, "deployment: {ssh_user: x}\n\nmodules: [x]");
 
  assertThat(replacing("x", "m", false).differences()).filteredOn(row -> row.module().equals("m")).flatMap(Difference::causes).containsExactly(new Difference.Cause(ROLE, 3, false));

@@ -318,7 +318,7 @@ return new Result(configuration, os, reads, reads.values(node, module.name(), fa
 private static @Nullable Declarations built(Rendered rendered) {
 SuilException.throwIfAny(rendered.problems());
 Declarations all = rendered.declarations();
-return all == null || !rendered.reads().metUnknown() ? all : new Declarations(rendered.certain().stream().filter(one -> !(one.resource() instanceof UnknownResource)).toList(), all.handlers(), all.goesBack());
+return all == null || !rendered.reads().metUnknown() ? all : new Declarations(rendered.built(), all.handlers(), all.goesBack());
 }
 
     private static String anotherDigest(Secret secret) {

@@ -1,5 +1,8 @@
 package dev.suil.internal.check;
 
+import java.util.function.Predicate;
+import dev.suil.internal.module.template.Unknown;
+import dev.suil.internal.module.UnknownResource;
 import dev.suil.internal.module.template.RecordedReads;
 import java.util.Collections;
 import dev.suil.internal.plan.Declarations;
@@ -62,9 +65,15 @@ public @Nullable String unknown() { return reads().metUnknown() ? host.reason(re
 
 
 /** The resources that each host gets. Some of their fields can be unknown. */
-public List<DeclaredResource> certain() {
+public List<DeclaredResource> certain() { return without(trace -> !trace.isCertain()); }
+
+/** Those of {@link #certain} that can be checked against each other: at most their content is unknown. */
+List<DeclaredResource> built() {
+return without(trace -> !trace.isCertain() || trace.resources().stream().anyMatch(one -> one.resource() instanceof UnknownResource) || trace.fields().entrySet().stream().anyMatch(field -> !field.getKey().equals("content") && Unknown.is(field.getValue()))); }
+
+private List<DeclaredResource> without(Predicate<OfflineHost.Trace> leftOut) {
  Set<DeclaredResource> doubtful = Collections.newSetFromMap(new IdentityHashMap<>());
- host.traces().stream().filter(trace -> !trace.isCertain()).forEach(trace -> doubtful.addAll(trace.resources()));
+ host.traces().stream().filter(leftOut).forEach(trace -> doubtful.addAll(trace.resources()));
  return declarations == null ? List.of() : declarations.resources().stream().filter(one -> !doubtful.contains(one)).toList();
 }
 }

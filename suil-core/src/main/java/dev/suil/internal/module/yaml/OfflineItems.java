@@ -1,5 +1,6 @@
 package dev.suil.internal.module.yaml;
 
+import java.util.HashMap;
 import java.util.ArrayList;
 import java.util.function.BiFunction;
 import dev.suil.resource.Bytes;
@@ -73,7 +74,8 @@ List<DeclaredResource> declare(Item item, Value names, Problems problems) {
   List<DeclaredResource> resources = bind(item, part, texts, problems);
   boolean named = !Unknown.is(text(part));
   if (!named) { texts.put(item.typed().type().name(), text(part)); }
-  if (texts.values().stream().anyMatch(Unknown::is)) { resources = resources.stream().map(one -> one.withFields(withUnknown(one.fields(), texts))).toList(); }
+  if (texts.values().stream().anyMatch(Unknown::is)) { resources = resources.stream().map(one -> one.withFields(withUnknown(one.fields(), texts))).toList();
+named &= resources.stream().noneMatch(one -> one.resource() instanceof UnknownResource unbuilt ? !unbuilt.named() : one.resource().id().name().contains("<") && !text(part).contains("<")); }
   texts.putIfAbsent(item.typed().type().name(), text(part));
   texts.put("notify", String.join(", ", item.settings().notifies()));
   texts.put("optional", String.valueOf(item.settings().optional()));
@@ -135,6 +137,10 @@ if (sure && resources != null) {
  return List.of();
 }
 found.list().stream().filter(problem -> isAbout(problem, known.keySet())).forEach(problems::add);
+// Without its unknown fields, the type can still name the resource and state its risks.
+boolean readsUnknown = Unknown.is(texts.get("template")) || Unknown.is(texts.get("source"));
+List<DeclaredResource> partial = named && !readsUnknown && isBuiltIn(item) ? quietly(whole, names, known, texts) : List.of();
+if (!partial.isEmpty()) { return partial; }
 Map<String, Object> values = item.type().knownFields(known, KeyPath.ROOT, new Problems());
 ItemOptions.keys(item.type()).stream().filter(key -> known.containsKey(key) && !key.equals("title")).forEach(key -> values.put(key, texts.getOrDefault(key, "")));
 whole.settings().as().ifPresent(user -> values.put("as", user));
@@ -144,10 +150,27 @@ List<DeclaredResource> unbuilt = new ArrayList<>();
 for (Written one : each) {
  String name = Unknown.shown(text(one));
  values.put(item.type().name(), name);
- unbuilt.add(new DeclaredResource(new UnknownResource(new ResourceId(item.type().name(), name)), whole.settings().notifies().stream().map(Unknown::shown).toList(), whole.settings().optional(), item.place()).withFields(values));
+Optional<ResourceId> id = named && isBuiltIn(item) ? id(whole, (Value) one, known) : Optional.empty();
+ unbuilt.add(new DeclaredResource(new UnknownResource(id.orElse(new ResourceId(item.type().name(), name)), id.isPresent()), whole.settings().notifies().stream().map(Unknown::shown).toList(), whole.settings().optional(), item.place()).withFields(values));
 }
 return unbuilt;
 }
+
+/** Empty if the type refuses these fields. */
+private List<DeclaredResource> quietly(Item item, Value names, Map<String, Value> fields, Map<String, String> texts) {
+Problems found = new Problems();
+List<DeclaredResource> resources = item.binding().bind(names, fields, found);
+Optional.ofNullable(reads.takeRendered()).ifPresent(content -> texts.put("content", content));
+return found.isEmpty() ? resources : List.of(); }
+
+/** The id that the type gives an item whose unknown fields are switches or numbers, if they have no part in it. */
+private Optional<ResourceId> id(Item item, Value name, Map<String, Value> known) {
+List<ResourceId> ids = Stream.of("yes", "no", "1", "2").flatMap(word -> {
+ Map<String, Value> fields = new LinkedHashMap<>(item.settings().fields());
+ fields.replaceAll((field, value) -> known.getOrDefault(field, Scalar.text(word, value.origin())));
+ return quietly(item, name, fields, new HashMap<>()).stream().map(one -> one.resource().id());
+}).distinct().toList();
+return ids.size() == 1 ? Optional.of(ids.get(0)) : Optional.empty(); }
 
 /** The template or file of an item that its type did not build. */
 private Optional<Bytes> content(Item item, Map<String, String> texts, Problems problems) {
