@@ -159,7 +159,7 @@ class DiffCommandTest {
 
         SuilCommand.Result diff = suil("diff");
 
-        assertThat(diff.out()).as(diff.err()).contains("db-02.example.com", "may change");
+        assertThat(diff.out()).as(diff.err()).contains("db-02.example.com", "it asks its host").doesNotContain("1@localhost");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.suil.internal.check.diff;
 
+import java.util.Objects;
 import java.util.ArrayList;
 import java.util.stream.Collectors;
 import dev.suil.internal.plan.Declarations;
@@ -81,7 +82,7 @@ List<Difference> judge(String module, List<Difference> differences) {
   String subject = one.subject();
   boolean first = unchanged.remove(subject);
   Difference full = first ? DifferenceCopies.withDetails(one, Stream.concat(one.details().stream(), detail(subject, "when", OfflineHost.Trace::guard)).toList()) : one;
-  judged.add(!isCertain(one) ? DifferenceCopies.doubted(full, reason(subject)) : isReasked(reads(subject)) ? DifferenceCopies.doubted(full, Messages.text("ModuleComparison.otherQuestions")) : unknownFields(subject).isEmpty() ? full : DifferenceCopies.withDoubt(full, null));
+  add(judged, !isCertain(one) ? DifferenceCopies.doubted(full, reason(subject)) : isReasked(reads(subject)) ? DifferenceCopies.doubted(full, Messages.text("ModuleComparison.otherQuestions")) : unknownFields(subject).isEmpty() ? full : DifferenceCopies.withDoubt(full, null));
  }
  for (String subject : unchanged) {
   List<Difference.Detail> details = Stream.concat(detail(subject, "when", OfflineHost.Trace::guard), unknownFields(subject).stream().flatMap(field -> detail(subject, field, trace -> trace.fields().getOrDefault(field, "")))).toList();
@@ -89,6 +90,13 @@ List<Difference> judge(String module, List<Difference> differences) {
  }
  return judged;
 }
+
+/** The known and the unknown fields of a resource are one difference if they are equally certain. */
+private void add(List<Difference> all, Difference next) {
+Difference last = all.isEmpty() ? null : all.get(all.size() - 1);
+if (last != null && last.subject().equals(next.subject()) && last.kind() == next.kind() && Objects.equals(last.doubt(), next.doubt()) && next.risk() == null && now.getOrDefault(next.subject(), List.of()).size() == 1) {
+all.set(all.size() - 1, DifferenceCopies.withDetails(last, Stream.concat(last.details().stream(), next.details().stream()).toList()));
+} else { all.add(next); } }
 
 private String reason(String subject) {
  boolean own = of(subject).anyMatch(trace -> !trace.isCertain()) || !unknownFields(subject).isEmpty();
@@ -120,7 +128,7 @@ private boolean isCertain(Difference one) {
   return !renamed.contains(type(subject, added)) && !(added ? before : after).reads().isIncomplete();
  }
  Set<String> unknown = unknownFields(subject);
- return unknown.isEmpty() || one.details().stream().map(detail -> detail.what().split("\\.", 2)[0]).anyMatch(field -> {
+ return unknown.isEmpty() || (one.kind() == Difference.Kind.REMOVED && !unknown.contains("absent")) || one.details().stream().map(detail -> detail.what().split("\\.", 2)[0]).anyMatch(field -> {
   Function<OfflineHost.Trace, String> value = trace -> trace.fields().getOrDefault(field, "");
   return Unknown.differ(text(old, subject, value), text(now, subject, value));
  });

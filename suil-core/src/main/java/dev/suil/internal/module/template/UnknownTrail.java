@@ -1,5 +1,6 @@
 package dev.suil.internal.module.template;
 
+import dev.suil.internal.module.template.python.Undefined;
 import java.util.ArrayList;
 import java.util.Arrays;
 import dev.suil.internal.module.template.python.Builtin;
@@ -155,7 +156,9 @@ private boolean isSecret(@Nullable Object value) {
 }
 
 private static String expression(Term term, List<@Nullable Object> operands) {
- Object input = operands.get(0);
+ if (term.kind() == Term.Kind.OPERATOR || term.kind() == Term.Kind.COMPARISON) { operands.forEach(Undefined::used); // a missing name is a mistake beside any value
+}
+Object input = operands.get(0);
  String first = Unknown.operand(input);
  String name = term.name();
  List<?> named = term.constant() instanceof List<?> names ? names : List.of();

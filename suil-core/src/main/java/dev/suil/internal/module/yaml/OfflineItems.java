@@ -107,7 +107,8 @@ Optional<Operation> handler(String name, ModuleYaml.Handler handler, Variables v
   };
   Optional<Operation> operation = build.apply(new ModuleYaml.Handler(known.apply("command", handler.command()).orElse(handler.command()), known.apply("as", handler.as()).orElse(null), known.apply("environment", handler.environment()).orElse(null), known.apply("stdin", handler.stdin()).orElse(null), known.apply("chdir", handler.chdir()).orElse(null), handler.goBack()));
   fields.computeIfPresent(name, (same, own) -> withUnknown(own, texts));
-  host.traces().add(new OfflineHost.Trace(List.of(), name, reads.current(), "", texts, true));
+  texts.put("go_back", String.valueOf(handler.goBack()));
+host.traces().add(new OfflineHost.Trace(List.of(), name, reads.current(), "", texts, true));
   return operation;
  });
 }
@@ -128,7 +129,8 @@ Map<String, Value> shown = new LinkedHashMap<>();
  List<DeclaredResource> resources = attempt(item, () -> whole.binding().bind(shown(names), shown, found));
  String content = reads.takeRendered();
  if (content != null) { texts.put("content", content); }
- if (resources != null && found.isEmpty()) { return resources; }
+ if (content == null && known.containsKey("source") && resources != null && resources.size() == 1 && known.size() < fields.size() && resources.get(0).fields().get("content") instanceof Bytes bytes) { texts.put("content", bytes.sha256()); }
+if (resources != null && found.isEmpty()) { return resources; }
  // A file takes any content, so an unknown one is never the reason.
  boolean sure = named && (item.type().name().equals("file") ? fields.keySet().stream().allMatch(name -> known.containsKey(name) || name.equals("content")) : known.size() == fields.size() && !Unknown.is(content));
  
