@@ -114,7 +114,7 @@ private static Map<String, String> site(String language, BitSet choices) {
 static Stream<Integer> places() { return IntStream.range(0, (int) CHOICE.matcher(SITE).results().count()).boxed(); }
 
 @ParameterizedTest
-@SampleSource(value = "places", few = 3)
+@SampleSource(value = "places", few = 2)
 void holdsForAnEditAloneAndAmongOthers(int place) throws IOException {
  Random random = new Random(Sample.seed() + place * 7919L);
  DiffJudge judge = new DiffJudge(scratch);

@@ -81,7 +81,10 @@ List<Difference> judge(String module, List<Difference> differences) {
  for (Difference one : differences) {
   String subject = one.subject();
   boolean first = unchanged.remove(subject);
-  Difference full = first ? DifferenceCopies.withDetails(one, Stream.concat(one.details().stream(), detail(subject, "when", OfflineHost.Trace::guard)).toList()) : one;
+// An unknown name is already in the subject.
+List<Difference.Detail> own = one.details().stream().filter(detail -> detail.from() != null || !subject.equals(detail.what() + " " + detail.to())).toList();
+  if (own.isEmpty() && !one.details().isEmpty() && !judged.isEmpty() && judged.get(judged.size() - 1).subject().equals(subject)) { continue; }
+Difference full = DifferenceCopies.withDetails(one, Stream.concat(own.stream(), first ? detail(subject, "when", OfflineHost.Trace::guard) : Stream.empty()).toList());
   add(judged, !isCertain(one) ? DifferenceCopies.doubted(full, reason(subject)) : isReasked(reads(subject)) ? DifferenceCopies.doubted(full, Messages.text("ModuleComparison.otherQuestions")) : unknownFields(subject).isEmpty() ? full : DifferenceCopies.withDoubt(full, null));
  }
  for (String subject : unchanged) {

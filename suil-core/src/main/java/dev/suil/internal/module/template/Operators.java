@@ -48,7 +48,10 @@ private boolean isTrue(@Nullable Object value) { return jinja ? Python.isTrue(va
 private @Nullable Object tested(Expression<?> operand, PebbleTemplateImpl self, EvaluationContextImpl context) {
 return jinja ? operand.evaluate(self, context) : Condition.value(operand, self, context); }
 
-    Term condition(Expression<?> operand) {
+    private static String asBoolean(@Nullable Object unknown) {
+return Unknown.written(unknown).endsWith(" is truthy") ? String.valueOf(unknown) : Unknown.of(Unknown.operand(unknown) + " is truthy"); }
+
+Term condition(Expression<?> operand) {
         return new Term(
                 Term.Kind.CONDITION,
                 "",
@@ -116,11 +119,11 @@ if (guards != null) {
  String start = Unknown.operand(first) + " " + symbol + " ";
  Object second = guards.under(start, context, () -> tested(right, self, context));
  if (jinja || Unknown.is(second)) { return Unknown.of(start + Unknown.operand(second)); }
- return isTrue(second) == stopsAt ? (Object) stopsAt : Unknown.of(start + !stopsAt);
+ return isTrue(second) == stopsAt ? (Object) stopsAt : asBoolean(first);
 } else if (isTrue(first) == stopsAt) { return jinja ? first : (Object) stopsAt; }
 Object second = tested(right, self, context);
 if (jinja) { return second; }
-return Rendering.guardsFor(second) == null ? (Object) isTrue(second) : Unknown.of(Unknown.operand(second) + " and true");
+return Rendering.guardsFor(second) == null ? (Object) isTrue(second) : asBoolean(second);
             });
         }
         boolean compares = precedence(symbol) == 30;

@@ -28,6 +28,7 @@ private Set<String> current = new HashSet<>();
 private @Nullable String item;
 private @Nullable String template;
 private boolean metUnknown;
+private boolean readFacts;
 private boolean incomplete;
 
 /**
@@ -51,7 +52,8 @@ if (item != null && name.equals("item")) { add(item + path.substring("item/".len
 /** @param path a file or a folder, relative to the module */
 public void file(String path) { add("/" + path + "/"); }
 
-public void add(String path) { all.add(path); current.add(path); }
+public void add(String path) { current.add(path);
+if (all.add(path) && (path.startsWith("facts/") || (path.startsWith("host/") && !path.endsWith(EXISTS)))) { readFacts = true; } }
 
 /** Runs {@code step}, whose reads go to {@code own} and not to what is being declared around it. */
 public <T extends @Nullable Object> T into(Set<String> own, Supplier<T> step) {
@@ -83,8 +85,11 @@ if (keys.get(0).equals("item")) { return item == null ? null : item + path.subst
 return variables.containsKey(keys.get(0)) || keys.get(0).equals("outer") || SharedName.ALL.contains(keys.get(0)) || AnsibleVariables.has(keys.get(0)) ? null : path; }
 
 /** The saved answer to a named fact, or else an unknown. */
-public @Nullable Object fact(String name, String question) {
- questions.put(name, question);
+public @Nullable Object fact(String name, Supplier<String> question) {
+boolean before = metUnknown;
+questions.put(name, question.get());
+metUnknown = before || incomplete; // an unknown in the question does not make the answer unknown
+
  return facts.containsKey(name) ? facts.get(name) : Unknown.of("facts." + name);
 }
 
@@ -101,6 +106,9 @@ public boolean isUnknown(@Nullable Object value) {
  metUnknown |= unknown;
  return unknown;
 }
+
+/** Whether a list or a mapping can have an unknown in it by now. */
+boolean mayHoldUnknown() { return metUnknown || readFacts; }
 
 public boolean metUnknown() { return metUnknown; }
 

@@ -1,5 +1,7 @@
 package dev.suil.internal.module.template;
 
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import dev.suil.internal.module.template.python.Undefined;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,6 +30,7 @@ private final RecordedReads reads;
 private final @Nullable SecretTrail secrets;
 private final Guards guards;
 private @Nullable Frame frame;
+private final Set<Term> recorded = Collections.newSetFromMap(new IdentityHashMap<>(4));
 
 /** A term that is being evaluated, with the values of its finished parts. */
 private static final class Frame {
@@ -39,7 +42,7 @@ private static final class Frame {
  Frame(Term term, @Nullable Frame outer) {
   this.term = term;
   this.outer = outer;
-  this.operands = Arrays.asList(new Object[term.parts().size()]);
+  this.operands = term.parts().isEmpty() ? List.of() : Arrays.asList(new Object[term.parts().size()]);
  }
 
  @SuppressWarnings("ReferenceEquality") // equal terms can stand side by side
@@ -62,12 +65,14 @@ Guards guards() { return guards; }
 
 @Nullable Object evaluate(Term term, Supplier<@Nullable Object> rule) {
  Frame outer = frame;
- Frame own = new Frame(term, outer);
- if (term.kind() == Term.Kind.VARIABLE) { record(own); }
+ if (term.kind() == Term.Kind.LITERAL) { return finished(term, term.constant()); }
+Frame own = new Frame(term, outer);
+if (term.kind() == Term.Kind.VARIABLE && recorded.add(term)) { record(own); }
  Object result;
  frame = own;
  try {
-  result = guards.current(computed(term, own.operands, rule.get()));
+  result = rule.get();
+if (secrets != null || reads.mayHoldUnknown()) { result = guards.current(computed(term, own.operands, result)); }
  } catch (RuntimeException e) {
   if (e.equals(own.ofPart) || !(isUnknown(term, own.operands) || usesSecret(term, own.operands) || (term.kind() == Term.Kind.FUNCTION && Calls.FUNCTIONS.contains(term.name()) && guards.holdsUnknown(own.operands)))) {
    if (outer != null) { outer.ofPart = e; }
@@ -76,7 +81,11 @@ Guards guards() { return guards; }
   noteChange(term, own.operands, true);
   result = expression(term, own.operands);
  } finally { frame = outer; }
- int position = outer == null ? -1 : outer.position(term);
+ return finished(term, result); }
+
+private @Nullable Object finished(Term term, @Nullable Object result) {
+Frame outer = frame;
+int position = outer == null ? -1 : outer.position(term);
  if (outer != null && position >= 0) { outer.operands.set(position, result); }
  reads.isUnknown(result);
  return result;
@@ -93,7 +102,7 @@ private void record(Frame variable) {
   keys.add(key);
  }
  reads.variable(keys);
- AnsibleVariables.sources(keys).forEach(reads::add);
+ if (keys.get(0).indexOf('_') > 0) { AnsibleVariables.sources(keys).forEach(reads::add); }
 }
 
 private @Nullable Object computed(Term term, List<@Nullable Object> operands, @Nullable Object result) {
