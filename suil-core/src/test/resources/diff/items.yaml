@@ -67,3 +67,4 @@ resources:
   - {cron: c, command: a}
   - {line: /a, text: b, match: c}
   - {postgresql_database: shop, absent: yes}
+  - {repository: keyed, uris: "https://packages.example.com", suites: stable, components: main, key: "-----BEGIN PGP PUBLIC KEY BLOCK-----\n\nAAA4\n-----END PGP PUBLIC KEY BLOCK-----\n"}

@@ -1,8 +1,5 @@
 package dev.suil;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
-import dev.suil.module.Module;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.data.KeyPath;
 import dev.suil.internal.secret.SuppliedSecret;
@@ -10,10 +7,13 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.threads.Workers;
 import dev.suil.internal.workspace.CacheFolder;
 import dev.suil.internal.workspace.Surroundings;
+import dev.suil.module.Module;
 import dev.suil.resource.ResourceType;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Executor;
@@ -36,7 +36,7 @@ public final class WorkspaceOptions {
     private List<Class<? extends ResourceType>> types = List.of();
     private @Nullable Executor executor;
     private List<SuppliedSecret> secrets = List.of();
-private Map<String, Module<?>> modules = Map.of();
+    private Map<String, Module<?>> modules = Map.of();
 
     private WorkspaceOptions() {}
 
@@ -54,7 +54,8 @@ private Map<String, Module<?>> modules = Map.of();
         copy.loader = loader;
         copy.types = types;
         copy.executor = executor;
-        copy.secrets = secrets; copy.modules = modules;
+        copy.secrets = secrets;
+        copy.modules = modules;
         change.accept(copy);
         return copy;
     }
@@ -149,17 +150,21 @@ private Map<String, Module<?>> modules = Map.of();
     }
 
     /** Gives the module {@code name} its code, like {@link OpenWorkspace#with(String, Module)}. */
-public WorkspaceOptions withModule(String name, Module<?> code) {
-Map<String, Module<?>> more = new LinkedHashMap<>(modules);
-more.put(Objects.requireNonNull(name, "name"), Objects.requireNonNull(code, "code"));
-return with(copy -> copy.modules = more); }
+    public WorkspaceOptions withModule(String name, Module<?> code) {
+        Map<String, Module<?>> more = new LinkedHashMap<>(modules);
+        more.put(Objects.requireNonNull(name, "name"), Objects.requireNonNull(code, "code"));
+        return with(copy -> copy.modules = more);
+    }
 
-OpenWorkspace addModules(OpenWorkspace workspace) {
-OpenWorkspace all = workspace;
-for (Map.Entry<String, Module<?>> module : modules.entrySet()) { all = all.with(module.getKey(), module.getValue()); }
-return all; }
+    OpenWorkspace addModules(OpenWorkspace workspace) {
+        OpenWorkspace all = workspace;
+        for (Map.Entry<String, Module<?>> module : modules.entrySet()) {
+            all = all.with(module.getKey(), module.getValue());
+        }
+        return all;
+    }
 
-private static <T> List<T> plus(List<T> list, T item) {
+    private static <T> List<T> plus(List<T> list, T item) {
         List<T> longer = new ArrayList<>(list);
         longer.add(item);
         return List.copyOf(longer);

@@ -1,6 +1,5 @@
 package dev.suil.diff;
 
-import dev.suil.internal.check.diff.UnseenInput;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.OpenWorkspace;
 import dev.suil.OsFacts;
@@ -8,6 +7,7 @@ import dev.suil.Run;
 import dev.suil.SuilException;
 import dev.suil.internal.check.diff.DiffJson;
 import dev.suil.internal.check.diff.FleetComparison;
+import dev.suil.internal.check.diff.UnseenInput;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.json.JsonTrees;
 import dev.suil.internal.open.WorkspaceFacade;
@@ -49,7 +49,8 @@ public record WorkspaceDiff(
      * @throws SuilException if the run selects no node in either workspace
      */
     public static WorkspaceDiff of(OpenWorkspace before, OpenWorkspace after, Run run, @Nullable OsFacts os) {
-        return FleetComparison.of(WorkspaceFacade.layered(before), WorkspaceFacade.layered(after), run, os, UnseenInput.NONE);
+        return FleetComparison.of(
+                WorkspaceFacade.layered(before), WorkspaceFacade.layered(after), run, os, UnseenInput.NONE);
     }
 
     /** The nodes with a difference, sorted. */

@@ -1,8 +1,8 @@
 package dev.suil.resource;
 
-import dev.suil.internal.support.UnreadHost;
 import dev.suil.OsFacts;
 import dev.suil.internal.support.data.LabelMap;
+import dev.suil.internal.support.data.UnreadHost;
 import java.util.List;
 import java.util.Map;
 
@@ -37,7 +37,12 @@ public record NodeContext(
         return new NodeContext(name, role, labels, os, host, found);
     }
 
-/** The node's operating system. */
-@Override
-public OsFacts os() { if (host instanceof UnreadHost unread) { unread.readsOs(); } return os; }
+    /** The node's operating system. */
+    @Override
+    public OsFacts os() {
+        if (host instanceof UnreadHost unread) {
+            unread.readsOs();
+        }
+        return os;
+    }
 }

@@ -1,32 +1,33 @@
 package dev.suil.diff;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.BitSet;
-import java.util.stream.Collectors;
-import java.nio.file.Files;
-import java.util.HashMap;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.suil.Run;
+import dev.suil.internal.workspace.ReadyModules;
+import dev.suil.testing.Sample;
+import dev.suil.testing.SampleSource;
 import java.io.IOException;
-import java.util.stream.IntStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
 import java.util.Random;
-import dev.suil.internal.workspace.ReadyModules;
-import dev.suil.Run;
-import dev.suil.testing.SampleSource;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
-import dev.suil.testing.Sample;
+import org.junit.jupiter.params.ParameterizedTest;
 
 /** Each real difference is in the diff or may change, each certain row is true, and each cause is an edited line. */
 class DiffTruthTest {
-private static final Pattern CHOICE = Pattern.compile("«(.*?)¦(.*?)»");
+    private static final Pattern CHOICE = Pattern.compile("«(.*?)¦(.*?)»");
 
-/** Each «one¦other» is a place that can be edited. */
-private static final String SITE = """
+    /** Each «one¦other» is a place that can be edited. */
+    private static final String SITE = """
     == data/common.yaml
     hierarchy: ['modules/{module}.yaml', 'roles/{role}.yaml', 'sites/{label.site}.yaml', 'nodes/{node}.yaml']
     # «a¦another» comment
@@ -102,44 +103,65 @@ private static final String SITE = """
       - {file: /macro, template: macro}
     """;
 
-@TempDir
-Path scratch;
+    @TempDir
+    Path scratch;
 
-private static Map<String, String> site(String language, BitSet choices) {
- AtomicInteger place = new AtomicInteger();
- String text = CHOICE.matcher(SITE.replace("LANGUAGE", language)).replaceAll(choice -> choices.get(place.getAndIncrement()) ? "$2" : "$1");
- return Stream.of(text.split("(?m)^== ")).skip(1).map(file -> file.split("\n", 2)).collect(Collectors.toMap(file -> file[0], file -> file[1]));
-}
+    private static Map<String, String> site(String language, BitSet choices) {
+        AtomicInteger place = new AtomicInteger();
+        String text = CHOICE.matcher(SITE.replace("LANGUAGE", language))
+                .replaceAll(choice -> choices.get(place.getAndIncrement()) ? "$2" : "$1");
+        return Stream.of(text.split("(?m)^== "))
+                .skip(1)
+                .map(file -> file.split("\n", 2))
+                .collect(Collectors.toMap(file -> file[0], file -> file[1]));
+    }
 
-static Stream<Integer> places() { return IntStream.range(0, (int) CHOICE.matcher(SITE).results().count()).boxed(); }
+    static Stream<Integer> places() {
+        return IntStream.range(0, (int) CHOICE.matcher(SITE).results().count()).boxed();
+    }
 
-@ParameterizedTest
-@SampleSource(value = "places", few = 2)
-void holdsForAnEditAloneAndAmongOthers(int place) throws IOException {
- Random random = new Random(Sample.seed() + place * 7919L);
- DiffJudge judge = new DiffJudge(scratch);
- for (String language : List.of("", "templates: jinja")) {
-  BitSet old = BitSet.valueOf(new long[] {random.nextLong()});
-  BitSet now = (BitSet) old.clone();
-  now.flip(place);
-  assertThat(judge.check(site(language, old), site(language, now), false, Run.all()).differences()).noneMatch(row -> row.subject().startsWith("module "));
-  random.ints(4, 0, (int) places().count()).forEach(now::flip);
-  boolean saved = random.nextBoolean();
-  assertThat(judge.check(site(language, now), site(language, old), saved, Run.all()).differences()).noneMatch(row -> saved && row.doubt() != null);
- }
-}
+    @ParameterizedTest
+    @SampleSource(value = "places", few = 2)
+    void holdsForAnEditAloneAndAmongOthers(int place) throws IOException {
+        Random random = new Random(Sample.seed() + place * 7919L);
+        DiffJudge judge = new DiffJudge(scratch);
+        for (String language : List.of("", "templates: jinja")) {
+            BitSet old = BitSet.valueOf(new long[] {random.nextLong()});
+            BitSet now = (BitSet) old.clone();
+            now.flip(place);
+            assertThat(judge.check(site(language, old), site(language, now), false, Run.all())
+                            .differences())
+                    .noneMatch(row -> row.subject().startsWith("module "));
+            random.ints(4, 0, (int) places().count()).forEach(now::flip);
+            boolean saved = random.nextBoolean();
+            assertThat(judge.check(site(language, now), site(language, old), saved, Run.all())
+                            .differences())
+                    .noneMatch(row -> saved && row.doubt() != null);
+        }
+    }
 
-static Stream<String> readyModules() { return ReadyModules.names().stream(); }
+    static Stream<String> readyModules() {
+        return ReadyModules.names().stream();
+    }
 
-@ParameterizedTest
-@SampleSource("readyModules")
-void holdsForAReadyModuleThatIsAddedOrRemoved(String module) throws IOException {
- Map<String, String> without = Map.of("data/common.yaml", "edition: 2", "data/roles/web.yaml", "", "data/nodes/a.yaml", "role: web\ndeployment: {ssh_host: 192.0.2.1}");
- Map<String, String> with = new HashMap<>(without);
- with.put("data/roles/web.yaml", Files.readString(Path.of("src/main/resources/dev/suil/modules", module, "example.yaml")));
- DiffJudge judge = new DiffJudge(scratch);
+    @ParameterizedTest
+    @SampleSource("readyModules")
+    void holdsForAReadyModuleThatIsAddedOrRemoved(String module) throws IOException {
+        Map<String, String> without = Map.of(
+                "data/common.yaml",
+                "edition: 2",
+                "data/roles/web.yaml",
+                "",
+                "data/nodes/a.yaml",
+                "role: web\ndeployment: {ssh_host: 192.0.2.1}");
+        Map<String, String> with = new HashMap<>(without);
+        with.put(
+                "data/roles/web.yaml",
+                Files.readString(Path.of("src/main/resources/dev/suil/modules", module, "example.yaml")));
+        DiffJudge judge = new DiffJudge(scratch);
 
- assertThat(judge.check(without, with, false, Run.node("a")).differences()).noneMatch(row -> row.subject().matches("module .*|.* 1@localhost|.*/1/main.*"));
- judge.check(with, without, false, Run.node("a"));
-}
+        assertThat(judge.check(without, with, false, Run.node("a")).differences())
+                .noneMatch(row -> row.subject().matches("module .*|.* 1@localhost|.*/1/main.*"));
+        judge.check(with, without, false, Run.node("a"));
+    }
 }

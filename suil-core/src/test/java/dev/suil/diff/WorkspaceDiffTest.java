@@ -125,7 +125,8 @@ class WorkspaceDiffTest {
                 .map(line -> line.replaceFirst(" \\[data.*", ""))
                 .containsExactlyInAnyOrder(
                         "changed file /etc/sure [a, b]",
-                        "changed file /etc/unsure [a]", "maybe changed file /etc/rare [a]",
+                        "changed file /etc/unsure [a]",
+                        "maybe changed file /etc/rare [a]",
                         "changed file /etc/unsure [b]",
                         "changed file /etc/rare [b]");
         assertThat(NodeResources.of(open(), Run.node("a"), null))
@@ -247,7 +248,9 @@ class WorkspaceDiffTest {
 
     @Test
     void aNewMappingIsShownWithoutItsPlainPassword() throws IOException {
-        files.put("modules/m/module.yaml", "facts: {kind: {command: cat /etc/kind}}\nresources: [{file: /a, template: '{{ facts.kind }}'}]");
+        files.put(
+                "modules/m/module.yaml",
+                "facts: {kind: {command: cat /etc/kind}}\nresources: [{file: /a, template: '{{ facts.kind }}'}]");
 
         assertThat(WorkspaceDiff.of(
                                 open(),

@@ -1,10 +1,5 @@
 package dev.suil.ssh;
 
-import dev.suil.internal.check.diff.FleetComparison;
-import java.util.Objects;
-import dev.suil.internal.workspace.Surroundings;
-import dev.suil.internal.check.diff.UnseenInput;
-import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.OpenWorkspace;
 import dev.suil.OsFacts;
 import dev.suil.Run;
@@ -14,9 +9,12 @@ import dev.suil.WorkspaceOptions;
 import dev.suil.diff.Difference;
 import dev.suil.diff.WorkspaceDiff;
 import dev.suil.internal.check.diff.DifferenceCopies;
+import dev.suil.internal.check.diff.FleetComparison;
+import dev.suil.internal.check.diff.UnseenInput;
+import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.support.problem.Rejections;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.workspace.CacheFolder;
+import dev.suil.internal.workspace.Surroundings;
 import dev.suil.problem.Problem;
 import dev.suil.ssh.internal.git.RevisionCopies;
 import java.io.IOException;
@@ -25,6 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +38,8 @@ public final class GitDiff {
 
     private final WorkspaceOptions options;
 
-private GitDiff(Path workspace, @Nullable Path cache, Map<String, String> environment, WorkspaceOptions options) { this.options = options;
+    private GitDiff(Path workspace, @Nullable Path cache, Map<String, String> environment, WorkspaceOptions options) {
+        this.options = options;
         this.workspace = workspace;
         this.cache = cache;
         this.environment = Map.copyOf(environment);
@@ -57,13 +57,16 @@ private GitDiff(Path workspace, @Nullable Path cache, Map<String, String> enviro
 
     /** Runs {@code git} with these variables instead of those of this process. */
     public GitDiff withEnvironment(Map<String, String> variables) {
-        return new GitDiff(workspace, cache, variables, options); }
+        return new GitDiff(workspace, cache, variables, options);
+    }
 
-/**
- * Opens both revisions with these options, so that they have the program's nodes, modules and types. The folder of
- * {@link #withCache} wins over that of the options.
- */
-public GitDiff withOptions(WorkspaceOptions given) { return new GitDiff(workspace, cache, environment, Objects.requireNonNull(given, "options")); }
+    /**
+     * Opens both revisions with these options, so that they have the program's nodes, modules and types. The folder of
+     * {@link #withCache} wins over that of the options.
+     */
+    public GitDiff withOptions(WorkspaceOptions given) {
+        return new GitDiff(workspace, cache, environment, Objects.requireNonNull(given, "options"));
+    }
 
     /**
      * Compares the nodes of {@code run}, with the facts that are saved in the workspace.
@@ -80,12 +83,14 @@ public GitDiff withOptions(WorkspaceOptions given) { return new GitDiff(workspac
             String last = range.length == 1 ? null : range[1].isEmpty() ? "HEAD" : range[1];
             String older = last != null && from.contains("...") ? copies.base(first, last) : copies.commit(first);
             String commit = last == null ? null : copies.commit(last);
-Path newer = commit == null ? workspace : copies.copy(commit);
-Path empty = copies.newFolder();
-Files.createFile(Files.createDirectory(empty.resolve("data")).resolve("common.yaml"));
-Surroundings given = WorkspaceFacade.layered(Suil.open(empty, options)).surroundings();
-Path modules = cache == null ? given.cache() : cache;
-WorkspaceOptions both = options.withCache(modules).withState(given.state().equals(empty) ? workspace : given.state());
+            Path newer = commit == null ? workspace : copies.copy(commit);
+            Path empty = copies.newFolder();
+            Files.createFile(Files.createDirectory(empty.resolve("data")).resolve("common.yaml"));
+            Surroundings given =
+                    WorkspaceFacade.layered(Suil.open(empty, options)).surroundings();
+            Path modules = cache == null ? given.cache() : cache;
+            WorkspaceOptions both =
+                    options.withCache(modules).withState(given.state().equals(empty) ? workspace : given.state());
             SuilException.throwIfAny(install(newer, modules));
             OpenWorkspace after = Suil.open(newer, both);
             Path old = copies.copy(older);
@@ -97,11 +102,20 @@ WorkspaceOptions both = options.withCache(modules).withState(given.state().equal
             } catch (SuilException e) {
                 // The first commit of a workspace adds everything.
                 warnings.addAll(e.problems());
-                broken = Files.isDirectory(old.resolve("data")); before = Suil.open(empty, both);
+                broken = Files.isDirectory(old.resolve("data"));
+                before = Suil.open(empty, both);
             }
-            WorkspaceDiff diff = FleetComparison.of(WorkspaceFacade.layered(before), WorkspaceFacade.layered(after), run, os, new UnseenInput(copies.leavingLinks(), () -> copies.changed(older, commit)));
-if (diff.problems().isEmpty() && WorkspaceFacade.layered(before).nodeNames().isEmpty() && WorkspaceFacade.layered(after).nodeNames().isEmpty()) {
-throw Rejections.usage(Messages.text("GitDiff.noNodes"), Messages.text("GitDiff.noNodesHint")); }
+            WorkspaceDiff diff = FleetComparison.of(
+                    WorkspaceFacade.layered(before),
+                    WorkspaceFacade.layered(after),
+                    run,
+                    os,
+                    new UnseenInput(copies.leavingLinks(), () -> copies.changed(older, commit)));
+            if (diff.problems().isEmpty()
+                    && WorkspaceFacade.layered(before).nodeNames().isEmpty()
+                    && WorkspaceFacade.layered(after).nodeNames().isEmpty()) {
+                throw Rejections.usage(Messages.text("GitDiff.noNodes"), Messages.text("GitDiff.noNodesHint"));
+            }
             warnings.addAll(diff.warnings());
             List<Difference> differences = broken
                     ? diff.differences().stream()
@@ -127,6 +141,4 @@ throw Rejections.usage(Messages.text("GitDiff.noNodes"), Messages.text("GitDiff.
             return e.problems();
         }
     }
-
-    
 }

@@ -1,23 +1,22 @@
 package dev.suil.cli.git;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.suil.LayerSource;
-import java.util.Optional;
-import java.util.Set;
-import dev.suil.ssh.GitDiff;
-import dev.suil.cli.git.Repository;
 import dev.suil.Run;
 import dev.suil.WorkspaceOptions;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.suil.cli.SuilCommand;
 import dev.suil.cli.demo.ExampleWorkspace;
+import dev.suil.ssh.GitDiff;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -159,7 +158,10 @@ class DiffCommandTest {
 
         SuilCommand.Result diff = suil("diff");
 
-        assertThat(diff.out()).as(diff.err()).contains("db-02.example.com", "it asks its host").doesNotContain("1@localhost");
+        assertThat(diff.out())
+                .as(diff.err())
+                .contains("db-02.example.com", "it asks its host")
+                .doesNotContain("1@localhost");
     }
 
     @Test
@@ -171,56 +173,70 @@ class DiffCommandTest {
         assertThat(suil("diff").out()).contains("new, ports 5432");
     }
 
-@Test
-void aModuleBehindALinkOutOfTheRepositoryIsComparedByItsData() throws IOException {
-Repository site = site();
-Path module = site.folder().resolve("site/modules/m");
-Files.move(module, scratch.resolve("outside"));
-Files.createSymbolicLink(module, Path.of("../../../outside"));
-site.commit();
-assertThat(suil("diff --detailed-exit-code").exit()).isZero();
+    @Test
+    void aModuleBehindALinkOutOfTheRepositoryIsComparedByItsData() throws IOException {
+        Repository site = site();
+        Path module = site.folder().resolve("site/modules/m");
+        Files.move(module, scratch.resolve("outside"));
+        Files.createSymbolicLink(module, Path.of("../../../outside"));
+        site.commit();
+        assertThat(suil("diff --detailed-exit-code").exit()).isZero();
 
-site.file("site/data/modules/m.yaml", "m: {text: new}\n").commit();
-assertThat(suil("diff HEAD~ HEAD").out()).contains("+new").doesNotContain("may change");
-site.file("site/version", "2");
-assertThat(suil("diff").out()).contains("may change", "a link leaves the repository");
-}
+        site.file("site/data/modules/m.yaml", "m: {text: new}\n").commit();
+        assertThat(suil("diff HEAD~ HEAD").out()).contains("+new").doesNotContain("may change");
+        site.file("site/version", "2");
+        assertThat(suil("diff").out()).contains("may change", "a link leaves the repository");
+    }
 
-@Test
-void anyFileMayChangeWhatNixBuilds() {
-Repository site = site().file("site/modules/m/module.yaml", "resources: [{nixos: system.nix}]\n").file("site/modules/m/system.nix", "{}\n").file("site/plans.nix", "1\n");
-site.commit();
-assertThat(suil("diff --os nixos/24.11 --detailed-exit-code").exit()).isZero();
+    @Test
+    void anyFileMayChangeWhatNixBuilds() {
+        Repository site = site().file("site/modules/m/module.yaml", "resources: [{nixos: system.nix}]\n")
+                .file("site/modules/m/system.nix", "{}\n")
+                .file("site/plans.nix", "1\n");
+        site.commit();
+        assertThat(suil("diff --os nixos/24.11 --detailed-exit-code").exit()).isZero();
 
-site.file("site/plans.nix", "2\n").file("hosts/a.nix", "{}\n").commit();
-assertThat(suil("diff HEAD~ HEAD --os nixos/24.11").out()).contains("may change", "plans.nix", "../hosts/a.nix");
-}
+        site.file("site/plans.nix", "2\n").file("hosts/a.nix", "{}\n").commit();
+        assertThat(suil("diff HEAD~ HEAD --os nixos/24.11").out())
+                .contains("may change", "plans.nix", "../hosts/a.nix");
+    }
 
-@Test
-void aRemovedSubmoduleNeedsNoCheckout() {
-Repository site = site();
-site.git("update-index", "--add", "--cacheinfo", "160000," + "1".repeat(40) + ",site/modules/gone");
-site.git("commit", "-qm", "Add a submodule");
-site.file("site/data/modules/m.yaml", "m: {text: new}\n").commit();
+    @Test
+    void aRemovedSubmoduleNeedsNoCheckout() {
+        Repository site = site();
+        site.git("update-index", "--add", "--cacheinfo", "160000," + "1".repeat(40) + ",site/modules/gone");
+        site.git("commit", "-qm", "Add a submodule");
+        site.file("site/data/modules/m.yaml", "m: {text: new}\n").commit();
 
-assertThat(suil("diff HEAD~").out()).contains("+new");
-}
+        assertThat(suil("diff HEAD~").out()).contains("+new");
+    }
 
-@Test
-void aProgramGivesItsOwnNodes() throws IOException {
-Repository site = site();
-site.git("rm", "-rq", "site/data/nodes");
-site.commit();
-site.file("site/data/modules/m.yaml", "m: {text: new}\n");
-LayerSource nodes = new LayerSource() {
-@Override
-public Set<String> names(String folder) { return folder.equals("data/nodes") ? Set.of("own.yaml") : Set.of(); }
+    @Test
+    void aProgramGivesItsOwnNodes() throws IOException {
+        Repository site = site();
+        site.git("rm", "-rq", "site/data/nodes");
+        site.commit();
+        site.file("site/data/modules/m.yaml", "m: {text: new}\n");
+        LayerSource nodes = new LayerSource() {
+            @Override
+            public Set<String> names(String folder) {
+                return folder.equals("data/nodes") ? Set.of("own.yaml") : Set.of();
+            }
 
-@Override
-public Optional<LayerSource.Text> read(String path) { return Optional.of(path).filter("data/nodes/own.yaml"::equals).map(name -> new LayerSource.Text(name, "role: web".getBytes(StandardCharsets.UTF_8))); } };
-GitDiff diff = GitDiff.of(site.folder().resolve("site")).withCache(scratch.resolve("cache"));
+            @Override
+            public Optional<LayerSource.Text> read(String path) {
+                return Optional.of(path)
+                        .filter("data/nodes/own.yaml"::equals)
+                        .map(name -> new LayerSource.Text(name, "role: web".getBytes(StandardCharsets.UTF_8)));
+            }
+        };
+        GitDiff diff = GitDiff.of(site.folder().resolve("site")).withCache(scratch.resolve("cache"));
 
-assertThatThrownBy(() -> diff.between("HEAD", null, Run.all(), null)).hasMessageContaining("neither revision has a node");
-assertThat(diff.withOptions(WorkspaceOptions.defaults().withSource(nodes)).between("HEAD", null, Run.all(), null).nodes()).containsExactly("own");
-}
+        assertThatThrownBy(() -> diff.between("HEAD", null, Run.all(), null))
+                .hasMessageContaining("neither revision has a node");
+        assertThat(diff.withOptions(WorkspaceOptions.defaults().withSource(nodes))
+                        .between("HEAD", null, Run.all(), null)
+                        .nodes())
+                .containsExactly("own");
+    }
 }

@@ -1,8 +1,5 @@
 package dev.suil.internal.check;
 
-import dev.suil.internal.module.yaml.LastResults;
-import dev.suil.internal.module.OfflineHost;
-import dev.suil.internal.module.UnknownResource;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.Node.NodeModule;
@@ -14,7 +11,9 @@ import dev.suil.data.Origin;
 import dev.suil.data.Secret;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleSupport;
+import dev.suil.internal.module.OfflineHost;
 import dev.suil.internal.module.load.ModuleLoader;
+import dev.suil.internal.module.yaml.LastResults;
 import dev.suil.internal.plan.DeclarationChecks;
 import dev.suil.internal.plan.Declarations;
 import dev.suil.internal.plan.Desired;
@@ -24,7 +23,6 @@ import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.support.problem.ProblemCollector;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.HostFacts;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.file.GivenContent;
 import dev.suil.problem.Problem;
@@ -71,12 +69,18 @@ public final class ModuleChecks {
     private final Set<String> withoutFacts = new ConcurrentSkipListSet<>();
 
     /** The last result of each module. Nodes with equal input share it. */
-private final Map<String, Result> last = new ConcurrentHashMap<>();
+    private final Map<String, Result> last = new ConcurrentHashMap<>();
 
     private volatile List<Desired> lastCorrect = List.of();
 
     /** @param desired null if the module cannot be declared without its host */
-private record Result(Mapping configuration, OsFacts os, NodeReads reads, String values, @Nullable Desired desired, Set<String> asked) {}
+    private record Result(
+            Mapping configuration,
+            OsFacts os,
+            NodeReads reads,
+            String values,
+            @Nullable Desired desired,
+            Set<String> asked) {}
 
     private ModuleChecks(LayeredWorkspace workspace, ModuleLoader.Loaded loaded) {
         this.workspace = workspace;
@@ -196,7 +200,7 @@ private record Result(Mapping configuration, OsFacts os, NodeReads reads, String
             return found;
         }
         Set<Problem> certain = new HashSet<>(problems(node, SavedFacts.NONE, new HashSet<>()));
-        
+
         found.stream()
                 .filter(problem -> !certain.contains(problem))
                 .forEach(problem -> warn(
@@ -224,7 +228,8 @@ private record Result(Mapping configuration, OsFacts os, NodeReads reads, String
                 @Nullable OsFacts os = node.os();
                 found.addAll(
                         os == null
-                                ? onAnyOs(module, configuration, node) : problems(module, configuration, node, os, saved, desired, skipped));
+                                ? onAnyOs(module, configuration, node)
+                                : problems(module, configuration, node, os, saved, desired, skipped));
             }
         }
         if (complete && Collections.disjoint(code(node), broken)) {
@@ -249,8 +254,6 @@ private record Result(Mapping configuration, OsFacts os, NodeReads reads, String
         return found;
     }
 
-    
-
     /** The problems that do not depend on the OS: those that two very different systems have in common. */
     private List<Problem> onAnyOs(LoadedModule module, Mapping configuration, Node node) {
         List<Problem> certain = module.check(configuration);
@@ -258,8 +261,8 @@ private record Result(Mapping configuration, OsFacts os, NodeReads reads, String
         if (!certain.isEmpty() || dependsOnOs && !module.isIncomplete()) {
             return certain;
         }
-        Function<OsFacts, List<Problem>> on = os ->
-                problems(module, configuration, node, os, null, new ArrayList<>(), new HashSet<>());
+        Function<OsFacts, List<Problem>> on =
+                os -> problems(module, configuration, node, os, null, new ArrayList<>(), new HashSet<>());
         List<Problem> all = on.apply(STAND_INS.get(0)).stream()
                 .filter(problem -> !dependsOnOs || problem.code() == ProblemCode.WORKSPACE_INCOMPLETE)
                 .toList();
@@ -269,32 +272,52 @@ private record Result(Mapping configuration, OsFacts os, NodeReads reads, String
     }
 
     /** {@code node} without its host, and with any OS if its own is unknown. */
-static NodeContext withoutHost(Node node) { return Rendered.context(node, Objects.requireNonNullElse(node.os(), STAND_INS.get(0))); }
+    static NodeContext withoutHost(Node node) {
+        return Rendered.context(node, Objects.requireNonNullElse(node.os(), STAND_INS.get(0)));
+    }
 
-/**
- * @param saved null to read no facts, and to leave out a module that asks its host
- * @param desired receives what the module declares
- */
-private List<Problem> problems(LoadedModule module, Mapping configuration, Node node, OsFacts os, @Nullable SavedFacts saved, List<Desired> desired, Set<String> skipped) {
-try {
- if (saved == null && module.hasFacts()) {
-  module.probes(configuration, OfflineHost.unknown(Rendered.context(node, os)));
-  return module.check(configuration);
- }
- SavedFacts facts = Objects.requireNonNullElse(saved, SavedFacts.NONE);
- String key = module.name() + module.digest() + os.family();
- Result result = last.get(key);
- if (result == null || !result.os().equals(os) || !LastResults.same(result.configuration(), configuration) || !result.values().equals(result.reads().values(node, module.name(), facts))) {
-  result = declare(module, configuration, node, os, facts);
-  last.put(key, result);
- }
- if (result.desired() == null || (module.hasFacts() && !facts.of(module).keySet().containsAll(result.asked()))) { skipped.add(module.name()); }
- if (result.desired() != null) { checkScripts(result.desired(), node.name()); desired.add(result.desired()); }
- return List.of();
-} catch (SuilException e) { return e.problems(); }
-}
+    /**
+     * @param saved null to read no facts, and to leave out a module that asks its host
+     * @param desired receives what the module declares
+     */
+    private List<Problem> problems(
+            LoadedModule module,
+            Mapping configuration,
+            Node node,
+            OsFacts os,
+            @Nullable SavedFacts saved,
+            List<Desired> desired,
+            Set<String> skipped) {
+        try {
+            if (saved == null && module.hasFacts()) {
+                module.probes(configuration, OfflineHost.unknown(Rendered.context(node, os)));
+                return module.check(configuration);
+            }
+            SavedFacts facts = Objects.requireNonNullElse(saved, SavedFacts.NONE);
+            String key = module.name() + module.digest() + os.family();
+            Result result = last.get(key);
+            if (result == null
+                    || !result.os().equals(os)
+                    || !LastResults.same(result.configuration(), configuration)
+                    || !result.values().equals(result.reads().values(node, module.name(), facts))) {
+                result = declare(module, configuration, node, os, facts);
+                last.put(key, result);
+            }
+            if (result.desired() == null
+                    || (module.hasFacts() && !facts.of(module).keySet().containsAll(result.asked()))) {
+                skipped.add(module.name());
+            }
+            if (result.desired() != null) {
+                checkScripts(result.desired(), node.name());
+                desired.add(result.desired());
+            }
+            return List.of();
+        } catch (SuilException e) {
+            return e.problems();
+        }
+    }
 
-/** The modules that {@link #check} could not declare in full, because they need facts of a host. */
+    /** The modules that {@link #check} could not declare in full, because they need facts of a host. */
     Set<String> withoutFacts() {
         return withoutFacts;
     }
@@ -304,22 +327,34 @@ try {
      * on a secret but must not.
      */
     private static Result declare(LoadedModule module, Mapping configuration, Node node, OsFacts os, SavedFacts facts) {
-AtomicBoolean secrets = new AtomicBoolean();
-NodeContext context = Rendered.context(node, os);
-Rendered shown = Rendered.of(module, configuration, context, facts, secret -> { secrets.set(true); return secret.digest(); });
-Declarations open = built(shown);
-Rendered other = secrets.get() ? Rendered.of(module, configuration, context, facts, ModuleChecks::anotherDigest) : shown;
-Declarations closed = secrets.get() ? built(other) : open;
-NodeReads reads = NodeReads.of(shown, other);
-return new Result(configuration, os, reads, reads.values(node, module.name(), facts), open == null || closed == null ? null : Desired.of(module.name(), open, closed), shown.reads().questions().keySet());
-}
+        AtomicBoolean secrets = new AtomicBoolean();
+        NodeContext context = Rendered.context(node, os);
+        Rendered shown = Rendered.of(module, configuration, context, facts, secret -> {
+            secrets.set(true);
+            return secret.digest();
+        });
+        Declarations open = built(shown);
+        Rendered other =
+                secrets.get() ? Rendered.of(module, configuration, context, facts, ModuleChecks::anotherDigest) : shown;
+        Declarations closed = secrets.get() ? built(other) : open;
+        NodeReads reads = NodeReads.of(shown, other);
+        return new Result(
+                configuration,
+                os,
+                reads,
+                reads.values(node, module.name(), facts),
+                open == null || closed == null ? null : Desired.of(module.name(), open, closed),
+                shown.reads().questions().keySet());
+    }
 
-/** What each host gets, as far as its type could build it. */
-private static @Nullable Declarations built(Rendered rendered) {
-SuilException.throwIfAny(rendered.problems());
-Declarations all = rendered.declarations();
-return all == null || !rendered.reads().metUnknown() ? all : new Declarations(rendered.built(), all.handlers(), all.goesBack());
-}
+    /** What each host gets, as far as its type could build it. */
+    private static @Nullable Declarations built(Rendered rendered) {
+        SuilException.throwIfAny(rendered.problems());
+        Declarations all = rendered.declarations();
+        return all == null || !rendered.reads().metUnknown()
+                ? all
+                : new Declarations(rendered.built(), all.handlers(), all.goesBack());
+    }
 
     private static String anotherDigest(Secret secret) {
         String hex = secret.digest().substring(secret.digest().indexOf(':') + 1);

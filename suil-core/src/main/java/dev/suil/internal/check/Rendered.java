@@ -1,28 +1,28 @@
 package dev.suil.internal.check;
 
-import java.util.function.Predicate;
-import dev.suil.internal.module.template.Unknown;
+import dev.suil.Node;
+import dev.suil.OsFacts;
+import dev.suil.SuilException;
+import dev.suil.data.Mapping;
+import dev.suil.data.Secret;
+import dev.suil.internal.module.LoadedModule;
+import dev.suil.internal.module.OfflineHost;
 import dev.suil.internal.module.UnknownResource;
 import dev.suil.internal.module.template.RecordedReads;
-import java.util.Collections;
+import dev.suil.internal.module.template.Unknown;
 import dev.suil.internal.plan.Declarations;
+import dev.suil.problem.Problem;
 import dev.suil.resource.DeclaredResource;
-import java.util.function.Function;
+import dev.suil.resource.NodeContext;
+import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
-import dev.suil.internal.module.LoadedModule;
 import java.util.Map;
-import dev.suil.data.Mapping;
-import dev.suil.internal.support.text.Messages;
-import dev.suil.Node;
-import dev.suil.resource.NodeContext;
-import org.jspecify.annotations.Nullable;
-import dev.suil.internal.module.OfflineHost;
-import dev.suil.OsFacts;
-import dev.suil.problem.Problem;
-import dev.suil.data.Secret;
 import java.util.Set;
-import dev.suil.SuilException;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
 /**
  * What a module declares for a node without its host.
  *
@@ -31,49 +31,77 @@ import dev.suil.SuilException;
  */
 public record Rendered(@Nullable Declarations declarations, OfflineHost host, List<Problem> problems) {
 
-public static final Rendered NOTHING = new Rendered(new Declarations(List.of(), Map.of()), new OfflineHost(Map.of(), new RecordedReads(Map.of(), false)), List.of());
+    public static final Rendered NOTHING = new Rendered(
+            new Declarations(List.of(), Map.of()),
+            new OfflineHost(Map.of(), new RecordedReads(Map.of(), false)),
+            List.of());
 
-/** The node without anything of its host. */
-public static NodeContext context(Node node, OsFacts os) { return new NodeContext(node.name(), node.role(), os, Map.of()).labelled(node.labels()); }
+    /** The node without anything of its host. */
+    public static NodeContext context(Node node, OsFacts os) {
+        return new NodeContext(node.name(), node.role(), os, Map.of()).labelled(node.labels());
+    }
 
-/** @param reveal null if the plain text of a secret is unknown */
-public static Rendered of(LoadedModule module, Mapping configuration, NodeContext node, SavedFacts saved, @Nullable Function<Secret, String> reveal) {
- OfflineHost host = new OfflineHost(saved.host(), new RecordedReads(saved.of(module), reveal == null));
- boolean java = module.usedTypes().isEmpty();
- try {
-  if (module.probes(configuration, module.hasFacts() ? OfflineHost.unknown(node) : host.under(node)).isEmpty()) {
-   Declarations declared = module.declare(configuration, reveal == null ? Secret::digest : reveal, host.under(node), false);
-   return new Rendered(java && host.wasStopped() ? null : declared, host, List.of());
-  }
-  host.reads().add("facts/");
- } catch (SuilException e) {
-  if (!java || !host.wasStopped()) { return new Rendered(null, host, e.problems()); }
- }
- host.reads().add("node/");
- host.reads().giveUp();
- return new Rendered(null, host, module.check(configuration));
-}
+    /** @param reveal null if the plain text of a secret is unknown */
+    public static Rendered of(
+            LoadedModule module,
+            Mapping configuration,
+            NodeContext node,
+            SavedFacts saved,
+            @Nullable Function<Secret, String> reveal) {
+        OfflineHost host = new OfflineHost(saved.host(), new RecordedReads(saved.of(module), reveal == null));
+        boolean java = module.usedTypes().isEmpty();
+        try {
+            if (module.probes(configuration, module.hasFacts() ? OfflineHost.unknown(node) : host.under(node))
+                    .isEmpty()) {
+                Declarations declared = module.declare(
+                        configuration, reveal == null ? Secret::digest : reveal, host.under(node), false);
+                return new Rendered(java && host.wasStopped() ? null : declared, host, List.of());
+            }
+            host.reads().add("facts/");
+        } catch (SuilException e) {
+            if (!java || !host.wasStopped()) {
+                return new Rendered(null, host, e.problems());
+            }
+        }
+        host.reads().add("node/");
+        host.reads().giveUp();
+        return new Rendered(null, host, module.check(configuration));
+    }
 
-public RecordedReads reads() { return host.reads(); }
+    public RecordedReads reads() {
+        return host.reads();
+    }
 
-/** Whether anything of the variable {@code name} was read. */
-public boolean reads(String name) { return reads().all().stream().anyMatch(read -> read.startsWith(name + "/")); }
+    /** Whether anything of the variable {@code name} was read. */
+    public boolean reads(String name) {
+        return reads().all().stream().anyMatch(read -> read.startsWith(name + "/"));
+    }
 
-/** Why a host can get other resources or values; null if it cannot. */
-public @Nullable String unknown() { return reads().metUnknown() ? host.reason(reads().all()) : null; }
+    /** Why a host can get other resources or values; null if it cannot. */
+    public @Nullable String unknown() {
+        return reads().metUnknown() ? host.reason(reads().all()) : null;
+    }
 
+    /** The resources that each host gets. Some of their fields can be unknown. */
+    public List<DeclaredResource> certain() {
+        return without(trace -> !trace.isCertain());
+    }
 
+    /** Those of {@link #certain} that can be checked against each other: at most their content is unknown. */
+    List<DeclaredResource> built() {
+        return without(trace -> !trace.isCertain()
+                || trace.resources().stream().anyMatch(one -> one.resource() instanceof UnknownResource)
+                || trace.fields().entrySet().stream()
+                        .anyMatch(field -> !field.getKey().equals("content") && Unknown.is(field.getValue())));
+    }
 
-/** The resources that each host gets. Some of their fields can be unknown. */
-public List<DeclaredResource> certain() { return without(trace -> !trace.isCertain()); }
-
-/** Those of {@link #certain} that can be checked against each other: at most their content is unknown. */
-List<DeclaredResource> built() {
-return without(trace -> !trace.isCertain() || trace.resources().stream().anyMatch(one -> one.resource() instanceof UnknownResource) || trace.fields().entrySet().stream().anyMatch(field -> !field.getKey().equals("content") && Unknown.is(field.getValue()))); }
-
-private List<DeclaredResource> without(Predicate<OfflineHost.Trace> leftOut) {
- Set<DeclaredResource> doubtful = Collections.newSetFromMap(new IdentityHashMap<>());
- host.traces().stream().filter(leftOut).forEach(trace -> doubtful.addAll(trace.resources()));
- return declarations == null ? List.of() : declarations.resources().stream().filter(one -> !doubtful.contains(one)).toList();
-}
+    private List<DeclaredResource> without(Predicate<OfflineHost.Trace> leftOut) {
+        Set<DeclaredResource> doubtful = Collections.newSetFromMap(new IdentityHashMap<>());
+        host.traces().stream().filter(leftOut).forEach(trace -> doubtful.addAll(trace.resources()));
+        return declarations == null
+                ? List.of()
+                : declarations.resources().stream()
+                        .filter(one -> !doubtful.contains(one))
+                        .toList();
+    }
 }

@@ -4,18 +4,14 @@ import dev.suil.data.Mapping;
 import dev.suil.data.Secret;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.template.PlainValues;
-import dev.suil.internal.module.template.python.Python;
 import dev.suil.internal.support.text.YamlFiles;
 import dev.suil.internal.workspace.yaml.ReadFile;
 import dev.suil.internal.workspace.yaml.YamlReader;
-import dev.suil.resource.NodeContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +58,4 @@ public record SavedFacts(Map<String, Object> host, Map<String, Map<String, @Null
     public Map<String, @Nullable Object> of(LoadedModule module) {
         return named.getOrDefault(module.name(), Map.of());
     }
-
-    
 }

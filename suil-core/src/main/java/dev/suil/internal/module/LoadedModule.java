@@ -133,7 +133,9 @@ public interface LoadedModule {
     }
 
     /** Whether the module has named facts that it asks its host for. */
-default boolean hasFacts() { return false; }
+    default boolean hasFacts() {
+        return false;
+    }
 
     /**
      * The resources that the module declares for a node. Called once with secrets replaced by digests. An apply calls

@@ -1,10 +1,10 @@
 package dev.suil.internal.module;
 
-import dev.suil.internal.module.template.RecordedReads;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.internal.module.template.JoinedLines;
+import dev.suil.internal.module.template.RecordedReads;
 import dev.suil.internal.module.template.TemplateException;
 import dev.suil.internal.module.template.Templates;
 import dev.suil.internal.module.template.Variables;
@@ -110,17 +110,20 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
     }
 
     @Override
-    public boolean isExecutable(String name) { record("files", name);
+    public boolean isExecutable(String name) {
+        record("files", name);
         return folder.files().entry("files/" + name).executable();
     }
 
     @Override
-    public Optional<String> linkTarget(String name) { record("files", name);
+    public Optional<String> linkTarget(String name) {
+        record("files", name);
         return Optional.ofNullable(folder.files().entry("files/" + name).link());
     }
 
     @Override
-    public List<String> moduleFolders(String name) { record("files", name);
+    public List<String> moduleFolders(String name) {
+        record("files", name);
         try {
             return Names.isFilePath(name) ? folder.folders("files/" + name) : List.of();
         } catch (IOException e) {
@@ -129,7 +132,8 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
     }
 
     @Override
-    public List<String> moduleFiles(String name) { record("files", name);
+    public List<String> moduleFiles(String name) {
+        record("files", name);
         if (!Names.isFilePath(name)) {
             throw new BadResource(Messages.text("ModuleContent.invalidFolderName", shown(name)));
         }
@@ -161,8 +165,8 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
         try {
             StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
             String text = templates.file(name).render(variables);
-RecordedReads reads = variables.reads();
-return reads == null ? text : reads.rendered(text);
+            RecordedReads reads = variables.reads();
+            return reads == null ? text : reads.rendered(text);
         } catch (CharacterCodingException e) {
             throw new BadResource(Messages.text("ModuleContent.templateNotUtf8", shown(name)));
         } catch (TemplateException e) {
@@ -171,7 +175,8 @@ return reads == null ? text : reads.rendered(text);
     }
 
     @Override
-    public Path location(String name) { record("", name);
+    public Path location(String name) {
+        record("", name);
         requireFetched(Stream.of(name).filter(Names::isFilePath));
         try {
             if (!name.isEmpty() && folder.content(".", name).isEmpty()) {
@@ -214,12 +219,19 @@ return reads == null ? text : reads.rendered(text);
     }
 
     private void record(String kind, String name) {
-RecordedReads reads = variables.reads();
-if (reads != null && (kind.isEmpty() || (Names.isFilePath(name) && folder.files().entry(kind + "/" + name).link() != null))) {
-reads.add("/"); // another program, or a link, can reach any file
-} else if (reads != null) { reads.file(kind + "/" + name); } }
+        RecordedReads reads = variables.reads();
+        if (reads != null
+                && (kind.isEmpty()
+                        || (Names.isFilePath(name)
+                                && folder.files().entry(kind + "/" + name).link() != null))) {
+            reads.add("/"); // another program, or a link, can reach any file
+        } else if (reads != null) {
+            reads.file(kind + "/" + name);
+        }
+    }
 
-private Bytes content(String kind, String name) { record(kind, name);
+    private Bytes content(String kind, String name) {
+        record(kind, name);
         if (!Names.isFilePath(name)) {
             throw new BadResource(Messages.text("ModuleContent.invalidFileName", shown(name), kind));
         }

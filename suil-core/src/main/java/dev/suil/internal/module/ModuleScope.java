@@ -116,7 +116,7 @@ public record ModuleScope(Set<String> keys, @Nullable ConfigSchema schema, Varia
             @Nullable Map<String, @Nullable Object> facts,
             Function<Secret, String> reveal) {
         OfflineHost offline = OfflineHost.of(node);
-return Variables.of(names.with(OF_EACH), secret -> values(configuration, node, facts, secret), reveal)
+        return Variables.of(names.with(OF_EACH), secret -> values(configuration, node, facts, secret), reveal)
                 .with(offline == null ? rules : rules.recording(offline.reads()));
     }
 
@@ -141,7 +141,10 @@ return Variables.of(names.with(OF_EACH), secret -> values(configuration, node, f
         self.put("labels", LabelMap.written(node.labels()));
         values.put("node", self);
         values.put("os", node.os().asMap());
-        values.put("host", HostFacts.forTemplates(node.host() instanceof OfflineHost offline ? offline.withUnknowns() : node.host()));
+        values.put(
+                "host",
+                HostFacts.forTemplates(
+                        node.host() instanceof OfflineHost offline ? offline.withUnknowns() : node.host()));
         if (facts != null && !(facts.isEmpty() && values.containsKey(FACTS))) {
             values.put(FACTS, facts);
         }

@@ -1,6 +1,5 @@
 package dev.suil.internal.resolve;
 
-import dev.suil.internal.workspace.CommonFile;
 import dev.suil.CancelledException;
 import dev.suil.Directory;
 import dev.suil.Directory.Phase;
@@ -31,6 +30,7 @@ import dev.suil.internal.secret.SuppliedSecret;
 import dev.suil.internal.support.problem.ProblemCollector;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.Layer;
 import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.internal.workspace.Names;
@@ -164,16 +164,18 @@ public final class LayeredWorkspace {
         return data.osLayers().all();
     }
 
-/** The files from which a node gets its data and its modules. Some may not exist. */
-public List<String> filesOf(String node, Map<String, OsFacts> systems) {
-try (Cancellation cancellation = new Cancellation()) {
- LoadedNode loaded = new NodeLoader(data, systems, List.of(), cancellation).load(node);
- List<String> files = new ArrayList<>(List.of(data.nodeFile(node), data.roleFile(loaded.role()), CommonFile.FILE));
- loaded.modules().forEach(module -> files.add("modules/" + module.name() + "/requires.yaml"));
- files.replaceAll(data.revision().files()::stored);
- data.nodeLayers().found(loaded.files()).forEach(layer -> files.add(layer.file()));
- return files;
-} }
+    /** The files from which a node gets its data and its modules. Some may not exist. */
+    public List<String> filesOf(String node, Map<String, OsFacts> systems) {
+        try (Cancellation cancellation = new Cancellation()) {
+            LoadedNode loaded = new NodeLoader(data, systems, List.of(), cancellation).load(node);
+            List<String> files =
+                    new ArrayList<>(List.of(data.nodeFile(node), data.roleFile(loaded.role()), CommonFile.FILE));
+            loaded.modules().forEach(module -> files.add("modules/" + module.name() + "/requires.yaml"));
+            files.replaceAll(data.revision().files()::stored);
+            data.nodeLayers().found(loaded.files()).forEach(layer -> files.add(layer.file()));
+            return files;
+        }
+    }
 
     /** A resolved run, with the layers and lookups that it was resolved from. */
     private record Resolved(ResolvedRun directory, Selection.Nodes nodes, List<Layer> overrides) {}

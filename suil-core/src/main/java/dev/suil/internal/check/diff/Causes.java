@@ -1,101 +1,142 @@
 package dev.suil.internal.check.diff;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
 import dev.suil.diff.Difference;
-import java.util.function.Function;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import java.util.Set;
-import java.util.stream.Stream;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** The edits of one module's input, by the recorded reads that see them. The work is linear in edits and differences. */
 final class Causes {
-/** A read that sees more edits than this says little about one resource. */
-private static final int MANY = 32;
-private static final Pattern BETWEEN_WORDS = Pattern.compile("[^\\w-]+");
+    /** A read that sees more edits than this says little about one resource. */
+    private static final int MANY = 32;
 
-private final Set<Edits.Edit> all = new LinkedHashSet<>();
-private final Set<Edits.Edit> general = new LinkedHashSet<>();
-private final Map<String, Set<Edits.Edit>> at = new HashMap<>();
-private final Map<String, Set<Edits.Edit>> below = new HashMap<>();
-private final Map<String, Set<Edits.Edit>> byWord = new HashMap<>();
+    private static final Pattern BETWEEN_WORDS = Pattern.compile("[^\\w-]+");
 
-/** Adds edits that can change anything, such as those of the module's code. */
-void add(List<Edits.Edit> edits) { all.addAll(edits); general.addAll(edits); }
+    private final Set<Edits.Edit> all = new LinkedHashSet<>();
+    private final Set<Edits.Edit> general = new LinkedHashSet<>();
+    private final Map<String, Set<Edits.Edit>> at = new HashMap<>();
+    private final Map<String, Set<Edits.Edit>> below = new HashMap<>();
+    private final Map<String, Set<Edits.Edit>> byWord = new HashMap<>();
 
-/** Adds edits that change only what reads {@code path}. */
-void add(String path, List<Edits.Edit> edits) {
- all.addAll(edits);
- at.computeIfAbsent(path, any -> new LinkedHashSet<>()).addAll(edits);
- starts(path).forEach(start -> below.computeIfAbsent(start, any -> new LinkedHashSet<>()).addAll(edits));
- }
+    /** Adds edits that can change anything, such as those of the module's code. */
+    void add(List<Edits.Edit> edits) {
+        all.addAll(edits);
+        general.addAll(edits);
+    }
 
-/** Notes the words by which a resource can be named after the entry that {@code edits} are in. */
-void name(String words, List<Edits.Edit> edits) {
-BETWEEN_WORDS.splitAsStream(words).forEach(word -> byWord.computeIfAbsent(word, any -> new LinkedHashSet<>()).addAll(edits)); }
+    /** Adds edits that change only what reads {@code path}. */
+    void add(String path, List<Edits.Edit> edits) {
+        all.addAll(edits);
+        at.computeIfAbsent(path, any -> new LinkedHashSet<>()).addAll(edits);
+        starts(path)
+                .forEach(start -> below.computeIfAbsent(start, any -> new LinkedHashSet<>())
+                        .addAll(edits));
+    }
 
-private static List<String> starts(String path) {
- List<String> starts = new ArrayList<>(List.of(""));
- for (int i = path.indexOf('/'); i >= 0; i = path.indexOf('/', i + 1)) { starts.add(path.substring(0, i + 1)); }
- return starts;
-}
+    /** Notes the words by which a resource can be named after the entry that {@code edits} are in. */
+    void name(String words, List<Edits.Edit> edits) {
+        BETWEEN_WORDS
+                .splitAsStream(words)
+                .forEach(word -> byWord.computeIfAbsent(word, any -> new LinkedHashSet<>())
+                        .addAll(edits));
+    }
 
-private Set<Edits.Edit> seen(Set<String> reads, String subject) {
- Set<Edits.Edit> found = new LinkedHashSet<>();
- List<Set<Edits.Edit>> broad = new ArrayList<>();
- for (String read : new TreeSet<>(reads)) {
-  starts(read).forEach(start -> found.addAll(at.getOrDefault(start, Set.of())));
-  Set<Edits.Edit> inside = below.getOrDefault(read, Set.of());
-  if (inside.size() > MANY) { broad.add(inside); } else { found.addAll(inside); }
- }
- if (!broad.isEmpty()) {
-  BETWEEN_WORDS.splitAsStream(subject).map(word -> byWord.getOrDefault(word, Set.of())).filter(named -> named.size() <= MANY).flatMap(Set::stream).filter(edit -> broad.stream().anyMatch(inside -> inside.contains(edit))).forEach(found::add);
- }
- if (found.isEmpty()) { broad.forEach(found::addAll); }
- return found;
-}
+    private static List<String> starts(String path) {
+        List<String> starts = new ArrayList<>(List.of(""));
+        for (int i = path.indexOf('/'); i >= 0; i = path.indexOf('/', i + 1)) {
+            starts.add(path.substring(0, i + 1));
+        }
+        return starts;
+    }
 
-/**
- * Gives each difference its causes. Those whose text shows in it come first. A general edit that shows only in other
- * differences is left out.
- *
- * @param reads what was read to declare a subject
- */
-List<Difference> assign(List<Difference> differences, Function<String, Set<String>> reads) {
- if (all.size() < 2) { return differences.stream().map(one -> placed(one, all.stream())).toList(); }
- List<String> texts = differences.stream().map(Causes::changedText).toList();
- Set<Edits.Edit> explained = general.stream().filter(edit -> texts.stream().anyMatch(text -> shows(edit, text))).collect(Collectors.toSet());
- List<Difference> caused = new ArrayList<>();
- for (int i = 0; i < differences.size(); i++) {
-  Difference one = differences.get(i);
-  String text = texts.get(i);
-  Set<Edits.Edit> own = seen(reads.apply(one.subject()), one.subject());
-  general.stream().filter(edit -> !explained.contains(edit) || shows(edit, text)).forEach(own::add);
-  Set<Edits.Edit> likely = !own.isEmpty() ? own : general.isEmpty() ? all : general;
-  caused.add(placed(one, likely.size() > MANY ? likely.stream() : Stream.concat(likely.stream().filter(edit -> shows(edit, text)), likely.stream())));
- }
- return caused;
-}
+    private Set<Edits.Edit> seen(Set<String> reads, String subject) {
+        Set<Edits.Edit> found = new LinkedHashSet<>();
+        List<Set<Edits.Edit>> broad = new ArrayList<>();
+        for (String read : new TreeSet<>(reads)) {
+            starts(read).forEach(start -> found.addAll(at.getOrDefault(start, Set.of())));
+            Set<Edits.Edit> inside = below.getOrDefault(read, Set.of());
+            if (inside.size() > MANY) {
+                broad.add(inside);
+            } else {
+                found.addAll(inside);
+            }
+        }
+        if (!broad.isEmpty()) {
+            BETWEEN_WORDS
+                    .splitAsStream(subject)
+                    .map(word -> byWord.getOrDefault(word, Set.of()))
+                    .filter(named -> named.size() <= MANY)
+                    .flatMap(Set::stream)
+                    .filter(edit -> broad.stream().anyMatch(inside -> inside.contains(edit)))
+                    .forEach(found::add);
+        }
+        if (found.isEmpty()) {
+            broad.forEach(found::addAll);
+        }
+        return found;
+    }
 
-private static Difference placed(Difference one, Stream<Edits.Edit> edits) {
- return DifferenceCopies.placed(one, edits.map(Edits.Edit::place).distinct().toList(), List.of());
-}
+    /**
+     * Gives each difference its causes. Those whose text shows in it come first. A general edit that shows only in other
+     * differences is left out.
+     *
+     * @param reads what was read to declare a subject
+     */
+    List<Difference> assign(List<Difference> differences, Function<String, Set<String>> reads) {
+        if (all.size() < 2) {
+            return differences.stream().map(one -> placed(one, all.stream())).toList();
+        }
+        List<String> texts = differences.stream().map(Causes::changedText).toList();
+        Set<Edits.Edit> explained = general.stream()
+                .filter(edit -> texts.stream().anyMatch(text -> shows(edit, text)))
+                .collect(Collectors.toSet());
+        List<Difference> caused = new ArrayList<>();
+        for (int i = 0; i < differences.size(); i++) {
+            Difference one = differences.get(i);
+            String text = texts.get(i);
+            Set<Edits.Edit> own = seen(reads.apply(one.subject()), one.subject());
+            general.stream()
+                    .filter(edit -> !explained.contains(edit) || shows(edit, text))
+                    .forEach(own::add);
+            Set<Edits.Edit> likely = !own.isEmpty() ? own : general.isEmpty() ? all : general;
+            caused.add(placed(
+                    one,
+                    likely.size() > MANY
+                            ? likely.stream()
+                            : Stream.concat(likely.stream().filter(edit -> shows(edit, text)), likely.stream())));
+        }
+        return caused;
+    }
 
-private static boolean shows(Edits.Edit edit, String text) {
- return edit.traces().stream().anyMatch(trace -> (trace.length() > 2 || (trace.length() == 2 && trace.startsWith("/"))) && text.contains(trace));
-}
+    private static Difference placed(Difference one, Stream<Edits.Edit> edits) {
+        return DifferenceCopies.placed(
+                one, edits.map(Edits.Edit::place).distinct().toList(), List.of());
+    }
 
-private static String changedText(Difference difference) {
- StringBuilder text = new StringBuilder(difference.subject());
- for (Difference.Detail detail : difference.details()) {
-  text.append('\n').append(detail.from()).append('\n').append(detail.to());
-  Objects.requireNonNullElse(detail.diff(), "").lines().filter(line -> line.startsWith("+") || line.startsWith("-")).forEach(line -> text.append('\n').append(line));
- }
- return text.toString();
-}
+    private static boolean shows(Edits.Edit edit, String text) {
+        return edit.traces().stream()
+                .anyMatch(trace ->
+                        (trace.length() > 2 || (trace.length() == 2 && trace.startsWith("/"))) && text.contains(trace));
+    }
+
+    private static String changedText(Difference difference) {
+        StringBuilder text = new StringBuilder(difference.subject());
+        for (Difference.Detail detail : difference.details()) {
+            text.append('\n').append(detail.from()).append('\n').append(detail.to());
+            Objects.requireNonNullElse(detail.diff(), "")
+                    .lines()
+                    .filter(line -> line.startsWith("+") || line.startsWith("-"))
+                    .forEach(line -> text.append('\n').append(line));
+        }
+        return text.toString();
+    }
 }

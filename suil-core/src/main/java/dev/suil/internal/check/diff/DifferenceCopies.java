@@ -1,20 +1,21 @@
 package dev.suil.internal.check.diff;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Set;
 import dev.suil.diff.Difference;
 import java.util.Collection;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Makes modified copies of differences. */
 public final class DifferenceCopies {
 
     private DifferenceCopies() {}
 
-    public static Difference doubted(Difference one, String doubt) { return one.doubt() == null ? withDoubt(one, doubt) : one; }
+    public static Difference doubted(Difference one, String doubt) {
+        return one.doubt() == null ? withDoubt(one, doubt) : one;
+    }
 
-static Difference withDoubt(Difference one, @Nullable String doubt) {
+    static Difference withDoubt(Difference one, @Nullable String doubt) {
         return new Difference(
                 one.kind(),
                 one.module(),
@@ -55,7 +56,7 @@ static Difference withDoubt(Difference one, @Nullable String doubt) {
 
     static List<Difference> caused(List<Difference> differences, List<Edits.Edit> edits) {
         Causes causes = new Causes();
-causes.add(edits);
-return causes.assign(differences, subject -> Set.of());
+        causes.add(edits);
+        return causes.assign(differences, subject -> Set.of());
     }
 }

@@ -1,17 +1,11 @@
 package dev.suil.internal.check.diff;
 
-import dev.suil.internal.resolve.LayerFiles;
-import java.util.LinkedHashSet;
-import org.jspecify.annotations.Nullable;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 import dev.suil.Node;
 import dev.suil.data.Origin;
 import dev.suil.data.Written;
 import dev.suil.diff.Difference;
 import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.resolve.LayeredWorkspace;
-import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.support.text.YamlFiles;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.ModulesFile;
@@ -21,8 +15,7 @@ import dev.suil.internal.workspace.yaml.YamlReader;
 import dev.suil.resource.Bytes;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,125 +23,173 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the places that were edited between two workspaces. Thread-safe. */
 final class Edits {
 
-    
-
     /** The keys that decide which layers, modules and phase a node has. */
-private static final Set<String> STRUCTURE = Set.of("role", "labels", "modules", "hierarchy", "phases");
+    private static final Set<String> STRUCTURE = Set.of("role", "labels", "modules", "hierarchy", "phases");
 
-private final LayeredWorkspace before;
+    private final LayeredWorkspace before;
     private final LayeredWorkspace after;
     private final Map<String, List<Edit>> files = new ConcurrentHashMap<>();
 
     private final Map<String, LayerEdits> layers = new ConcurrentHashMap<>();
-private final Map<String, Set<String>> layersOfNodes = new ConcurrentHashMap<>();
-private final List<Side> sides;
-private @Nullable List<Edit> anywhere;
+    private final Map<String, Set<String>> layersOfNodes = new ConcurrentHashMap<>();
+    private final List<Side> sides;
+    private @Nullable List<Edit> anywhere;
 
-/**
- * @param traces texts by which the edit can be recognised in what it changes
- * @param lines how many lines of the new version it has
- */
-record Edit(Difference.Cause place, List<String> traces, int lines) {
- Edit(Difference.Cause place, List<String> traces) { this(place, traces, 1); }
+    /**
+     * @param traces texts by which the edit can be recognised in what it changes
+     * @param lines how many lines of the new version it has
+     */
+    record Edit(Difference.Cause place, List<String> traces, int lines) {
+        Edit(Difference.Cause place, List<String> traces) {
+            this(place, traces, 1);
+        }
 
- boolean covers(int line) { return line >= place.line() && line - place.line() < lines; }
-}
+        boolean covers(int line) {
+            return line >= place.line() && line - place.line() < lines;
+        }
+    }
 
-Edits(Side before, Side after) {
- this.before = before.workspace();
- this.after = after.workspace();
- this.sides = List.of(before, after);
-}
+    Edits(Side before, Side after) {
+        this.before = before.workspace();
+        this.after = after.workspace();
+        this.sides = List.of(before, after);
+    }
 
-/** The edits that changed a value: at its own place, or else in another layer, or else in the choice of layers. */
-List<Edit> of(ValueEdit edit, Node node) {
- Origin now = edit.after() == null ? null : Objects.requireNonNullElse(edit.key(), edit.after().origin());
- Origin old = edit.before() == null ? null : Objects.requireNonNullElse(edit.key(), edit.before().origin());
- Optional<Difference.Cause> own = at(now, false).or(() -> at(old, true));
- if (own.isPresent()) { return List.of(new Edit(own.get(), edit.traces())); }
- Origin place = Objects.requireNonNull(now == null ? old : now);
- return first(List.of(
-  () -> inLayers(node, change -> change.path().isPrefixOf(edit.path()) || edit.path().isPrefixOf(change.path())),
-  () -> ofStructure(node),
-  // A lookup finds other nodes, or a reference another value.
-  () -> layer(place.file()).changes().isEmpty() ? List.of() : file(place.file()),
-  () -> inLayers(node, change -> true),
-  this::anywhere,
-  () -> List.of(new Edit(new Difference.Cause(place.file(), place.line(), now == null), edit.traces()))));
-}
+    /** The edits that changed a value: at its own place, or else in another layer, or else in the choice of layers. */
+    List<Edit> of(ValueEdit edit, Node node) {
+        Origin now = edit.after() == null
+                ? null
+                : Objects.requireNonNullElse(edit.key(), edit.after().origin());
+        Origin old = edit.before() == null
+                ? null
+                : Objects.requireNonNullElse(edit.key(), edit.before().origin());
+        Optional<Difference.Cause> own = at(now, false).or(() -> at(old, true));
+        if (own.isPresent()) {
+            return List.of(new Edit(own.get(), edit.traces()));
+        }
+        Origin place = Objects.requireNonNull(now == null ? old : now);
+        return first(List.of(
+                () -> inLayers(
+                        node,
+                        change -> change.path().isPrefixOf(edit.path())
+                                || edit.path().isPrefixOf(change.path())),
+                () -> ofStructure(node),
+                // A lookup finds other nodes, or a reference another value.
+                () -> layer(place.file()).changes().isEmpty() ? List.of() : file(place.file()),
+                () -> inLayers(node, change -> true),
+                this::anywhere,
+                () -> List.of(new Edit(new Difference.Cause(place.file(), place.line(), now == null), edit.traces()))));
+    }
 
-private Optional<Difference.Cause> at(@Nullable Origin place, boolean old) {
- return place == null ? Optional.empty() : layer(place.file()).at(place, old);
-}
+    private Optional<Difference.Cause> at(@Nullable Origin place, boolean old) {
+        return place == null ? Optional.empty() : layer(place.file()).at(place, old);
+    }
 
-private static List<Edit> first(List<Supplier<List<Edit>>> searches) {
- return searches.stream().map(Supplier::get).filter(found -> !found.isEmpty()).findFirst().orElse(List.of());
-}
+    private static List<Edit> first(List<Supplier<List<Edit>>> searches) {
+        return searches.stream()
+                .map(Supplier::get)
+                .filter(found -> !found.isEmpty())
+                .findFirst()
+                .orElse(List.of());
+    }
 
-/** The edits that give a node its role, labels, modules and phase. */
-List<Edit> ofNode(Node node) {
- List<Edit> own = file(after.data().nodeFile(node.name()));
- return first(List.of(
-  () -> sides.stream().allMatch(side -> side.systems().containsKey(node.name())) ? List.of() : own,
-  () -> ofStructure(node), () -> inLayers(node, change -> true), this::anywhere));
-}
+    /** The edits that give a node its role, labels, modules and phase. */
+    List<Edit> ofNode(Node node) {
+        List<Edit> own = file(after.data().nodeFile(node.name()));
+        return first(List.of(
+                () -> sides.stream().allMatch(side -> side.systems().containsKey(node.name())) ? List.of() : own,
+                () -> ofStructure(node),
+                () -> inLayers(node, change -> true),
+                this::anywhere));
+    }
 
-/** The edits that give a module to a node, or take it away. */
-List<Edit> ofModule(Node node, String module) {
- List<Edit> named = inLayers(node, change -> isStructure(change) && change.words().contains(module));
- return !named.isEmpty() ? named : node.modules().stream().filter(one -> one.name().equals(module)).findFirst().map(Node.NodeModule::requiredBy).map(by -> ofModule(node, by)).orElseGet(() -> ofNode(node));
-}
+    /** The edits that give a module to a node, or take it away. */
+    List<Edit> ofModule(Node node, String module) {
+        List<Edit> named =
+                inLayers(node, change -> isStructure(change) && change.words().contains(module));
+        return !named.isEmpty()
+                ? named
+                : node.modules().stream()
+                        .filter(one -> one.name().equals(module))
+                        .findFirst()
+                        .map(Node.NodeModule::requiredBy)
+                        .map(by -> ofModule(node, by))
+                        .orElseGet(() -> ofNode(node));
+    }
 
-private List<Edit> ofStructure(Node node) {
- return first(List.of(() -> inLayers(node, Edits::isStructure), () -> file(after.data().revision().files().stored(ModulesFile.FILE))));
-}
+    private List<Edit> ofStructure(Node node) {
+        return first(List.of(
+                () -> inLayers(node, Edits::isStructure),
+                () -> file(after.data().revision().files().stored(ModulesFile.FILE))));
+    }
 
-private static boolean isStructure(LayerEdits.Change change) {
- return change.path().isRoot() || STRUCTURE.contains(change.path().segments().get(0)) || change.place().file().contains("/requires.");
-}
+    private static boolean isStructure(LayerEdits.Change change) {
+        return change.path().isRoot()
+                || STRUCTURE.contains(change.path().segments().get(0))
+                || change.place().file().contains("/requires.");
+    }
 
-private List<Edit> inLayers(Node node, Predicate<LayerEdits.Change> wanted) {
- return layersOfNodes.computeIfAbsent(node.name(), this::editedLayers).stream().flatMap(file -> layer(file).changes().stream()).filter(wanted).map(change -> new Edit(change.place(), change.words())).toList();
-}
+    private List<Edit> inLayers(Node node, Predicate<LayerEdits.Change> wanted) {
+        return layersOfNodes.computeIfAbsent(node.name(), this::editedLayers).stream()
+                .flatMap(file -> layer(file).changes().stream())
+                .filter(wanted)
+                .map(change -> new Edit(change.place(), change.words()))
+                .toList();
+    }
 
-private Set<String> editedLayers(String node) {
- Set<String> all = new LinkedHashSet<>();
- for (Side side : sides) {
-  if (side.systems().containsKey(node)) { all.addAll(side.workspace().filesOf(node, side.systems())); }
- }
- all.removeIf(file -> layer(file).changes().isEmpty());
- return all;
-}
+    private Set<String> editedLayers(String node) {
+        Set<String> all = new LinkedHashSet<>();
+        for (Side side : sides) {
+            if (side.systems().containsKey(node)) {
+                all.addAll(side.workspace().filesOf(node, side.systems()));
+            }
+        }
+        all.removeIf(file -> layer(file).changes().isEmpty());
+        return all;
+    }
 
-/** The edits of all YAML files that either workspace has read to resolve its nodes and load their modules. */
-synchronized List<Edit> anywhere() {
- if (anywhere == null) {
-  anywhere = sides.stream().flatMap(side -> side.read().stream()).filter(path -> YamlFiles.isYaml(path) && !layer(path).changes().isEmpty()).distinct().sorted().flatMap(path -> file(path).stream()).toList();
- }
- return anywhere;
-}
+    /** The edits of all YAML files that either workspace has read to resolve its nodes and load their modules. */
+    synchronized List<Edit> anywhere() {
+        if (anywhere == null) {
+            anywhere = sides.stream()
+                    .flatMap(side -> side.read().stream())
+                    .filter(path ->
+                            YamlFiles.isYaml(path) && !layer(path).changes().isEmpty())
+                    .distinct()
+                    .sorted()
+                    .flatMap(path -> file(path).stream())
+                    .toList();
+        }
+        return anywhere;
+    }
 
-private LayerEdits layer(String path) {
- return layers.computeIfAbsent(path, unused -> Revision.covers(path) && !file(path).isEmpty() ? new LayerEdits(path, written(before, path), written(after, path), file(path)) : new LayerEdits(path, null, null, List.of()));
-}
+    private LayerEdits layer(String path) {
+        return layers.computeIfAbsent(
+                path,
+                unused -> Revision.covers(path) && !file(path).isEmpty()
+                        ? new LayerEdits(path, written(before, path), written(after, path), file(path))
+                        : new LayerEdits(path, null, null, List.of()));
+    }
 
-private static @Nullable Written written(LayeredWorkspace workspace, String path) {
- try {
-  return read(workspace.data().revision().files(), path).map(bytes -> YamlReader.readLayer(bytes.toArray(), path).root()).orElse(null);
- } catch (IOException e) {
-  return null; // resolving has reported it
- }
-}
+    private static @Nullable Written written(LayeredWorkspace workspace, String path) {
+        try {
+            return read(workspace.data().revision().files(), path)
+                    .map(bytes -> YamlReader.readLayer(bytes.toArray(), path).root())
+                    .orElse(null);
+        } catch (IOException e) {
+            return null; // resolving has reported it
+        }
+    }
 
-List<Edit> file(String path) {
+    List<Edit> file(String path) {
         return files.computeIfAbsent(path, unused -> {
             try {
                 return FileEdits.between(
@@ -202,7 +243,6 @@ List<Edit> file(String path) {
                 : file(ModulesFile.FILE);
     }
 
-    
     /** The edits of the file that names the edition. */
     List<Edit> ofEdition() {
         return file(CommonFile.FILE);
@@ -211,10 +251,11 @@ List<Edit> file(String path) {
     private static Set<String> paths(ModuleFolder from, ModuleFolder to, boolean built) throws IOException {
         Set<String> paths = new TreeSet<>(from.code());
         paths.addAll(to.code());
-for (String folder : List.of("files", "templates")) {
- for (ModuleFolder one : List.of(from, to)) {
-  one.names(folder).forEach(name -> paths.add(folder + "/" + name));
- } }
+        for (String folder : List.of("files", "templates")) {
+            for (ModuleFolder one : List.of(from, to)) {
+                one.names(folder).forEach(name -> paths.add(folder + "/" + name));
+            }
+        }
         if (built) { // Nix also reads the trees that are no code for suil
 
             Stream.concat(from.names("").stream(), to.names("").stream())
@@ -232,6 +273,4 @@ for (String folder : List.of("files", "templates")) {
                 .toList();
         return roots.size() == 2 && ValueEdit.isSame(roots.get(0), roots.get(1));
     }
-
-    
 }

@@ -39,7 +39,9 @@ final class FileEdits {
             Run replaced = gone.remove(after);
             edits.add(edit(
                     file,
-                    run.line(), run.lines().size(), false,
+                    run.line(),
+                    run.lines().size(),
+                    false,
                     Stream.concat(
                             run.lines().stream(), replaced == null ? Stream.empty() : replaced.lines().stream())));
         });
@@ -89,7 +91,8 @@ final class FileEdits {
         return new Edits.Edit(
                 new Difference.Cause(file, line, old),
                 Stream.concat(Stream.of(name), parts.map(String::strip).limit(100))
-                        .toList(), count);
+                        .toList(),
+                count);
     }
 
     private static List<String> lines(Optional<Bytes> content) {

@@ -1,7 +1,5 @@
 package dev.suil.internal.check.diff;
 
-import dev.suil.internal.module.ModuleSupport;
-import dev.suil.internal.check.Rendered;
 import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.Run;
@@ -9,7 +7,9 @@ import dev.suil.SuilException;
 import dev.suil.data.Origin;
 import dev.suil.diff.Difference;
 import dev.suil.diff.WorkspaceDiff;
+import dev.suil.internal.check.Rendered;
 import dev.suil.internal.check.SavedFacts;
+import dev.suil.internal.module.ModuleSupport;
 import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.support.problem.ProblemCollector;
 import dev.suil.internal.support.text.Messages;
@@ -59,7 +59,8 @@ public final class FleetComparison {
         this.modules = new ModuleComparison(edits, unseen);
     }
 
-    public static WorkspaceDiff of(LayeredWorkspace before, LayeredWorkspace after, Run run, @Nullable OsFacts os, UnseenInput unseen) {
+    public static WorkspaceDiff of(
+            LayeredWorkspace before, LayeredWorkspace after, Run run, @Nullable OsFacts os, UnseenInput unseen) {
         if (before.data().revision().equals(after.data().revision())) {
             before.data().revision().takenOver().ifPresent(file -> {
                 throw new SuilException(List.of(Problem.of(
@@ -106,7 +107,7 @@ public final class FleetComparison {
         differences.sort(Comparator.comparingInt(FleetComparison::rank)
                 .thenComparing(one -> -one.nodes().size()));
         modules.problems(problems, oldProblems);
-return new WorkspaceDiff(all.size(), differences, problems.list(), oldProblems.list());
+        return new WorkspaceDiff(all.size(), differences, problems.list(), oldProblems.list());
     }
 
     private void join(Difference difference, String node) {
@@ -159,10 +160,11 @@ return new WorkspaceDiff(all.size(), differences, problems.list(), oldProblems.l
         Map<String, ModuleComparison.Input> is = inputs(after, now);
         Set<String> names = new LinkedHashSet<>(is.keySet());
         names.addAll(was.keySet());
-if (!after.isOsAssumed(now.name())) {
-ModuleSupport support = after.support(now);
-modules.report(support.errors(module -> true), now);
-names.removeIf(support::isRefused); }
+        if (!after.isOsAssumed(now.name())) {
+            ModuleSupport support = after.support(now);
+            modules.report(support.errors(module -> true), now);
+            names.removeIf(support::isRefused);
+        }
         AtomicReference<@Nullable SavedFacts> read = new AtomicReference<>();
         Supplier<SavedFacts> facts = () ->
                 Objects.requireNonNull(read.updateAndGet(known -> known == null ? after.facts(now.name()) : known));

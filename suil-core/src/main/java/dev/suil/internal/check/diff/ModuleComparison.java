@@ -1,216 +1,340 @@
 package dev.suil.internal.check.diff;
 
-import java.util.ArrayList;
-import dev.suil.internal.support.data.BareWords;
-import java.util.function.BooleanSupplier;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListMap;
-import dev.suil.internal.support.data.Contents;
-import dev.suil.internal.plan.Declarations;
-import dev.suil.diff.Difference;
-import java.util.function.Function;
-import dev.suil.data.KeyPath;
-import java.util.List;
-import dev.suil.internal.module.LoadedModule;
-import java.util.Map;
-import dev.suil.data.Mapping;
-import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.module.ModuleFolder;
 import dev.suil.Node;
+import dev.suil.SuilException;
+import dev.suil.data.KeyPath;
+import dev.suil.data.Mapping;
+import dev.suil.data.Scalar;
+import dev.suil.data.Value;
+import dev.suil.diff.Difference;
 import dev.suil.internal.check.NodeReads;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
-import dev.suil.problem.Problem;
-import dev.suil.internal.support.problem.ProblemCollector;
-import dev.suil.internal.module.template.RecordedReads;
 import dev.suil.internal.check.Rendered;
 import dev.suil.internal.check.SavedFacts;
-import dev.suil.data.Scalar;
+import dev.suil.internal.module.LoadedModule;
+import dev.suil.internal.module.ModuleFolder;
+import dev.suil.internal.module.template.RecordedReads;
+import dev.suil.internal.plan.Declarations;
+import dev.suil.internal.support.data.BareWords;
+import dev.suil.internal.support.data.Contents;
+import dev.suil.internal.support.problem.ProblemCollector;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.problem.Problem;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
-import dev.suil.SuilException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import dev.suil.data.Value;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** Compares one module on one node. Nodes share the work if all that it read is equal. Thread-safe. */
 final class ModuleComparison {
-/** How many results are kept for other nodes. */
-private static final int KEPT = 256;
+    /** How many results are kept for other nodes. */
+    private static final int KEPT = 256;
 
-private final Edits edits;
-private final UnseenInput unseen;
-private final Map<List<ModuleCode>, List<Edits.Edit>> code = new ConcurrentHashMap<>();
-private final Map<List<Object>, Shared<Outcome>> outcomes = new ConcurrentHashMap<>();
-private final Map<List<Object>, Shared<Rendered>> renderings = new ConcurrentHashMap<>();
-private final Map<String, List<Problem>> problems = new ConcurrentSkipListMap<>();
-private final Map<String, List<Problem>> oldProblems = new ConcurrentSkipListMap<>();
-private @Nullable List<Edits.Edit> elsewhere;
+    private final Edits edits;
+    private final UnseenInput unseen;
+    private final Map<List<ModuleCode>, List<Edits.Edit>> code = new ConcurrentHashMap<>();
+    private final Map<List<Object>, Shared<Outcome>> outcomes = new ConcurrentHashMap<>();
+    private final Map<List<Object>, Shared<Rendered>> renderings = new ConcurrentHashMap<>();
+    private final Map<String, List<Problem>> problems = new ConcurrentSkipListMap<>();
+    private final Map<String, List<Problem>> oldProblems = new ConcurrentSkipListMap<>();
+    private @Nullable List<Edits.Edit> elsewhere;
 
-/** A module with its input, in one of the workspaces. */
-record Input(ModuleCode code, Node node, Mapping configuration) {
- Rendered render(SavedFacts facts) { return code.render(configuration, node, facts); }
+    /** A module with its input, in one of the workspaces. */
+    record Input(ModuleCode code, Node node, Mapping configuration) {
+        Rendered render(SavedFacts facts) {
+            return code.render(configuration, node, facts);
+        }
 
- /** All that every declaration reads. The text has the order of the keys. */
- List<Object> key() { return List.of(code, configuration, configuration.toString(), words(configuration).toList(), node.osValues()); }
+        /** All that every declaration reads. The text has the order of the keys. */
+        List<Object> key() {
+            return List.of(
+                    code,
+                    configuration,
+                    configuration.toString(),
+                    words(configuration).toList(),
+                    node.osValues());
+        }
 
- /** For each value, its truth if it is a word without quotes. */
- private static Stream<Optional<Boolean>> words(Value value) {
-  return Contents.leaves(value).map(leaf -> Optional.ofNullable(leaf instanceof Scalar word ? BareWords.truth(word.text()) : null));
- }
-}
+        /** For each value, its truth if it is a word without quotes. */
+        private static Stream<Optional<Boolean>> words(Value value) {
+            return Contents.leaves(value)
+                    .map(leaf ->
+                            Optional.ofNullable(leaf instanceof Scalar word ? BareWords.truth(word.text()) : null));
+        }
+    }
 
-/** The last result for a key, with what it read of its node. */
-private record Shared<T>(T result, NodeReads reads, String values) {}
+    /** The last result for a key, with what it read of its node. */
+    private record Shared<T>(T result, NodeReads reads, String values) {}
 
-/**
- * @param doubt why there can be more differences; null if there cannot
- */
-private record Outcome(List<Difference> differences, @Nullable String doubt, Rendered before, Rendered after, Traces traces) {
- boolean reads(String variable) { return before.reads(variable) || after.reads(variable); }
-}
+    /**
+     * @param doubt why there can be more differences; null if there cannot
+     */
+    private record Outcome(
+            List<Difference> differences, @Nullable String doubt, Rendered before, Rendered after, Traces traces) {
+        boolean reads(String variable) {
+            return before.reads(variable) || after.reads(variable);
+        }
+    }
 
-ModuleComparison(Edits edits, UnseenInput unseen) { this.edits = edits; this.unseen = unseen; }
+    ModuleComparison(Edits edits, UnseenInput unseen) {
+        this.edits = edits;
+        this.unseen = unseen;
+    }
 
-/**
- * @param before null if the node did not have the module
- * @param after null if it no longer has it
- * @param fleetChanged whether the data of any node differs
- */
-List<Difference> of(String module, @Nullable Input before, @Nullable Input after, Supplier<SavedFacts> facts, boolean osAssumed, BooleanSupplier fleetChanged) {
- Input any = Objects.requireNonNull(after == null ? before : after);
- boolean linked = unseen.isLinked(module);
- List<ValueEdit> values = List.of();
- List<Edits.Edit> general = new ArrayList<>();
- boolean moved = false;
- if (before == null || after == null) {
-  general.addAll(edits.ofModule(any.node(), module));
- } else {
-  values = ValueEdit.between(KeyPath.of(module), before.configuration(), after.configuration());
-  general.addAll(code.computeIfAbsent(List.of(before.code(), after.code()), both -> edits.ofCode(both.get(0), both.get(1))));
-  if (before.code().edition() != after.code().edition()) { general.addAll(edits.ofEdition()); }
-  if (general.isEmpty() && (linked || after.code().isBuilt())) { general.addAll(elsewhere()); }
-  if (general.isEmpty() && values.isEmpty() && after.code().isBuilt() && fleetChanged.getAsBoolean()) { general.addAll(edits.anywhere()); }
-  moved = !before.node().role().equals(after.node().role()) || !before.node().labels().equals(after.node().labels());
-  // Compiled code, also the type of another module, can differ without a sign in this folder.
-  if (general.isEmpty() && values.isEmpty() && !moved && !after.code().isCompiled() && !after.code().isBuilt()) { return List.of(); }
- }
- if (after != null && after.code().broken()) { return List.of(); }
- Outcome outcome = outcome(module, before, after, facts.get());
- report(outcome.after().problems(), any.node(), problems);
- report(outcome.before().problems(), any.node(), oldProblems);
- moved &= outcome.reads("node") || outcome.doubt() != null;
+    /**
+     * @param before null if the node did not have the module
+     * @param after null if it no longer has it
+     * @param fleetChanged whether the data of any node differs
+     */
+    List<Difference> of(
+            String module,
+            @Nullable Input before,
+            @Nullable Input after,
+            Supplier<SavedFacts> facts,
+            boolean osAssumed,
+            BooleanSupplier fleetChanged) {
+        Input any = Objects.requireNonNull(after == null ? before : after);
+        boolean linked = unseen.isLinked(module);
+        List<ValueEdit> values = List.of();
+        List<Edits.Edit> general = new ArrayList<>();
+        boolean moved = false;
+        if (before == null || after == null) {
+            general.addAll(edits.ofModule(any.node(), module));
+        } else {
+            values = ValueEdit.between(KeyPath.of(module), before.configuration(), after.configuration());
+            general.addAll(code.computeIfAbsent(
+                    List.of(before.code(), after.code()), both -> edits.ofCode(both.get(0), both.get(1))));
+            if (before.code().edition() != after.code().edition()) {
+                general.addAll(edits.ofEdition());
+            }
+            if (general.isEmpty() && (linked || after.code().isBuilt())) {
+                general.addAll(elsewhere());
+            }
+            if (general.isEmpty() && values.isEmpty() && after.code().isBuilt() && fleetChanged.getAsBoolean()) {
+                general.addAll(edits.anywhere());
+            }
+            moved = !before.node().role().equals(after.node().role())
+                    || !before.node().labels().equals(after.node().labels());
+            // Compiled code, also the type of another module, can differ without a sign in this folder.
+            if (general.isEmpty()
+                    && values.isEmpty()
+                    && !moved
+                    && !after.code().isCompiled()
+                    && !after.code().isBuilt()) {
+                return List.of();
+            }
+        }
+        if (after != null && after.code().broken()) {
+            return List.of();
+        }
+        Outcome outcome = outcome(module, before, after, facts.get());
+        report(outcome.after().problems(), any.node(), problems);
+        report(outcome.before().problems(), any.node(), oldProblems);
+        moved &= outcome.reads("node") || outcome.doubt() != null;
 
- List<Difference> found = new ArrayList<>(outcome.differences());
- String secret = Messages.text("ModuleComparison.secret");
- if (general.isEmpty() && !moved && !values.isEmpty() && values.stream().allMatch(ValueEdit::isOfSecrets)) {
-  found.replaceAll(one -> DifferenceCopies.withDoubt(one, secret));
- }
- String doubt = outcome.doubt();
- if (doubt == null && linked && (!general.isEmpty() || any.code().loaded() == null)) { doubt = Messages.text("ModuleComparison.linked"); }
- // If only the OS is in doubt, the resources already show what the values do.
- boolean showsValues = doubt != null || found.isEmpty();
- if (doubt == null && osAssumed && (outcome.reads("os") || isForOtherSystems(before, after))) {
-  doubt = Messages.text("Side.osUnknown");
- } else if (doubt == null && found.isEmpty() && any.code().loaded() != null && values.stream().anyMatch(ValueEdit::isOfSecrets)) {
-  doubt = secret;
- }
- Difference.Kind kind = before == null ? Difference.Kind.ADDED : after == null ? Difference.Kind.REMOVED : Difference.Kind.CHANGED;
- boolean inputDiffers = kind != Difference.Kind.CHANGED || !general.isEmpty() || !values.isEmpty() || moved || (any.code().isBuilt() && fleetChanged.getAsBoolean());
- if (doubt != null && inputDiffers && outcome.after().problems().isEmpty()) {
-  found.add(new Difference(kind, module, "module " + module, showsValues ? values.stream().flatMap(ValueEdit::details).toList() : List.of(), List.of(), doubt, null, List.of(), List.of()));
- }
- if (found.isEmpty()) { return found; }
- Causes causes = causes(any, general, values);
- if (moved) { causes.add("node/", edits.ofNode(any.node())); }
- return causes.assign(found, subject -> subject.equals("module " + module) ? Set.of("") : outcome.traces().reads(subject));
-}
+        List<Difference> found = new ArrayList<>(outcome.differences());
+        String secret = Messages.text("ModuleComparison.secret");
+        if (general.isEmpty() && !moved && !values.isEmpty() && values.stream().allMatch(ValueEdit::isOfSecrets)) {
+            found.replaceAll(one -> DifferenceCopies.withDoubt(one, secret));
+        }
+        String doubt = outcome.doubt();
+        if (doubt == null && linked && (!general.isEmpty() || any.code().loaded() == null)) {
+            doubt = Messages.text("ModuleComparison.linked");
+        }
+        // If only the OS is in doubt, the resources already show what the values do.
+        boolean showsValues = doubt != null || found.isEmpty();
+        if (doubt == null && osAssumed && (outcome.reads("os") || isForOtherSystems(before, after))) {
+            doubt = Messages.text("Side.osUnknown");
+        } else if (doubt == null
+                && found.isEmpty()
+                && any.code().loaded() != null
+                && values.stream().anyMatch(ValueEdit::isOfSecrets)) {
+            doubt = secret;
+        }
+        Difference.Kind kind = before == null
+                ? Difference.Kind.ADDED
+                : after == null ? Difference.Kind.REMOVED : Difference.Kind.CHANGED;
+        boolean inputDiffers = kind != Difference.Kind.CHANGED
+                || !general.isEmpty()
+                || !values.isEmpty()
+                || moved
+                || (any.code().isBuilt() && fleetChanged.getAsBoolean());
+        if (doubt != null && inputDiffers && outcome.after().problems().isEmpty()) {
+            found.add(new Difference(
+                    kind,
+                    module,
+                    "module " + module,
+                    showsValues ? values.stream().flatMap(ValueEdit::details).toList() : List.of(),
+                    List.of(),
+                    doubt,
+                    null,
+                    List.of(),
+                    List.of()));
+        }
+        if (found.isEmpty()) {
+            return found;
+        }
+        Causes causes = causes(any, general, values);
+        if (moved) {
+            causes.add("node/", edits.ofNode(any.node()));
+        }
+        return causes.assign(
+                found,
+                subject -> subject.equals("module " + module)
+                        ? Set.of("")
+                        : outcome.traces().reads(subject));
+    }
 
-private Causes causes(Input input, List<Edits.Edit> ofFiles, List<ValueEdit> values) {
- Causes causes = new Causes();
- ModuleFolder folder = input.code().folder();
- String home = folder == null ? "" : folder.shown();
- for (Edits.Edit edit : ofFiles) {
-  String file = edit.place().file();
-  if (file.startsWith(home + "/files/") || file.startsWith(home + "/templates/")) { causes.add(file.substring(home.length()) + "/", List.of(edit)); } else { causes.add(List.of(edit)); }
- }
- for (ValueEdit value : values) {
-  List<Edits.Edit> own = edits.of(value, input.node());
-  value.reads().stream().distinct().forEach(path -> causes.add(path, own));
-causes.name(value.names(input.configuration()), own);
- }
- return causes;
-}
+    private Causes causes(Input input, List<Edits.Edit> ofFiles, List<ValueEdit> values) {
+        Causes causes = new Causes();
+        ModuleFolder folder = input.code().folder();
+        String home = folder == null ? "" : folder.shown();
+        for (Edits.Edit edit : ofFiles) {
+            String file = edit.place().file();
+            if (file.startsWith(home + "/files/") || file.startsWith(home + "/templates/")) {
+                causes.add(file.substring(home.length()) + "/", List.of(edit));
+            } else {
+                causes.add(List.of(edit));
+            }
+        }
+        for (ValueEdit value : values) {
+            List<Edits.Edit> own = edits.of(value, input.node());
+            value.reads().stream().distinct().forEach(path -> causes.add(path, own));
+            causes.name(value.names(input.configuration()), own);
+        }
+        return causes;
+    }
 
-private static boolean isForOtherSystems(@Nullable Input before, @Nullable Input after) {
- LoadedModule old = before == null ? null : before.code().loaded();
- LoadedModule now = after == null ? null : after.code().loaded();
- try { return old != null && now != null && !old.supports().equals(now.supports()); } catch (SuilException e) { return true; }
-}
+    private static boolean isForOtherSystems(@Nullable Input before, @Nullable Input after) {
+        LoadedModule old = before == null ? null : before.code().loaded();
+        LoadedModule now = after == null ? null : after.code().loaded();
+        try {
+            return old != null && now != null && !old.supports().equals(now.supports());
+        } catch (SuilException e) {
+            return true;
+        }
+    }
 
-private synchronized List<Edits.Edit> elsewhere() {
- if (elsewhere == null) { elsewhere = unseen.changed().get().stream().map(file -> FileEdits.whole(file, false)).toList(); }
- return elsewhere;
-}
+    private synchronized List<Edits.Edit> elsewhere() {
+        if (elsewhere == null) {
+            elsewhere = unseen.changed().get().stream()
+                    .map(file -> FileEdits.whole(file, false))
+                    .toList();
+        }
+        return elsewhere;
+    }
 
-/** Adds errors of the new workspace. */
-void report(List<Problem> found, Node node) { report(found, node, problems); }
+    /** Adds errors of the new workspace. */
+    void report(List<Problem> found, Node node) {
+        report(found, node, problems);
+    }
 
-private static void report(List<Problem> found, Node node, Map<String, List<Problem>> to) {
- found.forEach(problem -> to.computeIfAbsent(node.name(), any -> new ArrayList<>()).add(problem.withNode(node.name())));
-}
+    private static void report(List<Problem> found, Node node, Map<String, List<Problem>> to) {
+        found.forEach(problem ->
+                to.computeIfAbsent(node.name(), any -> new ArrayList<>()).add(problem.withNode(node.name())));
+    }
 
-/** Passes on the errors of both workspaces, in the order of the nodes. */
-void problems(ProblemCollector now, ProblemCollector old) {
- problems.values().forEach(now::addAll);
- oldProblems.values().forEach(old::addAll);
-}
+    /** Passes on the errors of both workspaces, in the order of the nodes. */
+    void problems(ProblemCollector now, ProblemCollector old) {
+        problems.values().forEach(now::addAll);
+        oldProblems.values().forEach(old::addAll);
+    }
 
-/** What a module declares, for a removal that needs to know the whole node. */
-Rendered rendered(String module, Input input, SavedFacts facts) {
- return shared(renderings, input.key(), reads -> reads.values(input.node(), module, facts), () -> input.render(facts), NodeReads::of);
-}
+    /** What a module declares, for a removal that needs to know the whole node. */
+    Rendered rendered(String module, Input input, SavedFacts facts) {
+        return shared(
+                renderings,
+                input.key(),
+                reads -> reads.values(input.node(), module, facts),
+                () -> input.render(facts),
+                NodeReads::of);
+    }
 
-/** @param readBy returns null for a result that must not be shared */
-private static <T> T shared(Map<List<Object>, Shared<T>> known, List<Object> key, Function<NodeReads, String> values, Supplier<T> compute, Function<T, @Nullable NodeReads> readBy) {
- Shared<T> last = known.get(key);
- if (last != null) {
-  String own = values.apply(last.reads());
-  Shared<T> same = own.equals(last.values()) ? last : known.get(List.of(key, last.reads(), own));
-  if (same != null) { return same.result(); }
- }
- T result = compute.get();
- NodeReads reads = readBy.apply(result);
- if (reads != null) {
-  if (known.size() >= KEPT) { known.clear(); }
-  known.put(key, new Shared<>(result, reads, values.apply(reads)));
-  if (last != null) { known.put(List.of(key, last.reads(), last.values()), last); }
- }
- return result;
-}
+    /** @param readBy returns null for a result that must not be shared */
+    private static <T> T shared(
+            Map<List<Object>, Shared<T>> known,
+            List<Object> key,
+            Function<NodeReads, String> values,
+            Supplier<T> compute,
+            Function<T, @Nullable NodeReads> readBy) {
+        Shared<T> last = known.get(key);
+        if (last != null) {
+            String own = values.apply(last.reads());
+            Shared<T> same = own.equals(last.values()) ? last : known.get(List.of(key, last.reads(), own));
+            if (same != null) {
+                return same.result();
+            }
+        }
+        T result = compute.get();
+        NodeReads reads = readBy.apply(result);
+        if (reads != null) {
+            if (known.size() >= KEPT) {
+                known.clear();
+            }
+            known.put(key, new Shared<>(result, reads, values.apply(reads)));
+            if (last != null) {
+                known.put(List.of(key, last.reads(), last.values()), last);
+            }
+        }
+        return result;
+    }
 
-private Outcome outcome(String module, @Nullable Input before, @Nullable Input after, SavedFacts facts) {
- return shared(outcomes, List.of(before == null ? "" : before.key(), after == null ? "" : after.key()),
-  reads -> (before == null ? "" : reads.values(before.node(), module, facts)) + (after == null ? "" : reads.values(after.node(), module, facts)),
-  () -> compare(module, before, after, facts),
-  // A problem names its node and the places of its values.
-  one -> one.before().problems().isEmpty() && one.after().problems().isEmpty() ? NodeReads.of(one.before(), one.after()) : null);
-}
+    private Outcome outcome(String module, @Nullable Input before, @Nullable Input after, SavedFacts facts) {
+        return shared(
+                outcomes,
+                List.of(before == null ? "" : before.key(), after == null ? "" : after.key()),
+                reads -> (before == null ? "" : reads.values(before.node(), module, facts))
+                        + (after == null ? "" : reads.values(after.node(), module, facts)),
+                () -> compare(module, before, after, facts),
+                // A problem names its node and the places of its values.
+                one -> one.before().problems().isEmpty()
+                                && one.after().problems().isEmpty()
+                        ? NodeReads.of(one.before(), one.after())
+                        : null);
+    }
 
-private static Outcome compare(String module, @Nullable Input old, @Nullable Input now, SavedFacts facts) {
- Input any = Objects.requireNonNull(now == null ? old : now);
- Rendered before = old == null ? Rendered.NOTHING : old.render(facts);
- Rendered after = now == null ? Rendered.NOTHING : now.render(facts);
- Traces traces = new Traces(before, after);
- boolean wasBroken = !before.problems().isEmpty() || (old != null && old.code().broken());
- // Equal expressions have equal values only in the same language.
- boolean otherLanguage = old != null && now != null && (old.code().edition() != now.code().edition() || before.reads().all().contains(RecordedReads.JINJA) != after.reads().all().contains(RecordedReads.JINJA));
- String doubt = null;
- if (wasBroken) { doubt = Messages.text("ModuleComparison.wasBroken");
- } else if (any.code().isBuilt()) { doubt = Messages.text("ModuleComparison.built");
- } else if (traces.usesOtherQuestions()) { doubt = Messages.text("ModuleComparison.otherQuestions");
- } else if (otherLanguage || before.reads().isIncomplete() || after.reads().isIncomplete()) { doubt = after.unknown() != null ? after.unknown() : before.unknown(); }
- Declarations from = before.declarations();
- Declarations to = after.declarations();
- return new Outcome(wasBroken || from == null || to == null ? List.of() : traces.judge(module, new ResourceComparison(module, Side.context(any.node())).of(from, to)), doubt, before, after, traces);
-}
+    private static Outcome compare(String module, @Nullable Input old, @Nullable Input now, SavedFacts facts) {
+        Input any = Objects.requireNonNull(now == null ? old : now);
+        Rendered before = old == null ? Rendered.NOTHING : old.render(facts);
+        Rendered after = now == null ? Rendered.NOTHING : now.render(facts);
+        Traces traces = new Traces(before, after);
+        boolean wasBroken =
+                !before.problems().isEmpty() || (old != null && old.code().broken());
+        // Equal expressions have equal values only in the same language.
+        boolean otherLanguage = old != null
+                && now != null
+                && (old.code().edition() != now.code().edition()
+                        || before.reads().all().contains(RecordedReads.JINJA)
+                                != after.reads().all().contains(RecordedReads.JINJA));
+        String doubt = null;
+        if (wasBroken) {
+            doubt = Messages.text("ModuleComparison.wasBroken");
+        } else if (any.code().isBuilt()) {
+            doubt = Messages.text("ModuleComparison.built");
+        } else if (traces.usesOtherQuestions()) {
+            doubt = Messages.text("ModuleComparison.otherQuestions");
+        } else if (otherLanguage
+                || before.reads().isIncomplete()
+                || after.reads().isIncomplete()) {
+            doubt = after.unknown() != null ? after.unknown() : before.unknown();
+        }
+        Declarations from = before.declarations();
+        Declarations to = after.declarations();
+        return new Outcome(
+                wasBroken || from == null || to == null
+                        ? List.of()
+                        : traces.judge(module, new ResourceComparison(module, Side.context(any.node())).of(from, to)),
+                doubt,
+                before,
+                after,
+                traces);
+    }
 }

@@ -1,6 +1,5 @@
 package dev.suil.internal.check.diff;
 
-import dev.suil.internal.check.Rendered;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.OsFacts;
@@ -10,13 +9,12 @@ import dev.suil.data.Entries;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.diff.NodeResources;
+import dev.suil.internal.check.Rendered;
 import dev.suil.internal.check.SavedFacts;
-import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleSupport;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.HostFacts;
 import dev.suil.problem.Problem;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.NodeContext;
@@ -42,7 +40,7 @@ public final class Side {
 
     private final LayeredWorkspace workspace;
     private final Directory directory;
-private final List<String> read;
+    private final List<String> read;
     private final Set<String> assumed = new HashSet<>();
     private final Map<String, OsFacts> systems = new HashMap<>();
     private final Map<String, ModuleCode> modules = new ConcurrentHashMap<>();
@@ -67,7 +65,7 @@ private final List<String> read;
         directory = workspace.resolveLeniently(run, systems);
         problems.addAll(directory.problems());
         problems.addAll(load(directory.nodes()));
-read = List.copyOf(workspace.data().revision().paths());
+        read = List.copyOf(workspace.data().revision().paths());
     }
 
     private List<Problem> load(List<Node> nodes) {
@@ -122,13 +120,23 @@ read = List.copyOf(workspace.data().revision().paths());
         Map<String, ModuleCode> own = new LinkedHashMap<>();
         node.modules().forEach(module -> own.put(module.name(), Objects.requireNonNull(modules.get(module.code()))));
         own.keySet().removeIf(support(node)::isLeftOut);
-return own; }
+        return own;
+    }
 
-ModuleSupport support(Node node) {
-return ModuleSupport.of(node, node.os(), node.modules().stream().flatMap(module -> Stream.ofNullable(Objects.requireNonNull(modules.get(module.code())).loaded())).toList()); }
+    ModuleSupport support(Node node) {
+        return ModuleSupport.of(
+                node,
+                node.os(),
+                node.modules().stream()
+                        .flatMap(module -> Stream.ofNullable(Objects.requireNonNull(modules.get(module.code()))
+                                .loaded()))
+                        .toList());
+    }
 
-/** The paths that were read to resolve the nodes and to load their modules. */
-List<String> read() { return read; }
+    /** The paths that were read to resolve the nodes and to load their modules. */
+    List<String> read() {
+        return read;
+    }
 
     SavedFacts facts(String node) {
         return SavedFacts.read(workspace.withFactsOf(node), node);

@@ -1,143 +1,233 @@
 package dev.suil.internal.check.diff;
 
-import java.util.Objects;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import dev.suil.internal.plan.Declarations;
 import dev.suil.diff.Difference;
-import java.util.function.Function;
+import dev.suil.internal.check.Rendered;
+import dev.suil.internal.module.OfflineHost;
+import dev.suil.internal.module.template.Unknown;
+import dev.suil.internal.plan.Declarations;
+import dev.suil.internal.support.text.Messages;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.module.OfflineHost;
-import dev.suil.internal.check.Rendered;
+import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 import java.util.TreeSet;
-import dev.suil.internal.module.template.Unknown;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** How each subject of a diff was declared in two revisions: what it read, and what is unknown about it. */
 final class Traces {
-private final Rendered before;
-private final Rendered after;
-private final Map<String, List<OfflineHost.Trace>> old;
-private final Map<String, List<OfflineHost.Trace>> now;
-private final Set<String> all = new HashSet<>();
+    private final Rendered before;
+    private final Rendered after;
+    private final Map<String, List<OfflineHost.Trace>> old;
+    private final Map<String, List<OfflineHost.Trace>> now;
+    private final Set<String> all = new HashSet<>();
 
-/** The reads of the facts that the two revisions ask in different ways. */
-private final List<String> reasked = new ArrayList<>();
+    /** The reads of the facts that the two revisions ask in different ways. */
+    private final List<String> reasked = new ArrayList<>();
 
-/** The types of which only one revision has a resource with some unknown name. It can be any other of that type. */
-private final Set<String> renamed = new HashSet<>();
+    /** The types of which only one revision has a resource with some unknown name. It can be any other of that type. */
+    private final Set<String> renamed = new HashSet<>();
 
-Traces(Rendered before, Rendered after) {
- this.before = before;
- this.after = after;
- this.old = bySubject(before);
- this.now = bySubject(after);
- all.addAll(before.reads().all());
- all.addAll(after.reads().all());
- after.reads().questions().forEach((name, question) -> {
-  if (!question.equals(before.reads().questions().getOrDefault(name, question))) { reasked.add("facts/" + name + "/"); }
- });
- Stream.of(old, now).forEach(side -> side.forEach((subject, traces) -> {
-  if (!(old.containsKey(subject) && now.containsKey(subject)) && traces.stream().anyMatch(trace -> !trace.named())) { renamed.add(type(subject, old.containsKey(subject))); }
- }));
-}
+    Traces(Rendered before, Rendered after) {
+        this.before = before;
+        this.after = after;
+        this.old = bySubject(before);
+        this.now = bySubject(after);
+        all.addAll(before.reads().all());
+        all.addAll(after.reads().all());
+        after.reads().questions().forEach((name, question) -> {
+            if (!question.equals(before.reads().questions().getOrDefault(name, question))) {
+                reasked.add("facts/" + name + "/");
+            }
+        });
+        Stream.of(old, now)
+                .forEach(side -> side.forEach((subject, traces) -> {
+                    if (!(old.containsKey(subject) && now.containsKey(subject))
+                            && traces.stream().anyMatch(trace -> !trace.named())) {
+                        renamed.add(type(subject, old.containsKey(subject)));
+                    }
+                }));
+    }
 
-private static String type(String subject, boolean old) { return subject.substring(0, subject.indexOf(' ') + 1) + old; }
+    private static String type(String subject, boolean old) {
+        return subject.substring(0, subject.indexOf(' ') + 1) + old;
+    }
 
-private static Map<String, List<OfflineHost.Trace>> bySubject(Rendered rendered) {
- Map<String, List<OfflineHost.Trace>> traces = new LinkedHashMap<>();
- for (OfflineHost.Trace trace : rendered.host().traces()) {
-  Set<String> subjects = trace.handler() != null ? Set.of("handler " + trace.handler()) : ResourceComparison.byName(new Declarations(trace.resources(), Map.of())).keySet();
-  subjects.forEach(subject -> traces.computeIfAbsent(subject, any -> new ArrayList<>()).add(trace));
- }
- return traces;
-}
+    private static Map<String, List<OfflineHost.Trace>> bySubject(Rendered rendered) {
+        Map<String, List<OfflineHost.Trace>> traces = new LinkedHashMap<>();
+        for (OfflineHost.Trace trace : rendered.host().traces()) {
+            Set<String> subjects = trace.handler() != null
+                    ? Set.of("handler " + trace.handler())
+                    : ResourceComparison.byName(new Declarations(trace.resources(), Map.of()))
+                            .keySet();
+            subjects.forEach(subject ->
+                    traces.computeIfAbsent(subject, any -> new ArrayList<>()).add(trace));
+        }
+        return traces;
+    }
 
-private Stream<OfflineHost.Trace> of(String subject) { return Stream.of(old, now).flatMap(side -> side.getOrDefault(subject, List.of()).stream()); }
+    private Stream<OfflineHost.Trace> of(String subject) {
+        return Stream.of(old, now).flatMap(side -> side.getOrDefault(subject, List.of()).stream());
+    }
 
-/** What was read to declare {@code subject}; for the module as a whole, everything. */
-Set<String> reads(String subject) {
- return old.containsKey(subject) || now.containsKey(subject) ? of(subject).flatMap(trace -> trace.reads().stream()).collect(Collectors.toSet()) : all;
-}
+    /** What was read to declare {@code subject}; for the module as a whole, everything. */
+    Set<String> reads(String subject) {
+        return old.containsKey(subject) || now.containsKey(subject)
+                ? of(subject).flatMap(trace -> trace.reads().stream()).collect(Collectors.toSet())
+                : all;
+    }
 
-/** Whether something was declared with an answer to another question. */
-boolean usesOtherQuestions() { return isReasked(all); }
+    /** Whether something was declared with an answer to another question. */
+    boolean usesOtherQuestions() {
+        return isReasked(all);
+    }
 
-private boolean isReasked(Set<String> reads) {
- return reasked.stream().anyMatch(fact -> reads.contains("facts/") || reads.stream().anyMatch(read -> read.startsWith(fact)));
-}
+    private boolean isReasked(Set<String> reads) {
+        return reasked.stream()
+                .anyMatch(fact -> reads.contains("facts/") || reads.stream().anyMatch(read -> read.startsWith(fact)));
+    }
 
-/** Marks the differences that an unknown decides, and adds those that only the unknowns have. */
-List<Difference> judge(String module, List<Difference> differences) {
- if (!before.reads().metUnknown() && !after.reads().metUnknown() && reasked.isEmpty()) { return differences; }
- List<Difference> judged = new ArrayList<>();
- Set<String> unchanged = new LinkedHashSet<>(now.keySet());
- unchanged.retainAll(old.keySet());
- for (Difference one : differences) {
-  String subject = one.subject();
-  boolean first = unchanged.remove(subject);
-// An unknown name is already in the subject.
-List<Difference.Detail> own = one.details().stream().filter(detail -> detail.from() != null || !subject.equals(detail.what() + " " + detail.to())).toList();
-  if (own.isEmpty() && !one.details().isEmpty() && !judged.isEmpty() && judged.get(judged.size() - 1).subject().equals(subject)) { continue; }
-Difference full = DifferenceCopies.withDetails(one, Stream.concat(own.stream(), first ? detail(subject, "when", OfflineHost.Trace::guard) : Stream.empty()).toList());
-  add(judged, !isCertain(one) ? DifferenceCopies.doubted(full, reason(subject)) : isReasked(reads(subject)) ? DifferenceCopies.doubted(full, Messages.text("ModuleComparison.otherQuestions")) : unknownFields(subject).isEmpty() ? full : DifferenceCopies.withDoubt(full, null));
- }
- for (String subject : unchanged) {
-  List<Difference.Detail> details = Stream.concat(detail(subject, "when", OfflineHost.Trace::guard), unknownFields(subject).stream().flatMap(field -> detail(subject, field, trace -> trace.fields().getOrDefault(field, "")))).toList();
-  if (!details.isEmpty()) { judged.add(new Difference(Difference.Kind.CHANGED, module, subject, details, List.of(), reason(subject), null, List.of(), List.of())); }
- }
- return judged;
-}
+    /** Marks the differences that an unknown decides, and adds those that only the unknowns have. */
+    List<Difference> judge(String module, List<Difference> differences) {
+        if (!before.reads().metUnknown() && !after.reads().metUnknown() && reasked.isEmpty()) {
+            return differences;
+        }
+        List<Difference> judged = new ArrayList<>();
+        Set<String> unchanged = new LinkedHashSet<>(now.keySet());
+        unchanged.retainAll(old.keySet());
+        for (Difference one : differences) {
+            String subject = one.subject();
+            boolean first = unchanged.remove(subject);
+            // An unknown name is already in the subject.
+            List<Difference.Detail> own = one.details().stream()
+                    .filter(detail -> detail.from() != null || !subject.equals(detail.what() + " " + detail.to()))
+                    .toList();
+            if (own.isEmpty()
+                    && !one.details().isEmpty()
+                    && !judged.isEmpty()
+                    && judged.get(judged.size() - 1).subject().equals(subject)) {
+                continue;
+            }
+            Difference full = DifferenceCopies.withDetails(
+                    one,
+                    Stream.concat(
+                                    own.stream(),
+                                    first ? detail(subject, "when", OfflineHost.Trace::guard) : Stream.empty())
+                            .toList());
+            add(
+                    judged,
+                    !isCertain(one)
+                            ? DifferenceCopies.doubted(full, reason(subject))
+                            : isReasked(reads(subject))
+                                    ? DifferenceCopies.doubted(full, Messages.text("ModuleComparison.otherQuestions"))
+                                    : unknownFields(subject).isEmpty() ? full : DifferenceCopies.withDoubt(full, null));
+        }
+        for (String subject : unchanged) {
+            List<Difference.Detail> details = Stream.concat(
+                            detail(subject, "when", OfflineHost.Trace::guard),
+                            unknownFields(subject).stream()
+                                    .flatMap(field -> detail(
+                                            subject,
+                                            field,
+                                            trace -> trace.fields().getOrDefault(field, ""))))
+                    .toList();
+            if (!details.isEmpty()) {
+                judged.add(new Difference(
+                        Difference.Kind.CHANGED,
+                        module,
+                        subject,
+                        details,
+                        List.of(),
+                        reason(subject),
+                        null,
+                        List.of(),
+                        List.of()));
+            }
+        }
+        return judged;
+    }
 
-/** The known and the unknown fields of a resource are one difference if they are equally certain. */
-private void add(List<Difference> all, Difference next) {
-Difference last = all.isEmpty() ? null : all.get(all.size() - 1);
-if (last != null && last.subject().equals(next.subject()) && last.kind() == next.kind() && Objects.equals(last.doubt(), next.doubt()) && next.risk() == null && now.getOrDefault(next.subject(), List.of()).size() == 1) {
-all.set(all.size() - 1, DifferenceCopies.withDetails(last, Stream.concat(last.details().stream(), next.details().stream()).toList()));
-} else { all.add(next); } }
+    /** The known and the unknown fields of a resource are one difference if they are equally certain. */
+    private void add(List<Difference> all, Difference next) {
+        Difference last = all.isEmpty() ? null : all.get(all.size() - 1);
+        if (last != null
+                && last.subject().equals(next.subject())
+                && last.kind() == next.kind()
+                && Objects.equals(last.doubt(), next.doubt())
+                && next.risk() == null
+                && now.getOrDefault(next.subject(), List.of()).size() == 1) {
+            all.set(
+                    all.size() - 1,
+                    DifferenceCopies.withDetails(
+                            last,
+                            Stream.concat(last.details().stream(), next.details().stream())
+                                    .toList()));
+        } else {
+            all.add(next);
+        }
+    }
 
-private String reason(String subject) {
- boolean own = of(subject).anyMatch(trace -> !trace.isCertain()) || !unknownFields(subject).isEmpty();
- return (after.reads().metUnknown() ? after : before).host().reason(own ? reads(subject) : all);
-}
+    private String reason(String subject) {
+        boolean own = of(subject).anyMatch(trace -> !trace.isCertain())
+                || !unknownFields(subject).isEmpty();
+        return (after.reads().metUnknown() ? after : before).host().reason(own ? reads(subject) : all);
+    }
 
-private Set<String> unknownFields(String subject) {
- return of(subject).flatMap(trace -> trace.fields().entrySet().stream()).filter(field -> Unknown.is(field.getValue())).map(Map.Entry::getKey).collect(Collectors.toCollection(TreeSet::new));
-}
+    private Set<String> unknownFields(String subject) {
+        return of(subject)
+                .flatMap(trace -> trace.fields().entrySet().stream())
+                .filter(field -> Unknown.is(field.getValue()))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
 
-private Stream<Difference.Detail> detail(String subject, String what, Function<OfflineHost.Trace, String> part) {
- String from = Unknown.shown(text(old, subject, part));
- String to = Unknown.shown(text(now, subject, part));
- return from.equals(to) ? Stream.empty() : Stream.of(new Difference.Detail(what, from.isEmpty() ? null : from, to.isEmpty() ? null : to, null));
-}
+    private Stream<Difference.Detail> detail(String subject, String what, Function<OfflineHost.Trace, String> part) {
+        String from = Unknown.shown(text(old, subject, part));
+        String to = Unknown.shown(text(now, subject, part));
+        return from.equals(to)
+                ? Stream.empty()
+                : Stream.of(new Difference.Detail(what, from.isEmpty() ? null : from, to.isEmpty() ? null : to, null));
+    }
 
-private static String text(Map<String, List<OfflineHost.Trace>> side, String subject, Function<OfflineHost.Trace, String> part) {
- return side.getOrDefault(subject, List.of()).stream().map(part).filter(text -> !text.isEmpty()).collect(Collectors.joining(", "));
-}
+    private static String text(
+            Map<String, List<OfflineHost.Trace>> side, String subject, Function<OfflineHost.Trace, String> part) {
+        return side.getOrDefault(subject, List.of()).stream()
+                .map(part)
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining(", "));
+    }
 
-private boolean isCertain(Difference one) {
- String subject = one.subject();
- if (!old.containsKey(subject) && !now.containsKey(subject)) {
-  return !subject.startsWith("order of ") || !order(old, now).equals(order(now, old));
- } else if (!of(subject).allMatch(OfflineHost.Trace::isCertain)) {
-  return false;
- } else if (!old.containsKey(subject) || !now.containsKey(subject)) {
-  boolean added = now.containsKey(subject);
-  return !renamed.contains(type(subject, added)) && !(added ? before : after).reads().isIncomplete();
- }
- Set<String> unknown = unknownFields(subject);
- return unknown.isEmpty() || (one.kind() == Difference.Kind.REMOVED && !unknown.contains("absent")) || one.details().stream().map(detail -> detail.what().split("\\.", 2)[0]).anyMatch(field -> {
-  Function<OfflineHost.Trace, String> value = trace -> trace.fields().getOrDefault(field, "");
-  return Unknown.differ(text(old, subject, value), text(now, subject, value));
- });
-}
+    private boolean isCertain(Difference one) {
+        String subject = one.subject();
+        if (!old.containsKey(subject) && !now.containsKey(subject)) {
+            return !subject.startsWith("order of ") || !order(old, now).equals(order(now, old));
+        } else if (!of(subject).allMatch(OfflineHost.Trace::isCertain)) {
+            return false;
+        } else if (!old.containsKey(subject) || !now.containsKey(subject)) {
+            boolean added = now.containsKey(subject);
+            return !renamed.contains(type(subject, added))
+                    && !(added ? before : after).reads().isIncomplete();
+        }
+        Set<String> unknown = unknownFields(subject);
+        return unknown.isEmpty()
+                || (one.kind() == Difference.Kind.REMOVED && !unknown.contains("absent"))
+                || one.details().stream()
+                        .map(detail -> detail.what().split("\\.", 2)[0])
+                        .anyMatch(field -> {
+                            Function<OfflineHost.Trace, String> value =
+                                    trace -> trace.fields().getOrDefault(field, "");
+                            return Unknown.differ(text(old, subject, value), text(now, subject, value));
+                        });
+    }
 
-private List<String> order(Map<String, List<OfflineHost.Trace>> own, Map<String, List<OfflineHost.Trace>> other) {
- return own.keySet().stream().filter(subject -> other.containsKey(subject) && of(subject).allMatch(OfflineHost.Trace::isCertain)).toList();
-}
+    private List<String> order(Map<String, List<OfflineHost.Trace>> own, Map<String, List<OfflineHost.Trace>> other) {
+        return own.keySet().stream()
+                .filter(subject -> other.containsKey(subject) && of(subject).allMatch(OfflineHost.Trace::isCertain))
+                .toList();
+    }
 }

@@ -42,16 +42,20 @@ record ValueEdit(
         KeyPath path,
         @Nullable Value before,
         @Nullable Value after,
-        @Nullable Origin key, List<String> reads) {
+        @Nullable Origin key,
+        List<String> reads) {
 
     /** A longer mapping or list is only named. */
     private static final int LONGEST = 60;
 
     /** The innermost values that differ. The order of keys counts, because modules loop over them. */
     static List<ValueEdit> between(KeyPath path, @Nullable Value before, @Nullable Value after) {
-        return between(path, before, after, "", ""); }
+        return between(path, before, after, "", "");
+    }
 
-private static List<ValueEdit> between(KeyPath path, @Nullable Value before, @Nullable Value after, String from, String to) { List<ValueEdit> edits = new ArrayList<>();
+    private static List<ValueEdit> between(
+            KeyPath path, @Nullable Value before, @Nullable Value after, String from, String to) {
+        List<ValueEdit> edits = new ArrayList<>();
         if (isSame(before, after)) {
             return edits;
         } else if (before instanceof Mapping old && after instanceof Mapping now) {
@@ -62,7 +66,12 @@ private static List<ValueEdit> between(KeyPath path, @Nullable Value before, @Nu
                 Value is = now.entries().get(key);
                 if (was == null || is == null) {
                     Entries<Value> only = (was == null ? now : old).entries();
-                    edits.add(new ValueEdit(path.child(key), was, is, only.keyOrigin(only.indexOf(key)), List.of(from + key + "/", to + key + "/")));
+                    edits.add(new ValueEdit(
+                            path.child(key),
+                            was,
+                            is,
+                            only.keyOrigin(only.indexOf(key)),
+                            List.of(from + key + "/", to + key + "/")));
                 } else {
                     edits.addAll(between(path.child(key), was, is, from + key + "/", to + key + "/"));
                 }
@@ -71,8 +80,12 @@ private static List<ValueEdit> between(KeyPath path, @Nullable Value before, @Nu
             List<Integer> gone = without(old.items(), now.items());
             List<Integer> added = without(now.items(), old.items());
             for (int i = 0; i < Math.max(gone.size(), added.size()); i++) {
-                edits.addAll(
-                        between(path, i < gone.size() ? old.items().get(gone.get(i)) : null, i < added.size() ? now.items().get(added.get(i)) : null, from + (i < gone.size() ? gone : added).get(i) + "/", to + (i < added.size() ? added : gone).get(i) + "/"));
+                edits.addAll(between(
+                        path,
+                        i < gone.size() ? old.items().get(gone.get(i)) : null,
+                        i < added.size() ? now.items().get(added.get(i)) : null,
+                        from + (i < gone.size() ? gone : added).get(i) + "/",
+                        to + (i < added.size() ? added : gone).get(i) + "/"));
             }
         }
         if (edits.isEmpty()) {
@@ -82,12 +95,16 @@ private static List<ValueEdit> between(KeyPath path, @Nullable Value before, @Nu
     }
 
     /** The positions of the items that {@code others} lacks. */
-static List<Integer> without(List<? extends Written> all, List<? extends Written> others) {
-Map<Written, Integer> left = new HashMap<>();
-others.forEach(other -> left.merge(other, 1, Integer::sum));
-List<Integer> rest = new ArrayList<>();
-for (int i = 0; i < all.size(); i++) { if (left.merge(all.get(i), -1, Integer::sum) < 0) { rest.add(i); } }
-return rest;
+    static List<Integer> without(List<? extends Written> all, List<? extends Written> others) {
+        Map<Written, Integer> left = new HashMap<>();
+        others.forEach(other -> left.merge(other, 1, Integer::sum));
+        List<Integer> rest = new ArrayList<>();
+        for (int i = 0; i < all.size(); i++) {
+            if (left.merge(all.get(i), -1, Integer::sum) < 0) {
+                rest.add(i);
+            }
+        }
+        return rest;
     }
 
     /** Whether a module cannot tell the two apart. */
@@ -127,7 +144,11 @@ return rest;
             return only.entries().keys().stream().flatMap(name -> {
                 Value value = only.entries().get(name);
                 return new ValueEdit(
-                                path.child(name), before == null ? null : value, after == null ? null : value, null, reads)
+                                path.child(name),
+                                before == null ? null : value,
+                                after == null ? null : value,
+                                null,
+                                reads)
                         .details();
             });
         }
@@ -176,15 +197,22 @@ return rest;
         return traces;
     }
 
-/** Its keys, and the scalars of the list items that it is in. */
-String names(Mapping configuration) {
-StringBuilder names = new StringBuilder(path + " " + traces());
-Value at = configuration;
-for (String key : reads.get(1).split("/", 0)) {
- if (at instanceof Sequence list && key.matches("\\d{1,9}") && Integer.parseInt(key) < list.items().size()) {
-  at = list.items().get(Integer.parseInt(key));
-  Contents.leaves(at).limit(LONGEST).forEach(leaf -> names.append(' ').append(leaf instanceof Scalar word ? word.text() : ""));
- } else { at = at instanceof Mapping mapping ? mapping.entries().get(key) : null; }
-}
-return names.toString(); }
+    /** Its keys, and the scalars of the list items that it is in. */
+    String names(Mapping configuration) {
+        StringBuilder names = new StringBuilder(path + " " + traces());
+        Value at = configuration;
+        for (String key : reads.get(1).split("/", 0)) {
+            if (at instanceof Sequence list
+                    && key.matches("\\d{1,9}")
+                    && Integer.parseInt(key) < list.items().size()) {
+                at = list.items().get(Integer.parseInt(key));
+                Contents.leaves(at)
+                        .limit(LONGEST)
+                        .forEach(leaf -> names.append(' ').append(leaf instanceof Scalar word ? word.text() : ""));
+            } else {
+                at = at instanceof Mapping mapping ? mapping.entries().get(key) : null;
+            }
+        }
+        return names.toString();
+    }
 }

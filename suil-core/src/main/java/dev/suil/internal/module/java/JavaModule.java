@@ -1,6 +1,5 @@
 package dev.suil.internal.module.java;
 
-import dev.suil.internal.module.OfflineHost;
 import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
@@ -12,6 +11,7 @@ import dev.suil.internal.module.LoadedModule.Rendering;
 import dev.suil.internal.module.ModuleContent;
 import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.ModuleScope;
+import dev.suil.internal.module.OfflineHost;
 import dev.suil.internal.module.StandInSecrets;
 import dev.suil.internal.module.config.Binder;
 import dev.suil.internal.module.config.RecordBinding;
@@ -146,11 +146,16 @@ record JavaModule(
         return ask(configuration, reveal, node, (code, bound, variables, problems) -> {
                     JavaResources resources = new JavaResources(this, node, force, configuration, variables, problems);
                     if (node.host() instanceof OfflineHost offline) {
-offline.reads().add(""); // the code has the whole configuration
-Declarations declared = offline.inCode(() -> { code.declare(bound, resources); return resources; }).declarations();
-offline.requireKnown(offline.reads().takeRendered());
-return declared; }
-code.declare(bound, resources);
+                        offline.reads().add(""); // the code has the whole configuration
+                        Declarations declared = offline.inCode(() -> {
+                                    code.declare(bound, resources);
+                                    return resources;
+                                })
+                                .declarations();
+                        offline.requireKnown(offline.reads().takeRendered());
+                        return declared;
+                    }
+                    code.declare(bound, resources);
                     return resources.declarations();
                 })
                 .withPrepared(resource -> resource.configured(configuration));

@@ -1,6 +1,5 @@
 package dev.suil.internal.module.java;
 
-import dev.suil.internal.module.OfflineHost;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
@@ -8,6 +7,7 @@ import dev.suil.data.Value;
 import dev.suil.internal.module.ItemOptions;
 import dev.suil.internal.module.ModuleContent;
 import dev.suil.internal.module.Notifications;
+import dev.suil.internal.module.OfflineHost;
 import dev.suil.internal.module.ResourceList;
 import dev.suil.internal.module.Texts;
 import dev.suil.internal.module.config.RecordField;
@@ -118,8 +118,10 @@ final class JavaResources implements Resources {
     @Override
     public String template(String name) {
         String text = content.template(name);
-if (node.host() instanceof OfflineHost offline) { offline.requireKnown(offline.reads().takeRendered()); }
-return text;
+        if (node.host() instanceof OfflineHost offline) {
+            offline.requireKnown(offline.reads().takeRendered());
+        }
+        return text;
     }
 
     @Override

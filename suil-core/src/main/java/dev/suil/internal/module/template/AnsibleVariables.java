@@ -163,8 +163,10 @@ final class AnsibleVariables {
         Source source = ALL.get(name);
         Object value = source == null ? null : variables.apply(source.variable());
         value = source == null || source.key().isEmpty() ? value : Python.item(value, source.key(), null);
-        if (Rendering.guardsFor(value) != null) { return Unknown.of(name); }
-return source == null || value == null ? null : source.form().apply(value);
+        if (Rendering.guardsFor(value) != null) {
+            return Unknown.of(name);
+        }
+        return source == null || value == null ? null : source.form().apply(value);
     }
 
     /** The role and the values of all labels, which is where the import puts Ansible's groups. */
@@ -195,12 +197,16 @@ return source == null || value == null ? null : source.form().apply(value);
                 .toList();
     }
 
-/** The {@link RecordedReads} behind a path that starts with one of these variables. */
-static List<String> sources(List<String> keys) {
-boolean facts = keys.get(0).equals(FACTS);
-if (facts && keys.size() == 1) { return List.of("host/", "os/"); }
-String name = facts ? PREFIX + keys.get(1) : keys.get(0);
-Source source = name.equals("ansible_managed") ? null : ALL.get(name);
-return source == null ? List.of() : List.of(source.variable() + "/" + (source.key().isEmpty() ? "" : source.key() + "/"));
-}
+    /** The {@link RecordedReads} behind a path that starts with one of these variables. */
+    static List<String> sources(List<String> keys) {
+        boolean facts = keys.get(0).equals(FACTS);
+        if (facts && keys.size() == 1) {
+            return List.of("host/", "os/");
+        }
+        String name = facts ? PREFIX + keys.get(1) : keys.get(0);
+        Source source = name.equals("ansible_managed") ? null : ALL.get(name);
+        return source == null
+                ? List.of()
+                : List.of(source.variable() + "/" + (source.key().isEmpty() ? "" : source.key() + "/"));
+    }
 }

@@ -40,9 +40,11 @@ record AssignedNames(@Nullable String name, List<AssignedNames> parts) {
             variables.accept(name, value);
             return;
         } else if (Rendering.guardsFor(value) != null) {
-for (int i = 0; i < parts.size(); i++) { parts.get(i).assign(Unknown.child(value, i), variables); }
-return;
-} else if (Rendering.isUnknown(value)) {
+            for (int i = 0; i < parts.size(); i++) {
+                parts.get(i).assign(Unknown.child(value, i), variables);
+            }
+            return;
+        } else if (Rendering.isUnknown(value)) {
             parts.forEach(part -> part.assign(value, variables));
             return;
         }

@@ -55,9 +55,12 @@ record Calls(boolean jinja, String file) implements Builtin.Library {
             return all;
         }
 
-        @Nullable List<String> names() { return named.isEmpty() ? null : List.copyOf(named.keySet()); }
+        @Nullable
+        List<String> names() {
+            return named.isEmpty() ? null : List.copyOf(named.keySet());
+        }
 
-ArgumentsNode node(int line) {
+        ArgumentsNode node(int line) {
             List<NamedArgumentNode> names = new ArrayList<>();
             named.forEach((name, value) -> names.add(new NamedArgumentNode(name, value)));
             return new ArgumentsNode(

@@ -1,12 +1,12 @@
 package dev.suil.internal.module.template;
 
-import org.jspecify.annotations.Nullable;
 import dev.suil.internal.support.data.Truth;
 import io.pebbletemplates.pebble.node.expression.Expression;
 import io.pebbletemplates.pebble.template.EvaluationContextImpl;
 import io.pebbletemplates.pebble.template.PebbleTemplateImpl;
 import io.pebbletemplates.pebble.template.ScopeChain;
 import java.util.HashMap;
+import org.jspecify.annotations.Nullable;
 
 /** Evaluates a condition with the rules of {@link Truth}. A missing value counts as empty. */
 final class Condition {

@@ -68,8 +68,8 @@ final class DataAttributes {
                         term -> term.kind() == Term.Kind.VARIABLE && term.name().equals("facts"));
         return new Term(Term.Kind.ATTRIBUTE, "", parts, line, (self, context) -> {
             Object given = owner.evaluate(self, context);
-Object route = Unknown.route(given);
-Object value = route == null ? given : route;
+            Object route = Unknown.route(given);
+            Object value = route == null ? given : route;
             Object name = plain(key.evaluate(self, context));
             if (value instanceof MacroAttributeProvider imported) {
                 return imported.macro(context, String.valueOf(name), Calls.Given.NONE.node(line), false, line);

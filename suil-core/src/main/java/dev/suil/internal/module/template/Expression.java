@@ -19,10 +19,12 @@ public interface Expression {
     Variables.Found find(Variables variables);
 
     /** Whether it is true. A secret counts as its digest, and except in Jinja a missing value as empty. */
-    default boolean isTrue(Variables variables) { return Boolean.TRUE.equals(truth(variables)); }
+    default boolean isTrue(Variables variables) {
+        return Boolean.TRUE.equals(truth(variables));
+    }
 
-/** Like {@link #isTrue}, as a boolean or an {@link Unknown}. */
-Object truth(Variables variables);
+    /** Like {@link #isTrue}, as a boolean or an {@link Unknown}. */
+    Object truth(Variables variables);
 
     /** Returns a problem for each name that is not in {@code known}. */
     List<Problem> check(VariableNames known);

@@ -45,12 +45,13 @@ record IncludedFile(Expression<?> file, @Nullable Term variables, boolean option
         }
         given.put(DEPTH, depth);
         Object wanted = file.evaluate(self, context);
-Guards guards = Rendering.guards();
-if (guards != null && guards.holdsUnknown(wanted)) {
-String text = Unknown.of("include " + Unknown.written(wanted));
-Rendering.opens(text);
-writer.write(text);
-return; }
+        Guards guards = Rendering.guards();
+        if (guards != null && guards.holdsUnknown(wanted)) {
+            String text = Unknown.of("include " + Unknown.written(wanted));
+            Rendering.opens(text);
+            writer.write(text);
+            return;
+        }
         List<String> names = (wanted instanceof List<?> some ? some : Collections.singletonList(wanted))
                 .stream()
                         .map(name -> pebble.near(self.getName(), Printed.text(name)))

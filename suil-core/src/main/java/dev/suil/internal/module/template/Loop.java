@@ -1,8 +1,5 @@
 package dev.suil.internal.module.template;
 
-import java.util.ArrayList;
-import java.util.Objects;
-import io.pebbletemplates.pebble.utils.Pair;
 import dev.suil.internal.module.template.python.Builtin;
 import dev.suil.internal.module.template.python.Python;
 import dev.suil.internal.support.text.Messages;
@@ -13,13 +10,16 @@ import io.pebbletemplates.pebble.node.expression.Expression;
 import io.pebbletemplates.pebble.template.EvaluationContextImpl;
 import io.pebbletemplates.pebble.template.PebbleTemplateImpl;
 import io.pebbletemplates.pebble.template.ScopeChain;
+import io.pebbletemplates.pebble.utils.Pair;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.AbstractMap;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -48,19 +48,31 @@ record Loop(
         if (value == null && !jinja) {
             return;
         }
-        if (Rendering.guardsFor(value) != null) { writer.write(unknown(value, self, context)); return; }
-ScopeChain scopes = context.getScopeChain();
+        if (Rendering.guardsFor(value) != null) {
+            writer.write(unknown(value, self, context));
+            return;
+        }
+        ScopeChain scopes = context.getScopeChain();
         BiConsumer<String, @Nullable Object> variables = scopes::put;
         scopes.pushScope();
         try {
             List<@Nullable Object> all = list(value);
             if (filter != null) {
                 List<@Nullable Object> undecided = new ArrayList<>();
-all.removeIf(item -> { target.assign(item, variables);
-Object kept = filter.evaluate(self, context);
-if (Unknown.is(kept)) { undecided.add(kept); return false; }
-return !Boolean.TRUE.equals(kept); });
-if (!undecided.isEmpty()) { scopes.popScope(); writer.write(unknown(all, self, context)); return; }
+                all.removeIf(item -> {
+                    target.assign(item, variables);
+                    Object kept = filter.evaluate(self, context);
+                    if (Unknown.is(kept)) {
+                        undecided.add(kept);
+                        return false;
+                    }
+                    return !Boolean.TRUE.equals(kept);
+                });
+                if (!undecided.isEmpty()) {
+                    scopes.popScope();
+                    writer.write(unknown(all, self, context));
+                    return;
+                }
             }
             for (int i = 0; i < all.size(); i++) {
                 Effort.count(context, WHAT, line, self.getName());
@@ -82,22 +94,30 @@ if (!undecided.isEmpty()) { scopes.popScope(); writer.write(unknown(all, self, c
     }
 
     /** The loop with one round, which stands for all that a host has. */
-private String unknown(@Nullable Object value, PebbleTemplateImpl self, EvaluationContextImpl context) {
-Guards guards = Objects.requireNonNull(Rendering.guards());
-String tag = "for each of " + Unknown.written(Unknown.of(Unknown.written(value)));
-String text = guards.rounds(tag, (same, writer, inner) -> {
- ScopeChain scopes = inner.getScopeChain();
- scopes.pushScope();
- scopes.put("loop", guards.round("loop"));
- target.assign(guards.round("each"), scopes::put);
- RenderableNode round = filter == null ? body : new Branches(line, List.of(new Pair<>(filter, body)), null);
- round.render(same, writer, inner);
- scopes.popScope();
-}, self, context);
-return Guards.end(otherwise == null ? text : text + guards.branch("else", "not " + tag, otherwise::render, self, context));
-}
+    private String unknown(@Nullable Object value, PebbleTemplateImpl self, EvaluationContextImpl context) {
+        Guards guards = Objects.requireNonNull(Rendering.guards());
+        String tag = "for each of " + Unknown.written(Unknown.of(Unknown.written(value)));
+        String text = guards.rounds(
+                tag,
+                (same, writer, inner) -> {
+                    ScopeChain scopes = inner.getScopeChain();
+                    scopes.pushScope();
+                    scopes.put("loop", guards.round("loop"));
+                    target.assign(guards.round("each"), scopes::put);
+                    RenderableNode round =
+                            filter == null ? body : new Branches(line, List.of(new Pair<>(filter, body)), null);
+                    round.render(same, writer, inner);
+                    scopes.popScope();
+                },
+                self,
+                context);
+        return Guards.end(
+                otherwise == null
+                        ? text
+                        : text + guards.branch("else", "not " + tag, otherwise::render, self, context));
+    }
 
-private List<@Nullable Object> list(@Nullable Object value) {
+    private List<@Nullable Object> list(@Nullable Object value) {
         if (Rendering.isUnknown(value)) {
             return Python.list(Collections.singletonList(value));
         } else if (!jinja && value instanceof String) {

@@ -1,9 +1,9 @@
 package dev.suil.internal.module.template;
 
-import dev.suil.internal.support.data.Truth;
 import dev.suil.internal.module.template.python.Numbers;
 import dev.suil.internal.module.template.python.Python;
 import dev.suil.internal.module.template.python.Undefined;
+import dev.suil.internal.support.data.Truth;
 import io.pebbletemplates.pebble.node.expression.Expression;
 import io.pebbletemplates.pebble.template.EvaluationContextImpl;
 import io.pebbletemplates.pebble.template.PebbleTemplateImpl;
@@ -41,17 +41,24 @@ record Operators(boolean jinja) {
     }
 
     boolean isTrue(Expression<?> operand, PebbleTemplateImpl self, EvaluationContextImpl context) {
-        return isTrue(tested(operand, self, context)); }
+        return isTrue(tested(operand, self, context));
+    }
 
-private boolean isTrue(@Nullable Object value) { return jinja ? Python.isTrue(value) : Truth.ofObject(value); }
+    private boolean isTrue(@Nullable Object value) {
+        return jinja ? Python.isTrue(value) : Truth.ofObject(value);
+    }
 
-private @Nullable Object tested(Expression<?> operand, PebbleTemplateImpl self, EvaluationContextImpl context) {
-return jinja ? operand.evaluate(self, context) : Condition.value(operand, self, context); }
+    private @Nullable Object tested(Expression<?> operand, PebbleTemplateImpl self, EvaluationContextImpl context) {
+        return jinja ? operand.evaluate(self, context) : Condition.value(operand, self, context);
+    }
 
     private static String asBoolean(@Nullable Object unknown) {
-return Unknown.written(unknown).endsWith(" is truthy") ? String.valueOf(unknown) : Unknown.of(Unknown.operand(unknown) + " is truthy"); }
+        return Unknown.written(unknown).endsWith(" is truthy")
+                ? String.valueOf(unknown)
+                : Unknown.of(Unknown.operand(unknown) + " is truthy");
+    }
 
-Term condition(Expression<?> operand) {
+    Term condition(Expression<?> operand) {
         return new Term(
                 Term.Kind.CONDITION,
                 "",
@@ -82,18 +89,17 @@ Term condition(Expression<?> operand) {
     /** @param otherwise null if there is no {@code else} */
     Term choice(Expression<?> condition, Expression<?> then, @Nullable Expression<?> otherwise, int line) {
         Expression<?> other = otherwise == null ? Term.literal(jinja ? Undefined.EMPTY : null, line) : otherwise;
-        return new Term(
-                Term.Kind.CHOICE,
-                "",
-                List.of(condition(condition), then, other),
-                line,
-                (self, context) -> {
-Object value = tested(condition, self, context);
-Guards guards = Rendering.guardsFor(value);
-if (guards == null) { return (isTrue(value) ? then : other).evaluate(self, context); }
-String guard = Unknown.operand(value);
-return Unknown.of(Unknown.operand(guards.under(guard, context, () -> then.evaluate(self, context))) + " if " + guard + " else " + Unknown.operand(guards.under("not " + guard, context, () -> other.evaluate(self, context))));
-});
+        return new Term(Term.Kind.CHOICE, "", List.of(condition(condition), then, other), line, (self, context) -> {
+            Object value = tested(condition, self, context);
+            Guards guards = Rendering.guardsFor(value);
+            if (guards == null) {
+                return (isTrue(value) ? then : other).evaluate(self, context);
+            }
+            String guard = Unknown.operand(value);
+            return Unknown.of(Unknown.operand(guards.under(guard, context, () -> then.evaluate(self, context))) + " if "
+                    + guard + " else "
+                    + Unknown.operand(guards.under("not " + guard, context, () -> other.evaluate(self, context))));
+        });
     }
 
     Term sign(String symbol, Expression<?> operand, int line) {
@@ -114,16 +120,22 @@ return Unknown.of(Unknown.operand(guards.under(guard, context, () -> then.evalua
             boolean stopsAt = symbol.equals("or");
             return new Term(Term.Kind.LOGIC, symbol, parts, line, (self, context) -> {
                 Object first = tested(left, self, context);
-Guards guards = Rendering.guardsFor(first);
-if (guards != null) {
- String start = Unknown.operand(first) + " " + symbol + " ";
- Object second = guards.under(start, context, () -> tested(right, self, context));
- if (jinja || Unknown.is(second)) { return Unknown.of(start + Unknown.operand(second)); }
- return isTrue(second) == stopsAt ? (Object) stopsAt : asBoolean(first);
-} else if (isTrue(first) == stopsAt) { return jinja ? first : (Object) stopsAt; }
-Object second = tested(right, self, context);
-if (jinja) { return second; }
-return Rendering.guardsFor(second) == null ? (Object) isTrue(second) : asBoolean(second);
+                Guards guards = Rendering.guardsFor(first);
+                if (guards != null) {
+                    String start = Unknown.operand(first) + " " + symbol + " ";
+                    Object second = guards.under(start, context, () -> tested(right, self, context));
+                    if (jinja || Unknown.is(second)) {
+                        return Unknown.of(start + Unknown.operand(second));
+                    }
+                    return isTrue(second) == stopsAt ? (Object) stopsAt : asBoolean(first);
+                } else if (isTrue(first) == stopsAt) {
+                    return jinja ? first : (Object) stopsAt;
+                }
+                Object second = tested(right, self, context);
+                if (jinja) {
+                    return second;
+                }
+                return Rendering.guardsFor(second) == null ? (Object) isTrue(second) : asBoolean(second);
             });
         }
         boolean compares = precedence(symbol) == 30;

@@ -60,7 +60,8 @@ final class Pebble implements PebbleCache<Object, PebbleTemplate> {
     }
 
     /** The template file {@code name}. */
-    Compiled file(String name) { Rendering.opens(name);
+    Compiled file(String name) {
+        Rendering.opens(name);
         Compiled known = compiled.get(name);
         if (known == null) {
             String source = files.apply(name)
@@ -79,7 +80,8 @@ final class Pebble implements PebbleCache<Object, PebbleTemplate> {
         return known;
     }
 
-    boolean has(String name) { Rendering.opens(name);
+    boolean has(String name) {
+        Rendering.opens(name);
         return compiled.containsKey(name) || files.apply(name).isPresent();
     }
 

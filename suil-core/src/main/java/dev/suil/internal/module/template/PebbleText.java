@@ -60,8 +60,10 @@ record PebbleText(
         Expression<?> only = condition();
         Variables known = variables.unbroken();
         Object value = attempt(known, true, () -> template.evaluate(only, known.open()));
-if (known.isUnknown(value)) { return String.valueOf(value); }
-boolean open = Truth.ofObject(value);
+        if (known.isUnknown(value)) {
+            return String.valueOf(value);
+        }
+        boolean open = Truth.ofObject(value);
         if (known.confidential()
                 && known.secrets().hasPlainText()
                 && !known.rules().expectsDigests()
@@ -180,9 +182,11 @@ boolean open = Truth.ofObject(value);
                         .withHint(Jinja.variable(one, null).orElseGet(() -> Messages.text("Jinja.otherFact"))))));
     }
 
-    private @Nullable Object attempt(Variables variables, Supplier<@Nullable Object> step) { return attempt(variables, false, step); }
+    private @Nullable Object attempt(Variables variables, Supplier<@Nullable Object> step) {
+        return attempt(variables, false, step);
+    }
 
-private @Nullable Object attempt(Variables variables, boolean condition, Supplier<@Nullable Object> step) {
+    private @Nullable Object attempt(Variables variables, boolean condition, Supplier<@Nullable Object> step) {
         List<Problem> unknown = new ArrayList<>();
         check(template, variables.names(), unknown);
         unknownCalls(unknown);
@@ -192,9 +196,14 @@ private @Nullable Object attempt(Variables variables, boolean condition, Supplie
         if (!unknown.isEmpty()) {
             throw new TemplateException(unknown.get(0));
         }
-        Rendering rendering = new Rendering(variables, condition, (file, line) -> errors.place(file, line, place, null));
-try { return rendering.run(step); } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
-if (rendering.lacksFile()) { return Unknown.of("template"); }
+        Rendering rendering =
+                new Rendering(variables, condition, (file, line) -> errors.place(file, line, place, null));
+        try {
+            return rendering.run(step);
+        } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
+            if (rendering.lacksFile()) {
+                return Unknown.of("template");
+            }
             throw errors.rendering(e, place, variables);
         }
     }

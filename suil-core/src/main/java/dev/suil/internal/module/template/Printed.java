@@ -1,6 +1,5 @@
 package dev.suil.internal.module.template;
 
-import java.util.Collection;
 import dev.suil.internal.module.template.python.Numbers;
 import dev.suil.internal.module.template.python.Python;
 import dev.suil.internal.module.template.python.Undefined;
@@ -11,6 +10,7 @@ import io.pebbletemplates.pebble.node.expression.Expression;
 import io.pebbletemplates.pebble.template.EvaluationContextImpl;
 import io.pebbletemplates.pebble.template.PebbleTemplateImpl;
 import java.math.BigDecimal;
+import java.util.Collection;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -25,8 +25,10 @@ record Printed(Expression<?> expression, boolean jinja, int line) implements Exp
         try {
             Object value = expression.evaluate(self, context);
             Rendering.prints(value);
-Guards guards = value instanceof Map || value instanceof Collection ? Rendering.guards() : null;
-if (jinja && guards != null && guards.holdsUnknown(value)) { return String.valueOf(guards.current(Unknown.of(Unknown.written(value)))); }
+            Guards guards = value instanceof Map || value instanceof Collection ? Rendering.guards() : null;
+            if (jinja && guards != null && guards.holdsUnknown(value)) {
+                return String.valueOf(guards.current(Unknown.of(Unknown.written(value))));
+            }
             return jinja && value != null ? Python.str(value) : text(value);
         } catch (IllegalArgumentException e) {
             throw new MistakeException(

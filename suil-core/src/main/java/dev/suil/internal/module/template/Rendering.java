@@ -21,8 +21,8 @@ final class Rendering {
 
     private final SecretTrail secrets;
     private final Variables.Rules rules;
-private final @Nullable UnknownTrail unknowns;
-private boolean unknownFile;
+    private final @Nullable UnknownTrail unknowns;
+    private boolean unknownFile;
     private final BiFunction<String, Integer, Origin> places;
 
     /** The notes that wait for their place. */
@@ -33,8 +33,14 @@ private boolean unknownFile;
         this.secrets = variables.secrets();
         this.rules = variables.rules();
         this.places = places;
-RecordedReads reads = rules.reads();
-this.unknowns = reads == null ? null : new UnknownTrail(reads, reads.areSecretsUnknown() && !condition && !rules.expectsDigests() && !secrets.isEmpty() ? secrets : null);
+        RecordedReads reads = rules.reads();
+        this.unknowns = reads == null
+                ? null
+                : new UnknownTrail(
+                        reads,
+                        reads.areSecretsUnknown() && !condition && !rules.expectsDigests() && !secrets.isEmpty()
+                                ? secrets
+                                : null);
     }
 
     /** Runs {@code step}, and once more without looking at the digests of secrets if it fails. */
@@ -44,8 +50,8 @@ this.unknowns = reads == null ? null : new UnknownTrail(reads, reads.areSecretsU
                 notes.add(note);
             }
         });
-        return TimeLimit.around(() ->
-                meanings.around(() -> secrets.isEmpty() && rules.warnings() == null && unknowns == null ? step.get() : watched(step)));
+        return TimeLimit.around(() -> meanings.around(
+                () -> secrets.isEmpty() && rules.warnings() == null && unknowns == null ? step.get() : watched(step)));
     }
 
     private <T extends @Nullable Object> T watched(Supplier<T> step) {
@@ -69,9 +75,13 @@ this.unknowns = reads == null ? null : new UnknownTrail(reads, reads.areSecretsU
             return term.calculate(self, context);
         }
         int first = current.notes.size();
-        Supplier<@Nullable Object> rule = () -> current.secrets.isEmpty() ? term.calculate(self, context) : current.secrets.evaluate(term, () -> term.calculate(self, context));
-Object value = current.unknowns == null ? rule.get() : current.unknowns.evaluate(term, rule);
-if (current.notes.size() == first) { return value; }
+        Supplier<@Nullable Object> rule = () -> current.secrets.isEmpty()
+                ? term.calculate(self, context)
+                : current.secrets.evaluate(term, () -> term.calculate(self, context));
+        Object value = current.unknowns == null ? rule.get() : current.unknowns.evaluate(term, rule);
+        if (current.notes.size() == first) {
+            return value;
+        }
         List<Meanings.Note> own = current.notes.subList(first, current.notes.size());
         own.forEach(note -> current.rules.warn(current.places.apply(self.getName(), term.line()), note));
         own.clear();
@@ -90,7 +100,7 @@ if (current.notes.size() == first) { return value; }
         given.add(0, input);
         given.addAll(arguments.named().values());
         Object result = current.secrets.call(name, given, rule);
-return current.unknowns == null ? result : current.unknowns.called(name, given, result);
+        return current.unknowns == null ? result : current.unknowns.called(name, given, result);
     }
 
     /** Warns about the term that is being evaluated. */
@@ -103,7 +113,8 @@ return current.unknowns == null ? result : current.unknowns.called(name, given, 
 
     static void prints(@Nullable Object value) {
         Rendering current = WATCHING.get();
-        if (current != null && !current.secrets.isEmpty()) { current.secrets.prints(value);
+        if (current != null && !current.secrets.isEmpty()) {
+            current.secrets.prints(value);
         }
     }
 
@@ -113,27 +124,37 @@ return current.unknowns == null ? result : current.unknowns.called(name, given, 
         return current != null && current.secrets.isUnknown(value);
     }
 
-/** Null if this rendering is for a host, so that nothing is unknown. */
-static @Nullable Guards guards() {
-Rendering current = WATCHING.get();
-return current == null || current.unknowns == null ? null : current.unknowns.guards(); }
+    /** Null if this rendering is for a host, so that nothing is unknown. */
+    static @Nullable Guards guards() {
+        Rendering current = WATCHING.get();
+        return current == null || current.unknowns == null ? null : current.unknowns.guards();
+    }
 
-/** Null unless {@code value} is {@link Unknown}. */
-static @Nullable Guards guardsFor(@Nullable Object value) { return Unknown.is(value) ? guards() : null; }
+    /** Null unless {@code value} is {@link Unknown}. */
+    static @Nullable Guards guardsFor(@Nullable Object value) {
+        return Unknown.is(value) ? guards() : null;
+    }
 
-/** The value that an assignment gives its variable. */
-static @Nullable Object assigned(Supplier<@Nullable Object> old, @Nullable Object value) {
-Guards guards = guards();
-return guards == null ? value : guards.assigned(old.get(), value); }
+    /** The value that an assignment gives its variable. */
+    static @Nullable Object assigned(Supplier<@Nullable Object> old, @Nullable Object value) {
+        Guards guards = guards();
+        return guards == null ? value : guards.assigned(old.get(), value);
+    }
 
-/** Records that the template file {@code name} is looked for. */
-static void opens(String name) {
-Rendering current = WATCHING.get();
-if (current != null && current.unknowns != null) {
- current.unknowns.reads().file("templates/" + name);
- if (Unknown.is(name)) { current.unknownFile = true; current.unknowns.reads().giveUp(); }
-} }
+    /** Records that the template file {@code name} is looked for. */
+    static void opens(String name) {
+        Rendering current = WATCHING.get();
+        if (current != null && current.unknowns != null) {
+            current.unknowns.reads().file("templates/" + name);
+            if (Unknown.is(name)) {
+                current.unknownFile = true;
+                current.unknowns.reads().giveUp();
+            }
+        }
+    }
 
-/** Whether it has looked for a file whose name is unknown. */
-boolean lacksFile() { return unknownFile; }
+    /** Whether it has looked for a file whose name is unknown. */
+    boolean lacksFile() {
+        return unknownFile;
+    }
 }

@@ -121,7 +121,8 @@ public final class SharedName implements Term.Rule {
                 && owner.rule() instanceof SharedName name
                 && name.use == Use.OTHER
                 && below.get(1) instanceof Term key
-                && key.kind() == Term.Kind.LITERAL && key.constant() != null) {
+                && key.kind() == Term.Kind.LITERAL
+                && key.constant() != null) {
             name.use = Use.MEMBER;
             name.member = key.constant().toString();
         }

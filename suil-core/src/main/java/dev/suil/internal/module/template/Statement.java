@@ -1,12 +1,12 @@
 package dev.suil.internal.module.template;
 
-import io.pebbletemplates.pebble.node.SetNode;
 import dev.suil.internal.module.template.python.Builtins;
 import dev.suil.internal.support.text.Messages;
 import io.pebbletemplates.pebble.extension.NodeVisitor;
 import io.pebbletemplates.pebble.node.BodyNode;
 import io.pebbletemplates.pebble.node.Node;
 import io.pebbletemplates.pebble.node.RenderableNode;
+import io.pebbletemplates.pebble.node.SetNode;
 import io.pebbletemplates.pebble.node.expression.Expression;
 import io.pebbletemplates.pebble.template.EvaluationContextImpl;
 import io.pebbletemplates.pebble.template.PebbleTemplateImpl;
@@ -56,21 +56,28 @@ record Statement(
         return new Statement(List.of(value), target.names(), null, List.of(), line, (self, writer, context) -> {
             ScopeChain scopes = context.getScopeChain();
             target.assign(value.evaluate(self, context), (name, one) -> {
-Object now = Rendering.assigned(() -> scopes.get(name), one);
-if (jinja) { scopes.put(name, now); } else { scopes.set(name, now); } });
+                Object now = Rendering.assigned(() -> scopes.get(name), one);
+                if (jinja) {
+                    scopes.put(name, now);
+                } else {
+                    scopes.set(name, now);
+                }
+            });
         });
     }
 
     /** {@code set} with one name, in suil's own language. */
-static SetNode set(String name, Expression<?> value, int line) {
-return new SetNode(line, name, value) {
-@Override
-public void render(PebbleTemplateImpl self, Writer writer, EvaluationContextImpl context) {
-ScopeChain scopes = context.getScopeChain();
-scopes.set(name, Rendering.assigned(() -> scopes.get(name), value.evaluate(self, context)));
-} }; }
+    static SetNode set(String name, Expression<?> value, int line) {
+        return new SetNode(line, name, value) {
+            @Override
+            public void render(PebbleTemplateImpl self, Writer writer, EvaluationContextImpl context) {
+                ScopeChain scopes = context.getScopeChain();
+                scopes.set(name, Rendering.assigned(() -> scopes.get(name), value.evaluate(self, context)));
+            }
+        };
+    }
 
-/** {@code set namespace.key} */
+    /** {@code set namespace.key} */
     static Statement inNamespace(Expression<?> namespace, String key, Expression<?> value, int line) {
         return new Statement(List.of(namespace, value), List.of(), null, List.of(), line, (self, writer, context) -> {
             if (!(namespace.evaluate(self, context) instanceof Builtins.Namespace keys)) {

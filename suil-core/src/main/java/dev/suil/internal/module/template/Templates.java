@@ -285,7 +285,10 @@ public final class Templates {
             }
             @Nullable Object here = first(values, variables);
             for (String key : rest()) {
-                if (variables.isUnknown(here)) { here = Unknown.child(here, key); continue; } else if (!DataAttributes.keys(here).contains(key)) {
+                if (variables.isUnknown(here)) {
+                    here = Unknown.child(here, key);
+                    continue;
+                } else if (!DataAttributes.keys(here).contains(key)) {
                     throw variables.isSecret(here)
                             ? errors.missingInSecret(place, null)
                             : errors.missing(place, key, DataAttributes.keys(here));
@@ -297,8 +300,10 @@ public final class Templates {
 
         private @Nullable Object first(Map<String, @Nullable Object> values, Variables variables) {
             RecordedReads reads = variables.reads();
-if (reads != null) { reads.variable(keys.segments()); }
-return SharedName.first(
+            if (reads != null) {
+                reads.variable(keys.segments());
+            }
+            return SharedName.first(
                     values, keys.segments(), note -> variables.rules().warn(place, note.get()));
         }
 
@@ -310,8 +315,9 @@ return SharedName.first(
         public Object truth(Variables variables) {
             @Nullable Object here = first(variables.open(), variables);
             for (String key : rest()) {
-                here = variables.isUnknown(here) ? Unknown.child(here, key) : DataAttributes.child(here, key); }
-return variables.isUnknown(here) ? String.valueOf(here) : (Object) Truth.ofObject(here);
+                here = variables.isUnknown(here) ? Unknown.child(here, key) : DataAttributes.child(here, key);
+            }
+            return variables.isUnknown(here) ? String.valueOf(here) : (Object) Truth.ofObject(here);
         }
 
         @Override

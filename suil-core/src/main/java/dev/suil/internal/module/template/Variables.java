@@ -45,12 +45,20 @@ public final class Variables {
             boolean wordsAreBooleans,
             boolean expectsDigests,
             Set<String> numberKeys,
-            @Nullable Consumer<Problem> warnings, @Nullable RecordedReads reads) {
-public Rules(boolean wordsAreBooleans, boolean expectsDigests, Set<String> numberKeys, @Nullable Consumer<Problem> warnings) { this(wordsAreBooleans, expectsDigests, numberKeys, warnings, null); }
+            @Nullable Consumer<Problem> warnings,
+            @Nullable RecordedReads reads) {
+        public Rules(
+                boolean wordsAreBooleans,
+                boolean expectsDigests,
+                Set<String> numberKeys,
+                @Nullable Consumer<Problem> warnings) {
+            this(wordsAreBooleans, expectsDigests, numberKeys, warnings, null);
+        }
 
-/** Returns a copy that records its reads, and follows {@link Unknown} values. */
-public Rules recording(RecordedReads into) { return new Rules(wordsAreBooleans, expectsDigests, numberKeys, warnings, into); }
-
+        /** Returns a copy that records its reads, and follows {@link Unknown} values. */
+        public Rules recording(RecordedReads into) {
+            return new Rules(wordsAreBooleans, expectsDigests, numberKeys, warnings, into);
+        }
 
         public static final Rules PLAIN = new Rules(false, false, Set.of(), null);
 
@@ -234,8 +242,13 @@ public Rules recording(RecordedReads into) { return new Rules(wordsAreBooleans, 
         return revealed;
     }
 
-/** Null if these variables are for a host. */
-public @Nullable RecordedReads reads() { return rules.reads(); }
+    /** Null if these variables are for a host. */
+    public @Nullable RecordedReads reads() {
+        return rules.reads();
+    }
 
-public boolean isUnknown(@Nullable Object value) { RecordedReads reads = reads(); return reads != null && reads.isUnknown(value); }
+    public boolean isUnknown(@Nullable Object value) {
+        RecordedReads reads = reads();
+        return reads != null && reads.isUnknown(value);
+    }
 }

@@ -1,12 +1,12 @@
 package dev.suil.internal.module.yaml;
 
-import dev.suil.internal.module.template.RecordedReads;
-import dev.suil.internal.module.OfflineHost;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Secret;
 import dev.suil.internal.module.ModuleScope;
+import dev.suil.internal.module.OfflineHost;
 import dev.suil.internal.module.Texts;
+import dev.suil.internal.module.template.RecordedReads;
 import dev.suil.internal.module.template.TemplateException;
 import dev.suil.internal.module.template.VariableNames;
 import dev.suil.internal.module.template.Variables;
@@ -161,9 +161,10 @@ record Definitions(
         if (assumed != null) {
             facts.forEach(fact -> values.put(fact.name(), assumed.get(fact.name())));
         } else if (!facts.isEmpty() && node.host() instanceof OfflineHost offline) {
-Variables variables = forFacts(configuration, node, Secret::digest);
-facts.forEach(fact -> values.put(fact.name(), offline.reads().fact(fact.name(), () -> fact.question(variables))));
-} else if (!facts.isEmpty()) {
+            Variables variables = forFacts(configuration, node, Secret::digest);
+            facts.forEach(fact ->
+                    values.put(fact.name(), offline.reads().fact(fact.name(), () -> fact.question(variables))));
+        } else if (!facts.isEmpty()) {
             Variables variables = forFacts(configuration, node, Secret::digest);
             for (NamedFact fact : facts) {
                 Optional<HostQuery<?>> query = fact.query(variables, node, problems)
@@ -199,8 +200,10 @@ facts.forEach(fact -> values.put(fact.name(), offline.reads().fact(fact.name(), 
         for (ModuleVariable one : vars) {
             try {
                 Variables known = defined;
-RecordedReads reads = known.reads();
-defined = known.with(Map.of(one.name(), reads == null ? one.render(known) : reads.defining(one.name(), () -> one.render(known))));
+                RecordedReads reads = known.reads();
+                defined = known.with(Map.of(
+                        one.name(),
+                        reads == null ? one.render(known) : reads.defining(one.name(), () -> one.render(known))));
             } catch (TemplateException e) {
                 defined = defined.broken(one.name(), e.problem());
             }

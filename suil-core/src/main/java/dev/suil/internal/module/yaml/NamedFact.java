@@ -1,7 +1,5 @@
 package dev.suil.internal.module.yaml;
 
-import java.util.HashMap;
-import dev.suil.internal.module.template.Unknown;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.internal.json.JsonTrees;
@@ -9,6 +7,7 @@ import dev.suil.internal.module.StandInSecrets;
 import dev.suil.internal.module.Texts;
 import dev.suil.internal.module.template.Expression;
 import dev.suil.internal.module.template.TemplateException;
+import dev.suil.internal.module.template.Unknown;
 import dev.suil.internal.module.template.Variables;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
@@ -18,6 +17,7 @@ import dev.suil.resource.Command;
 import dev.suil.resource.Facts;
 import dev.suil.resource.NodeContext;
 import dev.suil.resource.ResourceType.BadResource;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -173,16 +173,21 @@ record NamedFact(
     }
 
     /** What the fact asks, as text. The answer to one question says nothing about another. */
-String question(Variables variables) {
-if (users != null) {
- Map<String, Variables.Found> user = new HashMap<>();
- HostQuery.USER_FIELDS.forEach(field -> user.put(field, Variables.Found.of(Unknown.of(field))));
- try { return kind + " " + users.truth(variables.knowing(HostQuery.USER_FIELDS).with(user)); } catch (TemplateException e) { return e.problem().message(); }
-}
-return kind + " " + output + (about == null ? "" : " " + about.render(variables, new Problems()));
-}
+    String question(Variables variables) {
+        if (users != null) {
+            Map<String, Variables.Found> user = new HashMap<>();
+            HostQuery.USER_FIELDS.forEach(field -> user.put(field, Variables.Found.of(Unknown.of(field))));
+            try {
+                return kind + " "
+                        + users.truth(variables.knowing(HostQuery.USER_FIELDS).with(user));
+            } catch (TemplateException e) {
+                return e.problem().message();
+            }
+        }
+        return kind + " " + output + (about == null ? "" : " " + about.render(variables, new Problems()));
+    }
 
-private static Map<String, Variables.Found> fields(Map<?, ?> user) {
+    private static Map<String, Variables.Found> fields(Map<?, ?> user) {
         Map<String, Variables.Found> fields = new LinkedHashMap<>();
         user.forEach((name, value) -> fields.put(String.valueOf(name), Variables.Found.of(value)));
         return fields;

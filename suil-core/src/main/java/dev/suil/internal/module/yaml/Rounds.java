@@ -1,103 +1,154 @@
 package dev.suil.internal.module.yaml;
 
+import dev.suil.data.KeyPath;
+import dev.suil.data.Mapping;
+import dev.suil.data.Value;
+import dev.suil.internal.module.template.Expression;
+import dev.suil.internal.module.template.RecordedReads;
+import dev.suil.internal.module.template.TemplateException;
+import dev.suil.internal.module.template.Unknown;
+import dev.suil.internal.module.template.Variables;
+import dev.suil.internal.resolve.ResolvedNode;
+import dev.suil.internal.support.data.Kinds;
+import dev.suil.internal.support.problem.Problems;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
-import dev.suil.data.KeyPath;
-import dev.suil.internal.support.data.Kinds;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.suil.data.Mapping;
-import dev.suil.internal.support.text.Messages;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Optional;
-import dev.suil.problem.Problem;
-import dev.suil.problem.ProblemCode;
-import dev.suil.internal.support.problem.Problems;
-import dev.suil.internal.module.template.RecordedReads;
-import dev.suil.internal.resolve.ResolvedNode;
 import java.util.Set;
 import java.util.function.Supplier;
-import dev.suil.internal.module.template.TemplateException;
-import dev.suil.internal.module.template.Unknown;
-import dev.suil.data.Value;
-import dev.suil.internal.module.template.Variables;
-import dev.suil.internal.module.template.Expression;
+import org.jspecify.annotations.Nullable;
 
 /** Evaluates the {@code each} and the {@code when} of items. */
 record Rounds(Mapping configuration, Definitions definitions, Problems problems) {
-private static final KeyPath RESOURCES = KeyPath.of("resources");
+    private static final KeyPath RESOURCES = KeyPath.of("resources");
 
-/**
- * One repetition of an item.
- *
- * @param entry {@code item} and {@code key} of the nearest {@code each}; empty outside any
- * @param guard the unknown conditions and loops that it depends on; empty for none
- * @param reads what was read to get here, if reads are recorded
- * @param place the path of {@code item} among such reads; null if it has none
- */
-record Round(Variables variables, Map<String, Variables.Found> entry, String guard, Set<String> reads, @Nullable String place) {
- /** What is around the items of a module. */
- static Round outermost(Variables variables) { return new Round(variables, Map.of(), "", Set.of(), null); }
+    /**
+     * One repetition of an item.
+     *
+     * @param entry {@code item} and {@code key} of the nearest {@code each}; empty outside any
+     * @param guard the unknown conditions and loops that it depends on; empty for none
+     * @param reads what was read to get here, if reads are recorded
+     * @param place the path of {@code item} among such reads; null if it has none
+     */
+    record Round(
+            Variables variables,
+            Map<String, Variables.Found> entry,
+            String guard,
+            Set<String> reads,
+            @Nullable String place) {
+        /** What is around the items of a module. */
+        static Round outermost(Variables variables) {
+            return new Round(variables, Map.of(), "", Set.of(), null);
+        }
 
- @Nullable Object key() { return entry.getOrDefault("key", Variables.Found.of(null)).open(); }
+        @Nullable
+        Object key() {
+            return entry.getOrDefault("key", Variables.Found.of(null)).open();
+        }
 
- /** Runs {@code step}, and records its reads for this round. */
- <T extends @Nullable Object> T recording(Supplier<T> step) {
-  RecordedReads recorded = variables.reads();
-  return recorded == null ? step.get() : recorded.inRound(reads, place, step);
- }
+        /** Runs {@code step}, and records its reads for this round. */
+        <T extends @Nullable Object> T recording(Supplier<T> step) {
+            RecordedReads recorded = variables.reads();
+            return recorded == null ? step.get() : recorded.inRound(reads, place, step);
+        }
 
- private Round inner() { return variables.reads() == null ? this : new Round(variables, entry, guard, new HashSet<>(reads), place); }
+        private Round inner() {
+            return variables.reads() == null ? this : new Round(variables, entry, guard, new HashSet<>(reads), place);
+        }
 
- private Round guarded(String by) { return new Round(variables, entry, guard.isEmpty() ? by : guard + " and " + by, reads, place); }
-}
+        private Round guarded(String by) {
+            return new Round(variables, entry, guard.isEmpty() ? by : guard + " and " + by, reads, place);
+        }
+    }
 
-/** Each time that an item is declared; none if its condition is false. */
-List<Round> of(YamlItem.Common common, Round outside) {
- try {
-  Round whole = common.asksOfEach() ? outside.inner() : wanted(common, outside.inner());
-  YamlItem.Each each = common.each();
-  if (whole == null) { return List.of(); } else if (each == null) { return List.of(whole); }
-  Problems own = new Problems();
-  List<Round> rounds = new Rounds(configuration, definitions, own).repeated(common, each, whole);
-  RecordedReads reads = whole.variables().reads();
-  if (reads != null && !whole.guard().isEmpty() && !own.isEmpty()) { reads.giveUp(); } else { problems.addAll(own.list()); }
-  return rounds;
- } catch (TemplateException e) { problems.add(e.problem()); return List.of(); }
-}
+    /** Each time that an item is declared; none if its condition is false. */
+    List<Round> of(YamlItem.Common common, Round outside) {
+        try {
+            Round whole = common.asksOfEach() ? outside.inner() : wanted(common, outside.inner());
+            YamlItem.Each each = common.each();
+            if (whole == null) {
+                return List.of();
+            } else if (each == null) {
+                return List.of(whole);
+            }
+            Problems own = new Problems();
+            List<Round> rounds = new Rounds(configuration, definitions, own).repeated(common, each, whole);
+            RecordedReads reads = whole.variables().reads();
+            if (reads != null && !whole.guard().isEmpty() && !own.isEmpty()) {
+                reads.giveUp();
+            } else {
+                problems.addAll(own.list());
+            }
+            return rounds;
+        } catch (TemplateException e) {
+            problems.add(e.problem());
+            return List.of();
+        }
+    }
 
-private List<Round> repeated(YamlItem.Common common, YamlItem.Each each, Round whole) {
- Variables variables = whole.variables();
- RecordedReads reads = variables.reads();
- String list = reads == null ? null : whole.recording(() -> each.path().map(path -> reads.place(path.segments()))).orElse(null);
- List<Round> rounds = new ArrayList<>();
- try {
-  // A round over a part of the configuration reads only its own entry.
-  Variables.Found found = (list == null ? whole : whole.inner()).recording(() -> each.find(variables));
-  boolean unknown = variables.isUnknown(found.open());
-  String source = unknown ? Unknown.written(found.open()) : "";
-  List<Map<String, Variables.Found>> entries = unknown ? List.of(Map.of("key", Variables.Found.of(Unknown.of("key of " + source)), "item", Variables.Found.of(Unknown.of("item of " + source)))) : each(each, found, variables);
-  for (Map<String, Variables.Found> one : entries) {
-   String place = list == null ? null : list + Objects.requireNonNull(one.get("key")).open() + "/";
-   Round round = new Round(definitions.withOuter(configuration, variables, whole.entry()).with(one), one, whole.guard(), whole.reads(), place).inner();
-   if (place != null) { round.reads().add(place + RecordedReads.EXISTS); }
-   round = unknown ? round.guarded(Unknown.of("each of " + source)) : round;
-   Round kept = common.asksOfEach() ? wanted(common, round) : round;
-   if (kept != null) { rounds.add(kept); }
-  }
-  return rounds;
- } catch (TemplateException e) { problems.add(e.problem()); return List.of(); }
-}
+    private List<Round> repeated(YamlItem.Common common, YamlItem.Each each, Round whole) {
+        Variables variables = whole.variables();
+        RecordedReads reads = variables.reads();
+        String list = reads == null
+                ? null
+                : whole.recording(() -> each.path().map(path -> reads.place(path.segments())))
+                        .orElse(null);
+        List<Round> rounds = new ArrayList<>();
+        try {
+            // A round over a part of the configuration reads only its own entry.
+            Variables.Found found = (list == null ? whole : whole.inner()).recording(() -> each.find(variables));
+            boolean unknown = variables.isUnknown(found.open());
+            String source = unknown ? Unknown.written(found.open()) : "";
+            List<Map<String, Variables.Found>> entries = unknown
+                    ? List.of(Map.of(
+                            "key",
+                            Variables.Found.of(Unknown.of("key of " + source)),
+                            "item",
+                            Variables.Found.of(Unknown.of("item of " + source))))
+                    : each(each, found, variables);
+            for (Map<String, Variables.Found> one : entries) {
+                String place = list == null
+                        ? null
+                        : list + Objects.requireNonNull(one.get("key")).open() + "/";
+                Round round = new Round(
+                                definitions
+                                        .withOuter(configuration, variables, whole.entry())
+                                        .with(one),
+                                one,
+                                whole.guard(),
+                                whole.reads(),
+                                place)
+                        .inner();
+                if (place != null) {
+                    round.reads().add(place + RecordedReads.EXISTS);
+                }
+                round = unknown ? round.guarded(Unknown.of("each of " + source)) : round;
+                Round kept = common.asksOfEach() ? wanted(common, round) : round;
+                if (kept != null) {
+                    rounds.add(kept);
+                }
+            }
+            return rounds;
+        } catch (TemplateException e) {
+            problems.add(e.problem());
+            return List.of();
+        }
+    }
 
-/** Null if the condition is false. */
-private static @Nullable Round wanted(YamlItem.Common common, Round round) {
- Expression when = common.when();
- Object truth = when == null ? Boolean.TRUE : round.recording(() -> when.truth(round.variables()));
- return truth instanceof String unknown ? round.guarded(unknown) : Boolean.TRUE.equals(truth) ? round : null;
-}
+    /** Null if the condition is false. */
+    private static @Nullable Round wanted(YamlItem.Common common, Round round) {
+        Expression when = common.when();
+        Object truth = when == null ? Boolean.TRUE : round.recording(() -> when.truth(round.variables()));
+        return truth instanceof String unknown ? round.guarded(unknown) : Boolean.TRUE.equals(truth) ? round : null;
+    }
 
     /** The variables {@code item} and {@code key} for each repetition. */
     private List<Map<String, Variables.Found>> each(YamlItem.Each each, Variables.Found found, Variables variables) {
@@ -144,5 +195,4 @@ private static @Nullable Round wanted(YamlItem.Common common, Round round) {
         }
         return value == null ? Map.of() : value instanceof Map<?, ?> map ? map : null;
     }
-
 }

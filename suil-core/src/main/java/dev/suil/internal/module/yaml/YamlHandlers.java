@@ -1,28 +1,28 @@
 package dev.suil.internal.module.yaml;
 
-import dev.suil.internal.module.config.Binder;
-import dev.suil.resource.Bytes;
-import dev.suil.internal.types.base.Check;
-import dev.suil.resource.Command;
-import dev.suil.internal.types.command.CommandRun;
-import java.util.function.Function;
-import java.util.List;
-import java.util.Map;
-import dev.suil.internal.support.text.Messages;
-import org.jspecify.annotations.Nullable;
-import dev.suil.resource.Operation;
-import java.util.Optional;
-import dev.suil.problem.Problem;
-import dev.suil.problem.ProblemCode;
-import dev.suil.internal.support.problem.Problems;
 import dev.suil.data.Secret;
 import dev.suil.internal.module.Texts;
+import dev.suil.internal.module.config.Binder;
 import dev.suil.internal.module.template.Variables;
+import dev.suil.internal.support.problem.Problems;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.command.CommandRun;
+import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Command;
+import dev.suil.resource.Operation;
 import dev.suil.resource.ResourceType.BadResource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Turns the handlers of a {@code module.yaml} into operations. */
 final class YamlHandlers {
-private YamlHandlers() {}
+    private YamlHandlers() {}
 
     /**
      * The operation of a handler; empty if there are problems.

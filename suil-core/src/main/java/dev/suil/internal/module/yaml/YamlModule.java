@@ -1,7 +1,5 @@
 package dev.suil.internal.module.yaml;
 
-import dev.suil.internal.module.template.RecordedReads;
-import dev.suil.internal.module.OfflineHost;
 import dev.suil.SuilException;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
@@ -14,11 +12,11 @@ import dev.suil.internal.module.ModuleContent;
 import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.ModuleScope;
 import dev.suil.internal.module.Notifications;
+import dev.suil.internal.module.OfflineHost;
 import dev.suil.internal.module.ReadKeys;
 import dev.suil.internal.module.StandInSecrets;
-import dev.suil.internal.module.Texts;
 import dev.suil.internal.module.UserData;
-import dev.suil.internal.module.config.Binder;
+import dev.suil.internal.module.template.RecordedReads;
 import dev.suil.internal.module.template.Templates;
 import dev.suil.internal.module.template.Variables;
 import dev.suil.internal.plan.Declarations;
@@ -26,13 +24,9 @@ import dev.suil.internal.plan.prepared.PreparedType;
 import dev.suil.internal.secret.Secrets;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.Check;
-import dev.suil.internal.types.command.CommandRun;
 import dev.suil.module.Supports;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
-import dev.suil.resource.Bytes;
-import dev.suil.resource.Command;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.NodeContext;
@@ -146,12 +140,13 @@ record YamlModule(
                 name -> definitions.names(configuration).parts().containsKey(name)));
         surprises
                 .of(configuration, (numberKeys, found) -> {
-                    
                     with(
                                     new ModuleScope(
                                             scope.keys(),
                                             scope.schema(),
-                                            scope.rules().warning(numberKeys, found)), null).declareWithoutHost(configuration, node);
+                                            scope.rules().warning(numberKeys, found)),
+                                    null)
+                            .declareWithoutHost(configuration, node);
                 })
                 .stream()
                 .filter(warning -> !lines.contains(line(warning)))
@@ -210,7 +205,11 @@ record YamlModule(
 
     @Override
     public Set<Fact<?, ?>> probes(Mapping configuration, NodeContext node) {
-        return !hasFacts() ? Set.of() : OfflineHost.of(node) != null ? checkedProbes(configuration, node) : last.probes(configuration, node, () -> checkedProbes(configuration, node));
+        return !hasFacts()
+                ? Set.of()
+                : OfflineHost.of(node) != null
+                        ? checkedProbes(configuration, node)
+                        : last.probes(configuration, node, () -> checkedProbes(configuration, node));
     }
 
     /** Refuses what must not wait for the host's answers. {@link #declare} reports the other problems. */
@@ -228,12 +227,15 @@ record YamlModule(
     }
 
     private void declareWithoutHost(Mapping configuration, NodeContext node) {
-NodeContext offline = OfflineHost.unknown(node);
-Problems problems = new Problems();
-declare(configuration, Secret::digest, offline, definitions.values(configuration, offline, problems), problems); }
+        NodeContext offline = OfflineHost.unknown(node);
+        Problems problems = new Problems();
+        declare(configuration, Secret::digest, offline, definitions.values(configuration, offline, problems), problems);
+    }
 
-/** The files that a host may need, and that Git has not fetched. */
-private List<Problem> notFetched(Mapping configuration, NodeContext node) { try { declareWithoutHost(configuration, node);
+    /** The files that a host may need, and that Git has not fetched. */
+    private List<Problem> notFetched(Mapping configuration, NodeContext node) {
+        try {
+            declareWithoutHost(configuration, node);
             return List.of();
         } catch (SuilException e) {
             return e.problems().stream()
@@ -257,7 +259,8 @@ private List<Problem> notFetched(Mapping configuration, NodeContext node) { try 
     }
 
     @Override
-    public boolean hasFacts() { return definitions.assumed() == null && !definitions.facts().isEmpty();
+    public boolean hasFacts() {
+        return definitions.assumed() == null && !definitions.facts().isEmpty();
     }
 
     @Override
@@ -315,7 +318,8 @@ private List<Problem> notFetched(Mapping configuration, NodeContext node) { try 
         }
         Problems problems = new Problems();
         Map<String, @Nullable Object> facts = definitions.values(configuration, node, problems);
-        return problems.isEmpty() && OfflineHost.of(node) == null ? last.declarations(
+        return problems.isEmpty() && OfflineHost.of(node) == null
+                ? last.declarations(
                         configuration, node, facts, reveal, how -> declare(configuration, how, node, facts, problems))
                 : declare(configuration, reveal, node, facts, problems);
     }
@@ -334,15 +338,25 @@ private List<Problem> notFetched(Mapping configuration, NodeContext node) { try 
         YamlResources declaration = declaration(configuration, node, problems);
         Optional<UserData> data = UserData.of(folder, configuration);
         YamlResources.Inherited outside = YamlResources.Inherited.NOTHING.about(data);
-        if (templates.isJinja() && node.host() instanceof OfflineHost offline) { offline.reads().add(RecordedReads.JINJA); }
-yaml.items().forEach(item -> declaration.declare(item, Rounds.Round.outermost(variables), outside, resources));
+        if (templates.isJinja() && node.host() instanceof OfflineHost offline) {
+            offline.reads().add(RecordedReads.JINJA);
+        }
+        yaml.items().forEach(item -> declaration.declare(item, Rounds.Round.outermost(variables), outside, resources));
         Map<String, Operation> handlers = new LinkedHashMap<>();
         Map<String, Map<String, Object>> handlerFields = new HashMap<>();
-        yaml.handlers()
-                .forEach((handler, definition) -> {
-Function<ModuleYaml.Handler, Optional<Operation>> build = known -> YamlHandlers.operation(handler, known, variables, other -> definitions.variables(configuration, node, facts, other), handlerFields, problems);
-(node.host() instanceof OfflineHost offline ? new OfflineItems(offline).handler(handler, definition, variables, handlerFields, build) : build.apply(definition)).ifPresent(operation -> handlers.put(handler, operation));
-});
+        yaml.handlers().forEach((handler, definition) -> {
+            Function<ModuleYaml.Handler, Optional<Operation>> build = known -> YamlHandlers.operation(
+                    handler,
+                    known,
+                    variables,
+                    other -> definitions.variables(configuration, node, facts, other),
+                    handlerFields,
+                    problems);
+            (node.host() instanceof OfflineHost offline
+                            ? new OfflineItems(offline).handler(handler, definition, variables, handlerFields, build)
+                            : build.apply(definition))
+                    .ifPresent(operation -> handlers.put(handler, operation));
+        });
         List<Problem> all = unknownNames(configuration);
         boolean unknown = !all.isEmpty();
         problems.list().stream()
@@ -367,5 +381,4 @@ Function<ModuleYaml.Handler, Optional<Operation>> build = known -> YamlHandlers.
                 .distinct()
                 .toList();
     }
-
 }

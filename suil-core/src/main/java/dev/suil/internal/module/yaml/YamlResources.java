@@ -1,13 +1,9 @@
 package dev.suil.internal.module.yaml;
 
-import dev.suil.internal.module.OfflineHost;
-import dev.suil.internal.module.template.RecordedReads;
-import dev.suil.data.Scalar;
-import dev.suil.internal.module.template.Unknown;
-import dev.suil.internal.module.yaml.Rounds.Round;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
+import dev.suil.data.Scalar;
 import dev.suil.data.Value;
 import dev.suil.internal.module.ItemOptions;
 import dev.suil.internal.module.LoadedModule.Rendering;
@@ -15,17 +11,18 @@ import dev.suil.internal.module.ModuleContent;
 import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.ModuleScope;
 import dev.suil.internal.module.Notifications;
+import dev.suil.internal.module.OfflineHost;
 import dev.suil.internal.module.ResourceList;
 import dev.suil.internal.module.Texts;
 import dev.suil.internal.module.UserData;
 import dev.suil.internal.module.config.Binder;
 import dev.suil.internal.module.config.RecordField;
-import dev.suil.internal.module.template.TemplateException;
+import dev.suil.internal.module.template.RecordedReads;
 import dev.suil.internal.module.template.Templates;
 import dev.suil.internal.module.template.Text;
+import dev.suil.internal.module.template.Unknown;
 import dev.suil.internal.module.template.Variables;
-import dev.suil.internal.resolve.ResolvedNode;
-import dev.suil.internal.support.data.Kinds;
+import dev.suil.internal.module.yaml.Rounds.Round;
 import dev.suil.internal.support.data.Truth;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
@@ -36,12 +33,10 @@ import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.NodeContext;
 import dev.suil.resource.Resource;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -81,17 +76,12 @@ record YamlResources(
             Optional<String> as,
             boolean optional,
             Optional<UserData> data) {
-        static final Inherited NOTHING =
-                new Inherited(Map.of(), List.of(), Optional.empty(), false, Optional.empty());
+        static final Inherited NOTHING = new Inherited(Map.of(), List.of(), Optional.empty(), false, Optional.empty());
 
         Inherited about(Optional<UserData> other) {
             return new Inherited(fields, notifies, as, optional, other);
         }
-
-        
     }
-
-    
 
     /** Renders {@code template} for each item that uses it. */
     List<Rendering> render(String template, List<YamlItem> items, Variables variables) {
@@ -101,20 +91,22 @@ record YamlResources(
     private List<Rendering> render(String template, List<YamlItem> items, Round outside) {
         List<Rendering> renderings = new ArrayList<>();
         for (YamlItem item : items) {
-            new Rounds(configuration, definitions, problems).of(item.common(), outside).forEach(round -> {
-                Variables inside = round.variables();
-                if (item instanceof YamlItem.Group group) {
-                    renderings.addAll(render(template, group.items(), round));
-                } else if (item instanceof YamlItem.Typed typed && uses(typed, template, inside)) {
-                    String names = typed.names()
-                            .render(inside, problems)
-                            .map(rendered -> String.join(", ", rendered.texts()))
-                            .orElse("");
-                    renderings.add(new Rendering(
-                            typed.type().name() + " " + names,
-                            new ModuleContent(folder, templates, inside).template(template)));
-                }
-            });
+            new Rounds(configuration, definitions, problems)
+                    .of(item.common(), outside)
+                    .forEach(round -> {
+                        Variables inside = round.variables();
+                        if (item instanceof YamlItem.Group group) {
+                            renderings.addAll(render(template, group.items(), round));
+                        } else if (item instanceof YamlItem.Typed typed && uses(typed, template, inside)) {
+                            String names = typed.names()
+                                    .render(inside, problems)
+                                    .map(rendered -> String.join(", ", rendered.texts()))
+                                    .orElse("");
+                            renderings.add(new Rendering(
+                                    typed.type().name() + " " + names,
+                                    new ModuleContent(folder, templates, inside).template(template)));
+                        }
+                    });
         }
         return renderings;
     }
@@ -131,19 +123,25 @@ record YamlResources(
         YamlItem.@Nullable Each each = item.common().each();
         Optional<KeyPath> path = each == null ? Optional.empty() : each.path();
         for (Round round : new Rounds(configuration, definitions, problems).of(item.common(), outside)) {
-Optional<UserData> entry = inherited.data().flatMap(data -> path.map(list -> data.entry(list, round.key())));
-Problems own = new Problems();
-List<Problem> found = round.recording(() -> {
- new YamlResources(folder, templates, notifications, configuration, definitions, node, own).declareRound(item, round, entry.isEmpty() ? inherited : inherited.about(entry), resources);
- return own.list();
-});
-if (!round.guard().isEmpty() && node.host() instanceof OfflineHost offline) { found = new OfflineItems(offline).certain(found, item); }
-found.forEach(problem -> problems.add(entry.map(data -> data.moved(problem)).orElse(problem)));
-} }
+            Optional<UserData> entry =
+                    inherited.data().flatMap(data -> path.map(list -> data.entry(list, round.key())));
+            Problems own = new Problems();
+            List<Problem> found = round.recording(() -> {
+                new YamlResources(folder, templates, notifications, configuration, definitions, node, own)
+                        .declareRound(item, round, entry.isEmpty() ? inherited : inherited.about(entry), resources);
+                return own.list();
+            });
+            if (!round.guard().isEmpty() && node.host() instanceof OfflineHost offline) {
+                found = new OfflineItems(offline).certain(found, item);
+            }
+            found.forEach(problem ->
+                    problems.add(entry.map(data -> data.moved(problem)).orElse(problem)));
+        }
+    }
 
-private void declareRound(YamlItem item, Round round, Inherited inherited, List<DeclaredResource> resources) {
-Variables variables = round.variables();
-int before = problems.list().size();
+    private void declareRound(YamlItem item, Round round, Inherited inherited, List<DeclaredResource> resources) {
+        Variables variables = round.variables();
+        int before = problems.list().size();
         List<String> notifies = Stream.concat(
                         inherited.notifies().stream(), notifies(item.common().notifies(), variables).stream())
                 .distinct()
@@ -180,22 +178,45 @@ int before = problems.list().size();
         if (names.isEmpty() || problems.list().size() > before) {
             return;
         }
-        Origin place = inherited.data().flatMap(UserData::first).map(UserData.Spot::place).orElse(typed.place());
-boolean offline = variables.reads() != null;
-List<String> handlers = offline ? notifies.stream().map(Unknown::shown).toList() : notifies;
-OfflineItems.Binding binding = (about, given, found) -> {
- List<DeclaredResource> own = new ArrayList<>();
- new ResourceList(node, new ModuleContent(folder, templates, variables), own, found, RESOURCES).add(typed.type(), typed.place(), about, given, as.map(Unknown::shown), handlers, optional);
- own.replaceAll(declared -> new DeclaredResource(settled(declared.resource(), typed, variables), declared.notifies(), declared.optional(), place, declared.once(), declared.retries(), declared.title(), declared.fields()));
- return own;
-};
-Value about = names.get().value(typed.names().place());
-resources.addAll(node.host() instanceof OfflineHost host
- ? new OfflineItems(host).declare(new OfflineItems.Item(typed, round, new Inherited(fields, notifies, as, optional, inherited.data()), new ModuleContent(folder, templates, variables), binding), about, problems)
- : binding.bind(about, fields, problems));
-}
+        Origin place = inherited
+                .data()
+                .flatMap(UserData::first)
+                .map(UserData.Spot::place)
+                .orElse(typed.place());
+        boolean offline = variables.reads() != null;
+        List<String> handlers = offline ? notifies.stream().map(Unknown::shown).toList() : notifies;
+        OfflineItems.Binding binding = (about, given, found) -> {
+            List<DeclaredResource> own = new ArrayList<>();
+            new ResourceList(node, new ModuleContent(folder, templates, variables), own, found, RESOURCES)
+                    .add(typed.type(), typed.place(), about, given, as.map(Unknown::shown), handlers, optional);
+            own.replaceAll(declared -> new DeclaredResource(
+                    settled(declared.resource(), typed, variables),
+                    declared.notifies(),
+                    declared.optional(),
+                    place,
+                    declared.once(),
+                    declared.retries(),
+                    declared.title(),
+                    declared.fields()));
+            return own;
+        };
+        Value about = names.get().value(typed.names().place());
+        resources.addAll(
+                node.host() instanceof OfflineHost host
+                        ? new OfflineItems(host)
+                                .declare(
+                                        new OfflineItems.Item(
+                                                typed,
+                                                round,
+                                                new Inherited(fields, notifies, as, optional, inherited.data()),
+                                                new ModuleContent(folder, templates, variables),
+                                                binding),
+                                        about,
+                                        problems)
+                        : binding.bind(about, fields, problems));
+    }
 
-/** Lets an assertion know what its condition uses. */
+    /** Lets an assertion know what its condition uses. */
     private Resource settled(Resource resource, YamlItem.Typed item, Variables variables) {
         @Nullable Texts condition = item.fields().get("that");
         if (condition == null || !(resource instanceof Assertion assertion)) {
@@ -259,7 +280,8 @@ resources.addAll(node.host() instanceof OfflineHost host
         return as.render(variables, problems).flatMap(rendered -> {
             if (rendered.texts().size() != 1 || rendered.texts().get(0).isEmpty()) {
                 return Optional.empty();
-            } else if (!ResourceList.isUser(rendered.texts().get(0)) && !variables.isUnknown(rendered.texts().get(0))) {
+            } else if (!ResourceList.isUser(rendered.texts().get(0))
+                    && !variables.isUnknown(rendered.texts().get(0))) {
                 wrong(as, Messages.text("JavaResources.invalidUser"));
                 return Optional.empty();
             }
@@ -273,10 +295,12 @@ resources.addAll(node.host() instanceof OfflineHost host
         }
         Binder binder = Binder.ofFields(variables.confidential(), problems);
         Optional<Texts.Rendered> text = optional.render(variables, problems);
-RecordedReads reads = variables.reads();
-if (reads != null && text.isPresent() && text.get().texts().stream().anyMatch(reads::isUnknown)) { reads.giveUp(); return false; }
-return text
-                .map(rendered -> rendered.value(optional.place()))
+        RecordedReads reads = variables.reads();
+        if (reads != null && text.isPresent() && text.get().texts().stream().anyMatch(reads::isUnknown)) {
+            reads.giveUp();
+            return false;
+        }
+        return text.map(rendered -> rendered.value(optional.place()))
                 .map(value -> binder.value(value, boolean.class, optional.path(), optional.place()))
                 .filter(Boolean.TRUE::equals)
                 .isPresent();
@@ -291,16 +315,19 @@ return text
                 .toList();
         for (String name : names) {
             notifications
-                    .refuse(name).filter(hint -> !variables.isUnknown(name))
+                    .refuse(name)
+                    .filter(hint -> !variables.isUnknown(name))
                     .ifPresent(hint -> problems.add(
                             ItemReader.noHandler(variables.confidential() ? "..." : name, notifies, hint)));
         }
         return names;
     }
 
-    private static boolean isAbsent(@Nullable Value absent, Variables variables) { return !(absent instanceof Scalar word && variables.isUnknown(word.text())) && Truth.of(absent); }
+    private static boolean isAbsent(@Nullable Value absent, Variables variables) {
+        return !(absent instanceof Scalar word && variables.isUnknown(word.text())) && Truth.of(absent);
+    }
 
-private void wrong(Texts texts, String message) {
+    private void wrong(Texts texts, String message) {
         problems.add(
                 Problem.of(ProblemCode.MODULE_RESOURCE, texts.place(), message).withPath(texts.path()));
     }

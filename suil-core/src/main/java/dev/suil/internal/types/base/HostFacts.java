@@ -1,8 +1,8 @@
 package dev.suil.internal.types.base;
 
-import dev.suil.internal.support.UnreadHost;
 import dev.suil.OsFacts;
 import dev.suil.internal.module.template.KnownKeys;
+import dev.suil.internal.support.data.UnreadHost;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.NodeContext;
 import java.util.Collections;
@@ -81,8 +81,10 @@ public final class HostFacts {
 
     /** The init system of a node: from the host's data if it is known, otherwise the default of the OS family. */
     public static String init(NodeContext node) {
-        Object init = node.host() instanceof UnreadHost unread ? unread.savedInit() : node.host().get("init");
-return init instanceof String known ? known : init(node.os());
+        Object init = node.host() instanceof UnreadHost unread
+                ? unread.savedInit()
+                : node.host().get("init");
+        return init instanceof String known ? known : init(node.os());
     }
 
     private static String init(OsFacts os) {

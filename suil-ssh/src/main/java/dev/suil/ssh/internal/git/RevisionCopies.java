@@ -1,30 +1,29 @@
 package dev.suil.ssh.internal.git;
 
-import java.util.ArrayList;
-import org.jspecify.annotations.Nullable;
-import java.util.function.Predicate;
-import dev.suil.internal.workspace.revision.Revision;
-import java.util.Set;
-import java.util.TreeSet;
 import dev.suil.SuilException;
 import dev.suil.internal.support.problem.Rejections;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.FileTrees;
+import dev.suil.internal.workspace.revision.Revision;
 import dev.suil.ssh.internal.git.GitProgram.GitException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Writes revisions of a workspace to a temporary folder, which {@link #close} deletes. The checkout is not touched. */
 public final class RevisionCopies implements AutoCloseable {
 
-    
     private static final String LINK = "120000";
     private static final String SUBMODULE = "160000";
 
@@ -32,7 +31,7 @@ public final class RevisionCopies implements AutoCloseable {
     private final GitProgram git;
     private final Path scratch;
     private int copies;
-private final Set<String> leaving = new TreeSet<>();
+    private final Set<String> leaving = new TreeSet<>();
 
     public RevisionCopies(Path workspace, Map<String, String> environment) throws IOException {
         this.workspace = workspace;
@@ -77,7 +76,9 @@ private final Set<String> leaving = new TreeSet<>();
         } catch (GitException e) {
             throw Rejections.usage(
                     Messages.text("RevisionCopies.noRepository", e.getMessage()),
-                    String.valueOf(e.getMessage()).matches("(?s).*(safe\\.directory|dubious ownership).*") ? Messages.text("RevisionCopies.ownerHint") : Messages.text("RevisionCopies.noRepositoryHint"));
+                    String.valueOf(e.getMessage()).matches("(?s).*(safe\\.directory|dubious ownership).*")
+                            ? Messages.text("RevisionCopies.ownerHint")
+                            : Messages.text("RevisionCopies.noRepositoryHint"));
         }
     }
 
@@ -87,9 +88,14 @@ private final Set<String> leaving = new TreeSet<>();
         String prefix = required("rev-parse", "--show-prefix");
         try {
             Path top = Path.of(required("rev-parse", "--show-toplevel"));
-List<Path> links = new ArrayList<>();
-write(top, commit, path -> path.startsWith(prefix) && Revision.covers(path.substring(prefix.length())), target, links);
-redirect(links, top, target, prefix);
+            List<Path> links = new ArrayList<>();
+            write(
+                    top,
+                    commit,
+                    path -> path.startsWith(prefix) && Revision.covers(path.substring(prefix.length())),
+                    target,
+                    links);
+            redirect(links, top, target, prefix);
         } catch (GitException e) {
             throw Rejections.failed(
                     Messages.text("RevisionCopies.failed", commit, e.getMessage()),
@@ -103,56 +109,93 @@ redirect(links, top, target, prefix);
     }
 
     /** Lets each link that leaves the repository lead to the same place as it does from the checkout. */
-private void redirect(List<Path> links, Path top, Path copy, String prefix) throws IOException {
-for (Path link : links) {
- if (!Files.isSymbolicLink(link)) { continue; }
- Path real = top.resolve(copy.relativize(link)).resolveSibling(Files.readSymbolicLink(link)).normalize();
- if (link.resolveSibling(Files.readSymbolicLink(link)).normalize().startsWith(copy)) { continue; }
- Files.delete(link);
- Files.createSymbolicLink(link, real.startsWith(top) ? copy.resolve(top.relativize(real)) : real);
- String path = slashed(copy.resolve(prefix).relativize(link));
- if (!real.startsWith(top) && Revision.covers(path)) { leaving.add(path); }
-} }
+    private void redirect(List<Path> links, Path top, Path copy, String prefix) throws IOException {
+        for (Path link : links) {
+            if (!Files.isSymbolicLink(link)) {
+                continue;
+            }
+            Path real = top.resolve(copy.relativize(link))
+                    .resolveSibling(Files.readSymbolicLink(link))
+                    .normalize();
+            if (link.resolveSibling(Files.readSymbolicLink(link)).normalize().startsWith(copy)) {
+                continue;
+            }
+            Files.delete(link);
+            Files.createSymbolicLink(link, real.startsWith(top) ? copy.resolve(top.relativize(real)) : real);
+            String path = slashed(copy.resolve(prefix).relativize(link));
+            if (!real.startsWith(top) && Revision.covers(path)) {
+                leaving.add(path);
+            }
+        }
+    }
 
-private static String slashed(Path path) { return path.toString().replace(File.separatorChar, '/'); }
+    private static String slashed(Path path) {
+        return path.toString().replace(File.separatorChar, '/');
+    }
 
-/** The links of the copied workspaces that leave the repository. */
-public Set<String> leavingLinks() { return Set.copyOf(leaving); }
+    /** The links of the copied workspaces that leave the repository. */
+    public Set<String> leavingLinks() {
+        return Set.copyOf(leaving);
+    }
 
-/**
- * The files of the repository that differ, relative to the workspace, except for its data and what runs write.
- *
- * @param to null for the files as they are
- */
-public List<String> changed(String from, @Nullable String to) {
-Path prefix = Path.of(required("rev-parse", "--show-prefix"));
-String names = to != null ? required("diff-tree", "-r", "--name-only", "-z", from, to, "--", ":/")
- : required("--no-optional-locks", "-c", "diff.relative=false", "diff", "--no-renames", "--name-only", "-z", from, "--") + required("ls-files", "--others", "--exclude-standard", "--full-name", "-z", "--", ":/");
-return Stream.of(names.split("\0", 0)).filter(name -> !name.isEmpty()).map(name -> slashed(prefix.relativize(Path.of(name)))).filter(name -> !name.matches("(?s)(data|facts|\\.runs)/.*|(.*/)?result")).sorted().toList();
-}
+    /**
+     * The files of the repository that differ, relative to the workspace, except for its data and what runs write.
+     *
+     * @param to null for the files as they are
+     */
+    public List<String> changed(String from, @Nullable String to) {
+        Path prefix = Path.of(required("rev-parse", "--show-prefix"));
+        String names = to != null
+                ? required("diff-tree", "-r", "--name-only", "-z", from, to, "--", ":/")
+                : required(
+                                "--no-optional-locks",
+                                "-c",
+                                "diff.relative=false",
+                                "diff",
+                                "--no-renames",
+                                "--name-only",
+                                "-z",
+                                from,
+                                "--")
+                        + required("ls-files", "--others", "--exclude-standard", "--full-name", "-z", "--", ":/");
+        return Stream.of(names.split("\0", 0))
+                .filter(name -> !name.isEmpty())
+                .map(name -> slashed(prefix.relativize(Path.of(name))))
+                .filter(name -> !name.matches("(?s)(data|facts|\\.runs)/.*|(.*/)?result"))
+                .sorted()
+                .toList();
+    }
 
-/**
- * @param input the paths that a workspace can read; null for a whole submodule
- * @param links receives the links that are written
- */
-private void write(Path top, String commit, @Nullable Predicate<String> input, Path target, List<Path> links) throws GitException, IOException {
-Path index = newFolder().resolve("index");
-git.withIndex(index, top, "", "read-tree", commit);
-List<String> all = entries(index, top);
-List<String> entries = all.stream().filter(entry -> input == null || input.test(entry.substring(entry.indexOf('\t') + 1))).toList();
-// A link can lead to any part of the repository.
-if (entries.stream().anyMatch(entry -> entry.startsWith(LINK))) { entries = all; }
-StringBuilder files = new StringBuilder();
+    /**
+     * @param input the paths that a workspace can read; null for a whole submodule
+     * @param links receives the links that are written
+     */
+    private void write(Path top, String commit, @Nullable Predicate<String> input, Path target, List<Path> links)
+            throws GitException, IOException {
+        Path index = newFolder().resolve("index");
+        git.withIndex(index, top, "", "read-tree", commit);
+        List<String> all = entries(index, top);
+        List<String> entries = all.stream()
+                .filter(entry -> input == null || input.test(entry.substring(entry.indexOf('\t') + 1)))
+                .toList();
+        // A link can lead to any part of the repository.
+        if (entries.stream().anyMatch(entry -> entry.startsWith(LINK))) {
+            entries = all;
+        }
+        StringBuilder files = new StringBuilder();
         for (String entry : entries) {
             String path = entry.substring(entry.indexOf('\t') + 1);
-            if (entry.startsWith(LINK)) { links.add(target.resolve(path)); }
-if (!entry.startsWith(SUBMODULE)) {
+            if (entry.startsWith(LINK)) {
+                links.add(target.resolve(path));
+            }
+            if (!entry.startsWith(SUBMODULE)) {
                 files.append(path).append('\0');
             } else if (Files.exists(top.resolve(path).resolve(".git"))) {
                 write(top.resolve(path), entry.split(" ", 3)[1], null, target.resolve(path), links);
-} else if (input != null && input.test(path)) {
-String now = git.run(top, "--literal-pathspecs", "ls-files", "--stage", "-z", "--", path);
-if (now.startsWith(SUBMODULE) && !now.equals(entry + '\0')) { throw new GitException(Messages.text("RevisionCopies.submodule", path));
+            } else if (input != null && input.test(path)) {
+                String now = git.run(top, "--literal-pathspecs", "ls-files", "--stage", "-z", "--", path);
+                if (now.startsWith(SUBMODULE) && !now.equals(entry + '\0')) {
+                    throw new GitException(Messages.text("RevisionCopies.submodule", path));
                 }
                 leaveEmpty(target.resolve(path));
             }
@@ -179,7 +222,9 @@ if (now.startsWith(SUBMODULE) && !now.equals(entry + '\0')) { throw new GitExcep
                 StandardOpenOption.APPEND);
     }
 
-    private List<String> entries(Path index, Path top) throws GitException { return Stream.of(git.withIndex(index, top, "", "ls-files", "--stage", "-z").split("\0", 0))
+    private List<String> entries(Path index, Path top) throws GitException {
+        return Stream.of(git.withIndex(index, top, "", "ls-files", "--stage", "-z")
+                        .split("\0", 0))
                 .filter(entry -> !entry.isEmpty())
                 .toList();
     }
