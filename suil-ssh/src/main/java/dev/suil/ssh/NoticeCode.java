@@ -28,6 +28,8 @@ public enum NoticeCode {
     OPTIONAL_FAILED(Severity.WARNING),
     /** A step may fail at its turn, or have no effect. */
     MAY_FAIL(Severity.WARNING),
+    /** An item prints a fact that has no value. */
+    NULL_FACT(Severity.WARNING),
     /** Something on the host keeps the data from being in force. */
     NOT_IN_FORCE(Severity.WARNING),
     /** A module or a service is not checked. */

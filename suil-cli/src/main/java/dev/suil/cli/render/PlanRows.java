@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /** The rows for what an apply would do on one node. */
 final class PlanRows {
@@ -27,7 +28,7 @@ final class PlanRows {
             own.add(new ChangeRow(
                     resource.module(),
                     resource.resource(),
-                    resource.undecided() ? undecided : ChangeTexts.changes(changes),
+                    resource.undecided() ? lateFacts(resource).orElse(undecided) : ChangeTexts.changes(changes),
                     Diffs.among(changes),
                     verbose
                             ? resource.operations().stream()
@@ -61,5 +62,14 @@ final class PlanRows {
                 .filter(command -> command.when().equals(when))
                 .map(command -> ChangeRow.of(when, "on " + String.join(", ", command.on()), command.command()))
                 .toList();
+    }
+
+    /** The facts that the apply reads at the resource's turn. */
+    private static Optional<String> lateFacts(PlannedNode.Resource resource) {
+        return resource.changes().stream()
+                .filter(change ->
+                        resource.operations().isEmpty() && change.what().startsWith("facts."))
+                .map(change -> change.what() + ": " + change.to())
+                .reduce((first, next) -> first + ", " + next);
     }
 }

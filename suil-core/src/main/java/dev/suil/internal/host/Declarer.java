@@ -14,6 +14,7 @@ import dev.suil.internal.plan.DeclarationChecks;
 import dev.suil.internal.plan.Declarations;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.plan.prepared.PreparedResource;
+import dev.suil.internal.secret.Masking;
 import dev.suil.internal.secret.SecretException;
 import dev.suil.internal.secret.Secrets;
 import dev.suil.internal.support.text.Messages;
@@ -22,6 +23,7 @@ import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
 import dev.suil.resource.NodeContext;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -84,6 +86,22 @@ public final class Declarer {
         modules.forEach(
                 (code, module) -> assuming.put(code, module.assuming(facts.getOrDefault(module.name(), Map.of()))));
         return new Declarer(assuming, only, refuse, building);
+    }
+
+    /** Returns a copy {@link LoadedModule#withLateFacts with late facts}. */
+    public Declarer withLateFacts(Facts start) {
+        Map<String, LoadedModule> late = new HashMap<>();
+        modules.forEach((code, module) -> late.put(code, module.withLateFacts(start)));
+        return new Declarer(late, only, refuse, building);
+    }
+
+    /** Passes the values of the secret facts of all modules to {@code masks}. */
+    public void maskSecretFacts(Node node, NodeContext context, Masking masks) {
+        each(
+                node,
+                context,
+                module ->
+                        module.secretFacts(config(node, module.name()), context).forEach(masks::mask));
     }
 
     /** The facts that the modules of {@code node} use by name, for each module. */
@@ -201,12 +219,7 @@ public final class Declarer {
                 try {
                     all.set(
                             position,
-                            new Desired(
-                                    open.module(),
-                                    open.resources(),
-                                    declare.apply(reveal).handlers(),
-                                    false,
-                                    open.force()));
+                            open.with(open.resources(), declare.apply(reveal).handlers()));
                     return;
                 } catch (SecretException e) {
                     throw new SuilException(List.of(Problem.of(
@@ -261,6 +274,7 @@ public final class Declarer {
         if (reveal == null
                 || module.isOnlyPrepared()
                 || module.ownSecrets().isEmpty()
+                        && module.secretFacts(config, context).isEmpty()
                         && Secrets.find(node.name(), config, KeyPath.ROOT).isEmpty()) {
             return Desired.open(module.name(), shown);
         }

@@ -8,6 +8,7 @@ import dev.suil.internal.secret.Secrets;
 import dev.suil.module.Supports;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
 import dev.suil.resource.NodeContext;
 import java.util.List;
 import java.util.Map;
@@ -153,4 +154,18 @@ public interface LoadedModule {
      * @param use the resource that uses it, such as {@code file /etc/motd}; empty if no resource does
      */
     record Rendering(String use, String text) {}
+
+    /** The values of its secret facts. */
+    default List<String> secretFacts(Mapping configuration, NodeContext node) {
+        return List.of();
+    }
+
+    /**
+     * Returns a copy that declares an item as a {@link dev.suil.internal.plan.LateItem} if it prints a fact that is null.
+     *
+     * @param start the answers at the start of the apply; none if the node has no later ones
+     */
+    default LoadedModule withLateFacts(Facts start) {
+        return this;
+    }
 }

@@ -115,7 +115,7 @@ final class Combination {
             for (int i = 0; i < module.resources().size(); i++) {
                 items.add(item(next.next(), taken));
             }
-            combined.add(new Desired(module.module(), items, module.handlers(), module.touched(), module.force()));
+            combined.add(module.with(items, module.handlers()));
         }
         return combined;
     }

@@ -23,11 +23,12 @@ public record Declarations(
         List<DeclaredResource> resources,
         Map<String, Operation> handlers,
         Map<String, Boolean> goesBack,
-        Map<String, Map<String, Object>> handlerFields) {
+        Map<String, Map<String, Object>> handlerFields,
+        List<LateItem> late) {
 
     public Declarations(
             List<DeclaredResource> resources, Map<String, Operation> handlers, Map<String, Boolean> goesBack) {
-        this(resources, handlers, goesBack, Map.of());
+        this(resources, handlers, goesBack, Map.of(), List.of());
     }
 
     public Declarations(List<DeclaredResource> resources, Map<String, Operation> handlers) {
@@ -60,6 +61,6 @@ public record Declarations(
                 all.add(declared);
             }
         }
-        return new Declarations(all, handlers, goesBack, handlerFields);
+        return new Declarations(all, handlers, goesBack, handlerFields, late);
     }
 }

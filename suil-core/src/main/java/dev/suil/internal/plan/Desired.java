@@ -40,7 +40,16 @@ import org.jspecify.annotations.Nullable;
  * @param force true to plan operations as if the state were unknown
  */
 public record Desired(
-        String module, List<Item> resources, Map<String, Handler> handlers, boolean touched, boolean force) {
+        String module,
+        List<Item> resources,
+        Map<String, Handler> handlers,
+        boolean touched,
+        boolean force,
+        List<LateItem> late) {
+
+    public Desired(String module, List<Item> resources, Map<String, Handler> handlers, boolean touched, boolean force) {
+        this(module, resources, handlers, touched, force, List.of());
+    }
 
     public Desired {
         resources = List.copyOf(resources);
@@ -146,7 +155,7 @@ public record Desired(
                             applied.handlers().getOrDefault(name, operation),
                             shown.goesBack().getOrDefault(name, BuiltInHandlers.goesBack(name))));
         });
-        return new Desired(module, items, handlers, true, false);
+        return new Desired(module, items, handlers, true, false, shown.late());
     }
 
     /** The question of a risk is asked later, so it is not among its reads. */
@@ -167,7 +176,19 @@ public record Desired(
 
     /** Returns a copy with the given {@code touched} and {@code force} values. */
     public Desired with(boolean touched, boolean force) {
-        return new Desired(module, resources, handlers, touched, force);
+        return new Desired(module, resources, handlers, touched, force, late);
+    }
+
+    /** Returns a copy with other resources and handlers. */
+    public Desired with(List<Item> items, Map<String, Handler> defined) {
+        return new Desired(module, items, defined, touched, force, late);
+    }
+
+    /** Empty unless the resource or handler {@code id} prints a fact that is null. */
+    public Optional<LateItem> late(ResourceId id) {
+        return late.isEmpty()
+                ? Optional.empty()
+                : late.stream().filter(item -> item.ids().contains(id)).findFirst();
     }
 
     /** Returns a copy that uses the public rendering as the private one too, so each secret is a digest. */
@@ -182,7 +203,8 @@ public record Desired(
                         .toList(),
                 open,
                 touched,
-                force);
+                force,
+                late);
     }
 
     /** The definition of {@code handler}; empty for a built-in one. */
@@ -233,6 +255,7 @@ public record Desired(
     public Set<Fact<?, ?>> needs() {
         Set<Fact<?, ?>> facts = new LinkedHashSet<>();
         resources.forEach(item -> item.declared().resource().needs().forEach(need -> facts.addAll(need.reads())));
+        late.forEach(item -> facts.addAll(item.reasons()));
         facts.removeIf(AptTrials::isTrial);
         return facts;
     }

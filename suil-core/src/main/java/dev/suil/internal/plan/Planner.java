@@ -215,6 +215,19 @@ public final class Planner {
                 continue;
             }
             List<Problem> wrong = shown.optional() ? warnings : problems;
+            Optional<LateItem> late = only == null ? part.module().late(id) : Optional.empty();
+            if (late.filter(LateItem::canWait).isPresent() && (!changing.isEmpty() || !pending.isEmpty())) {
+                resources.add(atItsTurn(item, late.orElseThrow(), position));
+                continue;
+            }
+            List<Problem> failures = late.map(one -> one.failures(known)).orElse(List.of());
+            if (!failures.isEmpty()) {
+                failures.stream()
+                        .filter(failure -> !wrong.contains(failure))
+                        .toList()
+                        .forEach(wrong::add);
+                continue;
+            }
             try {
                 resource(item, part.module().force(), position).ifPresent(resources::add);
             } catch (PlanException e) {
@@ -233,6 +246,27 @@ public final class Planner {
             }
         }
         return Batcher.join(resources);
+    }
+
+    /** An earlier change may give its fact a value, so the item is planned during the apply. It can change anything. */
+    private PlannedResource atItsTurn(Desired.Item item, LateItem late, int position) {
+        List<HandlerRef> notified = List.copyOf(notifies.getOrDefault(item.id(), Set.of()));
+        notified.forEach(handler -> due(position, handler).add(item.id()));
+        try {
+            foresee(item.applied().plan(open, false), false);
+        } catch (PlanException e) {
+            // It may be correct with the value.
+        }
+        unforeseen = true;
+        return new PlannedResource(
+                item.declared(),
+                late.changes(),
+                List.of(),
+                null,
+                notified,
+                true,
+                asked,
+                item.declared().resource().declaredRisks());
     }
 
     private Optional<PlannedResource> resource(Desired.Item item, boolean force, int position) {

@@ -211,7 +211,9 @@ final class ModuleYamlSchema {
             ObjectNode keys = Json.object(kind.getKey(), described(kind.getValue(), SchemaParts.scalars()));
             if (kind.getKey().equals("command")) {
                 keys.set("output", Json.object("enum", ModuleKeys.OUTPUTS));
+                keys.set("secret", Json.object("type", List.of("boolean", "string")));
             }
+            keys.set("required", Json.object("type", List.of("boolean", "string")));
             ObjectNode fact = SchemaParts.closed(keys);
             fact.set("required", Json.array(kind.getKey()));
             one.add(fact);

@@ -64,7 +64,10 @@ public final class ItemFields extends AbstractMap<String, Object> {
         if (type != null) {
             addParts(type, null, TypeRecord.of(type.getClass()).name(), all);
             boolean only = read.size() == 1 && !all.containsKey("content");
-            read.forEach((path, content) -> all.put(only ? "content" : path, content));
+            // Each file of a built-in folder is a resource of its own, and has only its own content.
+            if (read.size() == 1 || !type.getClass().getName().startsWith(BUILT_IN)) {
+                read.forEach((path, content) -> all.put(only ? "content" : path, content));
+            }
         }
         if (type != null && type.getClass().getName().startsWith(BUILT_IN) && inner instanceof BuiltInResource own) {
             Map<String, Object> part = new LinkedHashMap<>(own.fields(all));

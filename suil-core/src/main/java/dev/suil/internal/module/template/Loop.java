@@ -44,7 +44,7 @@ record Loop(
 
     @Override
     public void render(PebbleTemplateImpl self, Writer writer, EvaluationContextImpl context) throws IOException {
-        Object value = items.evaluate(self, context);
+        Object value = Rendering.looping(() -> items.evaluate(self, context));
         if (value == null && !jinja) {
             return;
         }

@@ -191,7 +191,10 @@ record PebbleText(
         check(template, variables.names(), unknown);
         unknownCalls(unknown);
         if (variables.isBroken()) {
-            names().forEach(name -> variables.problem(name).ifPresent(unknown::add));
+            names().forEach(name -> variables.problem(name).ifPresent(problem -> {
+                unknown.add(problem);
+                Optional.ofNullable(variables.rules().printed()).ifPresent(printed -> printed.read(name));
+            }));
         }
         if (!unknown.isEmpty()) {
             throw new TemplateException(unknown.get(0));

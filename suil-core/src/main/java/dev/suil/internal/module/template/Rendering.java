@@ -51,7 +51,9 @@ final class Rendering {
             }
         });
         return TimeLimit.around(() -> meanings.around(
-                () -> secrets.isEmpty() && rules.warnings() == null && unknowns == null ? step.get() : watched(step)));
+                () -> secrets.isEmpty() && rules.warnings() == null && unknowns == null && rules.printed() == null
+                        ? step.get()
+                        : watched(step)));
     }
 
     private <T extends @Nullable Object> T watched(Supplier<T> step) {
@@ -74,6 +76,31 @@ final class Rendering {
         if (current == null) {
             return term.calculate(self, context);
         }
+        PrintedFacts printed = current.rules.printed();
+        return printed == null
+                ? evaluate(current, term, self, context)
+                : printed.evaluate(term, () -> evaluate(current, term, self, context));
+    }
+
+    /** Computes the value of a {@code set}. */
+    static @Nullable Object assigning(List<String> names, Supplier<@Nullable Object> value) {
+        PrintedFacts printed = printedFacts();
+        return printed == null ? value.get() : printed.<@Nullable Object>assigning(names, value);
+    }
+
+    /** Computes the list of a {@code for}. */
+    static @Nullable Object looping(Supplier<@Nullable Object> list) {
+        PrintedFacts printed = printedFacts();
+        return printed == null ? list.get() : printed.looping(list);
+    }
+
+    private static @Nullable PrintedFacts printedFacts() {
+        Rendering current = WATCHING.get();
+        return current == null ? null : current.rules.printed();
+    }
+
+    private static @Nullable Object evaluate(
+            Rendering current, Term term, PebbleTemplateImpl self, EvaluationContextImpl context) {
         int first = current.notes.size();
         Supplier<@Nullable Object> rule = () -> current.secrets.isEmpty()
                 ? term.calculate(self, context)

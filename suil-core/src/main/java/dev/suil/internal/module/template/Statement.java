@@ -55,7 +55,7 @@ record Statement(
     static Statement assignment(AssignedNames target, Expression<?> value, boolean jinja, int line) {
         return new Statement(List.of(value), target.names(), null, List.of(), line, (self, writer, context) -> {
             ScopeChain scopes = context.getScopeChain();
-            target.assign(value.evaluate(self, context), (name, one) -> {
+            target.assign(Rendering.assigning(target.names(), () -> value.evaluate(self, context)), (name, one) -> {
                 Object now = Rendering.assigned(() -> scopes.get(name), one);
                 if (jinja) {
                     scopes.put(name, now);
@@ -72,7 +72,11 @@ record Statement(
             @Override
             public void render(PebbleTemplateImpl self, Writer writer, EvaluationContextImpl context) {
                 ScopeChain scopes = context.getScopeChain();
-                scopes.set(name, Rendering.assigned(() -> scopes.get(name), value.evaluate(self, context)));
+                scopes.set(
+                        name,
+                        Rendering.assigned(
+                                () -> scopes.get(name),
+                                Rendering.assigning(List.of(name), () -> value.evaluate(self, context))));
             }
         };
     }

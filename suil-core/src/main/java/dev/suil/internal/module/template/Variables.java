@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -46,18 +47,19 @@ public final class Variables {
             boolean expectsDigests,
             Set<String> numberKeys,
             @Nullable Consumer<Problem> warnings,
-            @Nullable RecordedReads reads) {
+            @Nullable RecordedReads reads,
+            @Nullable PrintedFacts printed) {
         public Rules(
                 boolean wordsAreBooleans,
                 boolean expectsDigests,
                 Set<String> numberKeys,
                 @Nullable Consumer<Problem> warnings) {
-            this(wordsAreBooleans, expectsDigests, numberKeys, warnings, null);
+            this(wordsAreBooleans, expectsDigests, numberKeys, warnings, null, null);
         }
 
         /** Returns a copy that records its reads, and follows {@link Unknown} values. */
         public Rules recording(RecordedReads into) {
-            return new Rules(wordsAreBooleans, expectsDigests, numberKeys, warnings, into);
+            return new Rules(wordsAreBooleans, expectsDigests, numberKeys, warnings, into, printed);
         }
 
         public static final Rules PLAIN = new Rules(false, false, Set.of(), null);
@@ -126,6 +128,29 @@ public final class Variables {
     /** Returns a copy that follows {@code other}. */
     public Variables with(Rules other) {
         return new Variables(names, open, revealed, reveal, broken, secrets, other);
+    }
+
+    /** Returns a copy whose renderings report to {@code printed}. */
+    public Variables reportingTo(PrintedFacts printed) {
+        return with(new Rules(
+                rules.wordsAreBooleans, rules.expectsDigests, rules.numberKeys, rules.warnings, rules.reads, printed));
+    }
+
+    /** Returns a copy with the values that some variables have in {@code other}. */
+    public Variables withValuesOf(Variables other, List<String> some) {
+        Map<String, Found> values = new HashMap<>();
+        some.stream()
+                .filter(other.revealed::containsKey)
+                .forEach(name -> values.put(name, new Found(other.open.get(name), other.revealed.get(name))));
+        return with(values);
+    }
+
+    /** Computes the variable {@code name}, so that each use of it counts as a use of what it has read. */
+    public Found defining(String name, Supplier<Found> value) {
+        RecordedReads reads = rules.reads;
+        PrintedFacts printed = rules.printed;
+        Supplier<Found> recorded = reads == null ? value : () -> reads.defining(name, value);
+        return printed == null ? recorded.get() : printed.assigning(List.of(name), recorded);
     }
 
     /** Returns a copy with additional known names that have no value. */

@@ -6,14 +6,16 @@ import dev.suil.data.Secret;
 import dev.suil.internal.module.ModuleScope;
 import dev.suil.internal.module.OfflineHost;
 import dev.suil.internal.module.Texts;
-import dev.suil.internal.module.template.RecordedReads;
+import dev.suil.internal.module.template.PrintedFacts;
 import dev.suil.internal.module.template.TemplateException;
+import dev.suil.internal.module.template.Unknown;
 import dev.suil.internal.module.template.VariableNames;
 import dev.suil.internal.module.template.Variables;
 import dev.suil.internal.secret.Secrets;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
 import dev.suil.resource.NodeContext;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -31,13 +33,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param secrets the secrets under {@code vars} and {@code each}
  * @param assumed facts to use instead of the host's answers; null to use the answers
+ * @param start see {@link dev.suil.internal.module.LoadedModule#withLateFacts}; null if no fact is read again
  */
 record Definitions(
         ModuleScope scope,
         List<NamedFact> facts,
         List<ModuleVariable> vars,
         List<Secrets.Use> secrets,
-        @Nullable Map<String, @Nullable Object> assumed) {
+        @Nullable Map<String, @Nullable Object> assumed,
+        @Nullable Facts start) {
 
     /** In an {@code each} inside another: {@code outer.item} and {@code outer.key} of that other one. */
     private static final String OUTER = "outer";
@@ -174,7 +178,31 @@ record Definitions(
                         query.isPresent() ? fact.value(query.get(), node.facts(), variables, problems) : null);
             }
         }
+        for (NamedFact fact : facts) {
+            if (fact.secret() && values.get(fact.name()) instanceof String text && !text.isEmpty()) {
+                values.put(
+                        fact.name(),
+                        OfflineHost.of(node) == null
+                                ? new SecretFacts.Hidden(fact, text)
+                                : Unknown.of(fact.path().toString()));
+            }
+        }
         return values;
+    }
+
+    /** What a fact asks the host; empty if it is invalid. */
+    Optional<Fact<?, ?>> question(NamedFact fact, Mapping configuration, NodeContext node) {
+        return fact.query(forFacts(configuration, node, Secret::digest), node, new Problems())
+                .map(HostQuery::fact);
+    }
+
+    boolean hasSecretFacts() {
+        return facts.stream().anyMatch(NamedFact::secret);
+    }
+
+    /** The variables that each round of an {@code each} sets. */
+    List<String> ofRound(Mapping configuration) {
+        return hasOwnOuter(configuration) ? ModuleScope.OF_EACH : List.of("item", "key", OUTER);
     }
 
     /**
@@ -188,7 +216,21 @@ record Definitions(
             NodeContext node,
             Map<String, @Nullable Object> values,
             Function<Secret, String> reveal) {
-        return define(vars, scope.variables(names(configuration), configuration, node, values, reveal));
+        return hasSecretFacts()
+                ? forAnyFacts(configuration, node, reveal).with(values, null)
+                : define(vars, scope.variables(names(configuration), configuration, node, values, reveal));
+    }
+
+    /** Makes variables for different values of the facts. They all follow the same secrets. */
+    interface AnyFacts {
+        Variables with(Map<String, @Nullable Object> values, @Nullable PrintedFacts printed);
+    }
+
+    AnyFacts forAnyFacts(Mapping configuration, NodeContext node, Function<Secret, String> reveal) {
+        SecretFacts hidden = new SecretFacts(reveal);
+        Variables data = scope.variables(names(configuration), configuration, node, null, hidden);
+        return (values, printed) ->
+                define(vars, hidden.define(printed == null ? data : data.reportingTo(printed), values));
     }
 
     /** Renders the variables in order. A rendering error is reported only where the variable is used. */
@@ -200,10 +242,8 @@ record Definitions(
         for (ModuleVariable one : vars) {
             try {
                 Variables known = defined;
-                RecordedReads reads = known.reads();
-                defined = known.with(Map.of(
-                        one.name(),
-                        reads == null ? one.render(known) : reads.defining(one.name(), () -> one.render(known))));
+
+                defined = known.with(Map.of(one.name(), known.defining(one.name(), () -> one.render(known))));
             } catch (TemplateException e) {
                 defined = defined.broken(one.name(), e.problem());
             }

@@ -12,6 +12,7 @@ import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.ModuleScope;
 import dev.suil.internal.module.Notifications;
 import dev.suil.internal.module.Texts;
+import dev.suil.internal.module.config.Binder;
 import dev.suil.internal.module.config.TypeRecord;
 import dev.suil.internal.module.template.Expression;
 import dev.suil.internal.module.template.TemplateException;
@@ -316,7 +317,9 @@ record ModuleYaml(
                 return Optional.empty();
             }
             NamedFact.Kind kind = asked.get(0);
-            List<String> known = kind == NamedFact.Kind.COMMAND ? List.of(kind.key(), OUTPUT) : List.of(kind.key());
+            List<String> known = kind == NamedFact.Kind.COMMAND
+                    ? List.of(kind.key(), OUTPUT, "required", "secret")
+                    : List.of(kind.key(), "required");
             for (int i = 0; i < entries.size(); i++) {
                 if (!known.contains(entries.key(i))) {
                     problems.add(Problem.of(
@@ -335,9 +338,26 @@ record ModuleYaml(
             Texts about = kind == NamedFact.Kind.USERS
                     ? null
                     : fields.texts(entries, kind.key(), path).orElse(null);
+            NamedFact.Output output = output(entries, path);
+            boolean secret = isOn(entries, "secret", path);
+            if (secret && output != NamedFact.Output.TEXT) {
+                bad(
+                        value,
+                        path,
+                        Messages.text("ModuleYaml.secretOutput"),
+                        Messages.text("ModuleYaml.secretOutputHint"));
+            }
             return users == null && about == null
                     ? Optional.empty()
-                    : Optional.of(new NamedFact(name, kind, about, output(entries, path), users, value.origin()));
+                    : Optional.of(new NamedFact(
+                            name, kind, about, output, users, isOn(entries, "required", path), secret, value.origin()));
+        }
+
+        private boolean isOn(Entries<Value> entries, String key, KeyPath path) {
+            @Nullable Value value = entries.get(key);
+            return value != null
+                    && Boolean.TRUE.equals(Binder.ofFields(false, problems)
+                            .value(value, boolean.class, path.child(key), value.origin()));
         }
 
         private NamedFact.Output output(Entries<Value> entries, KeyPath path) {

@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param about the path, the name or the command; null for users
  * @param users the condition that selects users; null for all users, and for other kinds
+ * @param required whether an item fails if it would print null
+ * @param secret whether its value is a secret
  * @param place where the fact is written
  */
 record NamedFact(
@@ -38,6 +40,8 @@ record NamedFact(
         @Nullable Texts about,
         Output output,
         @Nullable Expression users,
+        boolean required,
+        boolean secret,
         Origin place) {
 
     /** The kinds of fact. Their lowercase names are the keys in {@code module.yaml}. */

@@ -71,6 +71,12 @@ sealed interface YamlItem {
      */
     record Typed(TypeRecord type, Origin place, Texts names, Map<String, Texts> fields, Common common)
             implements YamlItem {
+
+        /** The text that names its resources. A command can have a name of its own. */
+        Texts identity() {
+            return type.name().equals("command") ? fields.getOrDefault("name", names) : names;
+        }
+
         public Typed {
             fields = Collections.unmodifiableMap(new LinkedHashMap<>(fields));
         }

@@ -11,12 +11,10 @@ import dev.suil.internal.module.LoadedModule.Rendering;
 import dev.suil.internal.module.ModuleContent;
 import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.ModuleScope;
-import dev.suil.internal.module.Notifications;
 import dev.suil.internal.module.OfflineHost;
 import dev.suil.internal.module.ReadKeys;
 import dev.suil.internal.module.StandInSecrets;
 import dev.suil.internal.module.UserData;
-import dev.suil.internal.module.template.RecordedReads;
 import dev.suil.internal.module.template.Templates;
 import dev.suil.internal.module.template.Variables;
 import dev.suil.internal.plan.Declarations;
@@ -27,22 +25,20 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.module.Supports;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
-import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
 import dev.suil.resource.NodeContext;
-import dev.suil.resource.Operation;
 import dev.suil.resource.ResourceType;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A module that is written as a {@code module.yaml}. */
@@ -196,7 +192,7 @@ record YamlModule(
         return problems;
     }
 
-    private List<Problem> unknownNames(Mapping configuration) {
+    List<Problem> unknownNames(Mapping configuration) {
         List<Problem> problems = new ArrayList<>(definitions.check(configuration));
         problems.addAll(names.with(definitions.names(configuration)));
         problems.addAll(templates.isJinja() ? keys.misspelt() : List.of());
@@ -227,9 +223,7 @@ record YamlModule(
     }
 
     private void declareWithoutHost(Mapping configuration, NodeContext node) {
-        NodeContext offline = OfflineHost.unknown(node);
-        Problems problems = new Problems();
-        declare(configuration, Secret::digest, offline, definitions.values(configuration, offline, problems), problems);
+        YamlDeclaration.of(this, configuration, OfflineHost.unknown(node)).declare(Secret::digest);
     }
 
     /** The files that a host may need, and that Git has not fetched. */
@@ -246,7 +240,35 @@ record YamlModule(
 
     @Override
     public Map<String, @Nullable Object> facts(Mapping configuration, NodeContext node) {
-        return definitions.values(configuration, node, new Problems());
+        Map<String, @Nullable Object> values = definitions.values(configuration, node, new Problems());
+        for (Map.Entry<String, @Nullable Object> fact : values.entrySet()) {
+            if (fact.getValue() instanceof SecretFacts.Hidden hidden) {
+                fact.setValue(hidden.toString());
+            }
+        }
+        return values;
+    }
+
+    @Override
+    public List<String> secretFacts(Mapping configuration, NodeContext node) {
+        return !definitions.hasSecretFacts()
+                ? List.of()
+                : definitions.values(configuration, node, new Problems()).values().stream()
+                        .flatMap(value -> value instanceof SecretFacts.Hidden hidden
+                                ? Stream.of(hidden.value())
+                                : Stream.<String>empty())
+                        .toList();
+    }
+
+    @Override
+    public LoadedModule withLateFacts(Facts start) {
+        return with(new Definitions(
+                definitions.scope(),
+                definitions.facts(),
+                definitions.vars(),
+                definitions.secrets(),
+                definitions.assumed(),
+                start));
     }
 
     /** The ready modules have this name for such a fact. */
@@ -269,27 +291,21 @@ record YamlModule(
     }
 
     private YamlModule with(ModuleScope scope, @Nullable Map<String, @Nullable Object> facts) {
-        return new YamlModule(
-                digest,
-                folder,
-                templates,
-                yaml,
-                names,
-                keys,
-                new Definitions(scope, definitions.facts(), definitions.vars(), definitions.secrets(), facts),
-                rules,
-                last,
-                surprises);
+        return with(new Definitions(
+                scope, definitions.facts(), definitions.vars(), definitions.secrets(), facts, definitions.start()));
+    }
+
+    private YamlModule with(Definitions other) {
+        return new YamlModule(digest, folder, templates, yaml, names, keys, other, rules, last, surprises);
     }
 
     @Override
     public List<Rendering> render(String template, Mapping configuration, NodeContext node) {
-        Problems problems = new Problems();
-        Variables variables = definitions.variables(
-                configuration, node, definitions.values(configuration, node, problems), Secret::digest);
+        YamlDeclaration declaration = YamlDeclaration.of(this, configuration, node);
+        Problems problems = declaration.problems();
+        Variables variables = definitions.variables(configuration, node, declaration.facts(), Secret::digest);
         try {
-            List<Rendering> renderings =
-                    declaration(configuration, node, problems).render(template, yaml.items(), variables);
+            List<Rendering> renderings = declaration.items(null).render(template, yaml.items(), variables);
             if (problems.isEmpty()) {
                 return renderings.isEmpty()
                         ? List.of(new Rendering("", new ModuleContent(folder, templates, variables).template(template)))
@@ -305,77 +321,20 @@ record YamlModule(
         throw new SuilException(ofNode(problems.list(), node));
     }
 
-    private YamlResources declaration(Mapping configuration, NodeContext node, Problems problems) {
-        Notifications notifications = new Notifications(yaml.handlers().keySet());
-        return new YamlResources(folder, templates, notifications, configuration, definitions, node, problems);
-    }
-
     @Override
     public Declarations declare(
             Mapping configuration, Function<Secret, String> reveal, NodeContext node, boolean force) {
         if (!last.isValid(configuration, rules)) {
             throw new SuilException(ofNode(check(configuration), node));
         }
-        Problems problems = new Problems();
-        Map<String, @Nullable Object> facts = definitions.values(configuration, node, problems);
-        return problems.isEmpty() && OfflineHost.of(node) == null
-                ? last.declarations(
-                        configuration, node, facts, reveal, how -> declare(configuration, how, node, facts, problems))
-                : declare(configuration, reveal, node, facts, problems);
-    }
-
-    private Declarations declare(
-            Mapping configuration,
-            Function<Secret, String> reveal,
-            NodeContext node,
-            Map<String, @Nullable Object> facts,
-            Problems problems) {
-        Variables variables = definitions.variables(configuration, node, facts, reveal);
-        if (variables.confidential()) { // the plain text can take a branch that no stand-in takes
-            problems.addAll(definitions.secretsInFacts(configuration, node, reveal));
-        }
-        List<DeclaredResource> resources = new ArrayList<>();
-        YamlResources declaration = declaration(configuration, node, problems);
-        Optional<UserData> data = UserData.of(folder, configuration);
-        YamlResources.Inherited outside = YamlResources.Inherited.NOTHING.about(data);
-        if (templates.isJinja() && node.host() instanceof OfflineHost offline) {
-            offline.reads().add(RecordedReads.JINJA);
-        }
-        yaml.items().forEach(item -> declaration.declare(item, Rounds.Round.outermost(variables), outside, resources));
-        Map<String, Operation> handlers = new LinkedHashMap<>();
-        Map<String, Map<String, Object>> handlerFields = new HashMap<>();
-        yaml.handlers().forEach((handler, definition) -> {
-            Function<ModuleYaml.Handler, Optional<Operation>> build = known -> YamlHandlers.operation(
-                    handler,
-                    known,
-                    variables,
-                    other -> definitions.variables(configuration, node, facts, other),
-                    handlerFields,
-                    problems);
-            (node.host() instanceof OfflineHost offline
-                            ? new OfflineItems(offline).handler(handler, definition, variables, handlerFields, build)
-                            : build.apply(definition))
-                    .ifPresent(operation -> handlers.put(handler, operation));
-        });
-        List<Problem> all = unknownNames(configuration);
-        boolean unknown = !all.isEmpty();
-        problems.list().stream()
-                // rendering reports an unknown name again
-                .filter(problem -> !unknown || problem.code() != ProblemCode.MODULE_TEMPLATE)
-                .forEach(problem -> all.add(data.map(own -> own.moved(problem)).orElse(problem)));
-        if (!all.isEmpty()) {
-            throw new SuilException(ofNode(all, node));
-        }
-        Map<String, Boolean> goesBack = new HashMap<>();
-        yaml.handlers()
-                .forEach((handler, definition) ->
-                        Optional.ofNullable(definition.goBack()).ifPresent(stated -> goesBack.put(handler, stated)));
-        return new Declarations(resources, handlers, goesBack, handlerFields)
-                .withPrepared(resource -> resource.configured(configuration));
+        YamlDeclaration declaration = YamlDeclaration.of(this, configuration, node);
+        return declaration.isReusable()
+                ? last.declarations(configuration, node, declaration.facts(), reveal, declaration::declare)
+                : declaration.declare(reveal);
     }
 
     /** Adds the node to problems. A repeated item can have the same problem several times; it is reported once. */
-    private static List<Problem> ofNode(List<Problem> problems, NodeContext node) {
+    static List<Problem> ofNode(List<Problem> problems, NodeContext node) {
         return problems.stream()
                 .map(problem -> problem.withNode(node.name()))
                 .distinct()

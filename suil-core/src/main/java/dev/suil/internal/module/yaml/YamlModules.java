@@ -29,7 +29,7 @@ public record YamlModules(ModuleFolder folder, String digest, ModuleScope scope,
                 yaml,
                 new NameCheck(folder, templates, yaml),
                 new KeyCheck(templates, yaml, scope),
-                new Definitions(scope, yaml.facts(), yaml.vars(), secrets(yaml), null),
+                new Definitions(scope, yaml.facts(), yaml.vars(), secrets(yaml), null, null),
                 configuration,
                 new LastResults(folder),
                 new Surprises(folder, templates, yaml, scope.schema()));

@@ -46,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  * Turns the items of a {@code module.yaml} into the resources that they declare for a node.
  *
  * @param configuration the module's configuration, to report where a value is written
+ * @param late null if no fact is read again
  */
 record YamlResources(
         ModuleFolder folder,
@@ -54,6 +55,7 @@ record YamlResources(
         Mapping configuration,
         Definitions definitions,
         NodeContext node,
+        @Nullable LateFields late,
         Problems problems) {
 
     private static final KeyPath RESOURCES = KeyPath.of("resources");
@@ -77,6 +79,10 @@ record YamlResources(
             boolean optional,
             Optional<UserData> data) {
         static final Inherited NOTHING = new Inherited(Map.of(), List.of(), Optional.empty(), false, Optional.empty());
+
+        Inherited with(Map<String, Value> others) {
+            return new Inherited(others, notifies, as, optional, data);
+        }
 
         Inherited about(Optional<UserData> other) {
             return new Inherited(fields, notifies, as, optional, other);
@@ -127,7 +133,7 @@ record YamlResources(
                     inherited.data().flatMap(data -> path.map(list -> data.entry(list, round.key())));
             Problems own = new Problems();
             List<Problem> found = round.recording(() -> {
-                new YamlResources(folder, templates, notifications, configuration, definitions, node, own)
+                reportingTo(own)
                         .declareRound(item, round, entry.isEmpty() ? inherited : inherited.about(entry), resources);
                 return own.list();
             });
@@ -141,26 +147,57 @@ record YamlResources(
 
     private void declareRound(YamlItem item, Round round, Inherited inherited, List<DeclaredResource> resources) {
         Variables variables = round.variables();
-        int before = problems.list().size();
+
         List<String> notifies = Stream.concat(
                         inherited.notifies().stream(), notifies(item.common().notifies(), variables).stream())
                 .distinct()
                 .toList();
         Optional<String> as = as(item.common().as(), variables).or(inherited::as);
         boolean optional = optional(item.common().optional(), variables) || inherited.optional();
-        if (item instanceof YamlItem.Group group) {
-            Map<String, Value> fields = new LinkedHashMap<>(inherited.fields());
-            fields.putAll(fields(group.fields(), variables));
-            if (problems.list().size() == before) {
-                Inherited all = new Inherited(fields, notifies, as, optional, inherited.data());
-                group.items().forEach(one -> declare(one, round, all, resources));
-            }
-            return;
+        Inherited all = new Inherited(inherited.fields(), notifies, as, optional, inherited.data());
+        if (item instanceof YamlItem.Typed typed) {
+            LateFields.Item declare = (fields, found) -> reportingTo(found).declareTyped(typed, round, fields, all);
+            resources.addAll(
+                    late == null
+                            ? declare.declare(variables, problems)
+                            : late.item(
+                                    typed,
+                                    variables,
+                                    declare,
+                                    unbuilt -> new DeclaredResource(unbuilt, notifies, optional, typed.place()),
+                                    problems));
+        } else if (late == null) {
+            declareGroup((YamlItem.Group) item, round, variables, all, resources);
+        } else {
+            late.group(variables, fields -> declareGroup((YamlItem.Group) item, round, fields, all, resources));
         }
-        YamlItem.Typed typed = (YamlItem.Typed) item;
-        Optional<Texts.Rendered> names = typed.names().render(variables, problems);
+    }
+
+    private YamlResources reportingTo(Problems other) {
+        return new YamlResources(folder, templates, notifications, configuration, definitions, node, late, other);
+    }
+
+    private void declareGroup(
+            YamlItem.Group group,
+            Round round,
+            Variables variables,
+            Inherited inherited,
+            List<DeclaredResource> resources) {
+        Map<String, Value> fields = new LinkedHashMap<>(inherited.fields());
+        fields.putAll(fields(group.fields(), variables));
+        if (problems.isEmpty()) {
+            group.items().forEach(one -> declare(one, round, inherited.with(fields), resources));
+        }
+    }
+
+    /** @param variables those of its fields */
+    private List<DeclaredResource> declareTyped(
+            YamlItem.Typed typed, Round round, Variables variables, Inherited inherited) {
+        List<String> notifies = inherited.notifies();
+        Optional<Texts.Rendered> names = typed.names()
+                .render(typed.names().path().equals(typed.identity().path()) ? round.variables() : variables, problems);
         if (names.isPresent() && names.get().texts().isEmpty()) {
-            return; // an empty list of names declares nothing
+            return List.of(); // an empty list of names declares nothing
         }
         names.ifPresent(rendered -> {
             if (rendered.texts().equals(List.of(""))) {
@@ -175,8 +212,8 @@ record YamlResources(
                     .forEach(text -> wrong(typed.names(), Messages.text("YamlResources.emptyPart", text)));
         });
         Map<String, Value> fields = fields(typed, variables, inherited);
-        if (names.isEmpty() || problems.list().size() > before) {
-            return;
+        if (names.isEmpty() || !problems.isEmpty()) {
+            return List.of();
         }
         Origin place = inherited
                 .data()
@@ -188,7 +225,14 @@ record YamlResources(
         OfflineItems.Binding binding = (about, given, found) -> {
             List<DeclaredResource> own = new ArrayList<>();
             new ResourceList(node, new ModuleContent(folder, templates, variables), own, found, RESOURCES)
-                    .add(typed.type(), typed.place(), about, given, as.map(Unknown::shown), handlers, optional);
+                    .add(
+                            typed.type(),
+                            typed.place(),
+                            about,
+                            given,
+                            inherited.as().map(Unknown::shown),
+                            handlers,
+                            inherited.optional());
             own.replaceAll(declared -> new DeclaredResource(
                     settled(declared.resource(), typed, variables),
                     declared.notifies(),
@@ -201,19 +245,18 @@ record YamlResources(
             return own;
         };
         Value about = names.get().value(typed.names().place());
-        resources.addAll(
-                node.host() instanceof OfflineHost host
-                        ? new OfflineItems(host)
-                                .declare(
-                                        new OfflineItems.Item(
-                                                typed,
-                                                round,
-                                                new Inherited(fields, notifies, as, optional, inherited.data()),
-                                                new ModuleContent(folder, templates, variables),
-                                                binding),
-                                        about,
-                                        problems)
-                        : binding.bind(about, fields, problems));
+        return node.host() instanceof OfflineHost host
+                ? new OfflineItems(host)
+                        .declare(
+                                new OfflineItems.Item(
+                                        typed,
+                                        round,
+                                        inherited.with(fields),
+                                        new ModuleContent(folder, templates, variables),
+                                        binding),
+                                about,
+                                problems)
+                : binding.bind(about, fields, problems);
     }
 
     /** Lets an assertion know what its condition uses. */

@@ -89,7 +89,10 @@ public final class ShellPlanner {
             NodeContext host = probe.context(node).with(facts(declarer.probes(node, probe.context(node))));
             Revealer revealer = new Revealer(identities);
             DeclaredNode declared = new DeclaredNode(
-                    node, probe, declarer.declare(node, host, revealer, false), declarer.facts(node, host));
+                    node,
+                    probe,
+                    declarer.withLateFacts(Facts.none()).declare(node, host, revealer, false),
+                    declarer.facts(node, host));
             Set<ResourceId> elsewhere = elsewhere(declared, facts(NodePlanner.reads(declared.desired())));
             PlanScope scope = new PlanScope(directory, declarer, false, false, leftover -> false, Revisions.UNKNOWN);
             NodePlan plan = withUnknowns(

@@ -1,6 +1,7 @@
 package dev.suil.internal.plan.review;
 
 import dev.suil.internal.plan.Desired;
+import dev.suil.internal.plan.LateItem;
 import dev.suil.internal.plan.ValueDigest;
 import dev.suil.internal.plan.prepared.PreparedResource;
 import dev.suil.internal.state.prune.Removing;
@@ -60,6 +61,16 @@ public final class PlanDigests {
             Map<String, String> texts = ScriptDigests.of(desired, facts, Set.of(), ReleasedText::withoutScripts);
             texts.keySet().retainAll(byText);
             digests.putAll(texts);
+        }
+        // The value of a late fact is not known yet, so the plan binds what is done with it.
+        for (Desired module : desired) {
+            module.late()
+                    .forEach(item -> item.ids()
+                            .forEach(id -> digests.computeIfPresent(
+                                    id.equals(LateItem.id(id.name()))
+                                            ? "handler " + new HandlerRef(module.module(), id.name())
+                                            : id.toString(),
+                                    (step, own) -> digest(List.of(own, item.source())))));
         }
         return digests;
     }

@@ -1,12 +1,14 @@
 package dev.suil.internal.state.memory;
 
 import dev.suil.internal.plan.Desired;
+import dev.suil.internal.plan.LateItem;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Plan;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 
@@ -48,7 +50,10 @@ public record RunElsewhere(Resource resource) implements Resource {
                         ? skipped(item)
                         : item)
                 .toList();
-        return new Desired(module.module(), items, module.handlers(), module.touched(), module.force());
+        List<LateItem> late = module.late().stream()
+                .filter(item -> Collections.disjoint(item.ids(), elsewhere))
+                .toList();
+        return new Desired(module.module(), items, module.handlers(), module.touched(), module.force(), late);
     }
 
     private static Desired.Item skipped(Desired.Item item) {

@@ -40,6 +40,9 @@ public final class Leftovers {
     private final Circumstances run;
     private final Set<String> modules = new HashSet<>();
 
+    /** The modules with an item that waits for a fact. It may claim any of their things. */
+    private final Set<String> unbuilt = new HashSet<>();
+
     /** In the order of their removal. */
     private final List<Unclaimed> candidates = new ArrayList<>();
 
@@ -64,6 +67,9 @@ public final class Leftovers {
         this.desired = desired;
         for (Desired module : desired) {
             modules.add(module.module());
+            if (module.late().stream().anyMatch(item -> !item.problems().isEmpty())) {
+                unbuilt.add(module.module());
+            }
         }
         for (int i = ledger.holdings().size() - 1; i >= 0; i--) {
             Holding holding = ledger.holdings().get(i);
@@ -83,6 +89,7 @@ public final class Leftovers {
             foreign.merge(workspace, 1, Integer::sum);
             return;
         } else if (!run.isWhole() && !holding.leftover()
+                || unbuilt.contains(holding.applied().module())
                 || holding.doubt().equals(Holding.ONCE) && claims.declares(holding.resource())) {
             return;
         }

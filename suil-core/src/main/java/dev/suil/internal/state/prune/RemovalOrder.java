@@ -214,7 +214,7 @@ public final class RemovalOrder {
         }
 
         Desired desired() {
-            return new Desired(module.module(), items, handlers, module.touched(), module.force());
+            return module.with(items, handlers);
         }
     }
 }

@@ -43,6 +43,11 @@ public final class CommandOutput implements FactSource<Command, CommandOutput.Ou
         return new Fact<>(INSTANCE, command);
     }
 
+    /** The fact for the last lines of the error output of {@code command}. */
+    public static Fact<Command, Output> errorsOf(Command command) {
+        return of(new Command(List.of(command.isolated() + " 2>&1 >/dev/null | tail -n 3 | cut -c 1-300"), true));
+    }
+
     @Override
     public String name() {
         return "output";

@@ -128,7 +128,7 @@ public final class NixosDelivery implements PreparedBuild {
         List<Desired.Item> others = module.resources().stream()
                 .filter(item -> !(item.applied() instanceof NixosResource.Kernel))
                 .toList();
-        return new Desired(module.module(), others, module.handlers(), module.touched(), module.force());
+        return module.with(others, module.handlers());
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.node.apply;
 import dev.suil.SuilException;
 import dev.suil.internal.plan.BuiltInHandlers;
 import dev.suil.internal.plan.Desired;
+import dev.suil.internal.plan.LateItem;
 import dev.suil.internal.plan.Planner;
 import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.state.prune.LedgerChange;
@@ -50,7 +51,8 @@ final class Applier {
     private final NodeSteps steps;
     private final HandlerUnits units;
     private final ServiceWatch watch;
-    private final LedgerChanges ledger;
+    private final LateTurns late;
+    private LedgerChanges ledger;
 
     /** The resources that wait for their turn and whose plan still holds, each with the facts that it rests on. */
     private final Map<ResourceId, Set<Fact<?, ?>>> settled = new HashMap<>();
@@ -61,14 +63,15 @@ final class Applier {
     /** The starts that have failed once, and were moved behind the changes that may repair their service. */
     private final Set<ResourceId> secondStarts = new HashSet<>();
 
-    Applier(ServiceWatch watch, NodeSteps steps, LedgerChanges ledger) {
+    Applier(ServiceWatch watch, NodeSteps steps, LateTurns late) {
         this.session = watch.session();
         this.runner = watch.runner();
         this.journal = runner.journal();
         this.steps = steps;
         this.units = watch.units();
         this.watch = watch;
-        this.ledger = ledger;
+        this.late = late;
+        this.ledger = late.ledger();
     }
 
     /** @throws NodeFailure if the host cannot be reached any more */
@@ -87,15 +90,17 @@ final class Applier {
             ModulePlan module = parts.get(0);
             Optional<ApplyFailure> failure = resources(module);
             if (failure.isEmpty() && !session.isInterrupted()) {
-                failure = handlers(module);
+                failure = handlers(late.into(module));
             }
+            failure = failure.map(cause -> cause.in(late.into(module)));
             if (session.isInterrupted()) {
                 return failure;
             } else if (failure.isEmpty()) {
                 parts = parts.subList(1, parts.size());
                 continue;
             }
-            Optional<List<ModulePlan>> reordered = withSecondStart(failure.get(), parts);
+            Optional<List<ModulePlan>> reordered = withSecondStart(
+                    failure.get(), parts.stream().map(late::into).toList());
             if (reordered.isEmpty()) {
                 return failure;
             }
@@ -170,7 +175,12 @@ final class Applier {
                 }
             } else {
                 try {
-                    new ArrayDeque<>(planAgain(next)).descendingIterator().forEachRemaining(left::addFirst);
+                    new ArrayDeque<>(
+                                    late.waits(module.module(), next.get(0))
+                                            ? planLate(module.module(), next.get(0))
+                                            : planAgain(next))
+                            .descendingIterator()
+                            .forEachRemaining(left::addFirst);
                 } catch (NodeFailure | SuilException e) {
                     return Optional.of(ApplyFailure.ofResources(NodeFailure.of(e), List.of(), false, module));
                 }
@@ -188,8 +198,8 @@ final class Applier {
             PlannedResource resource = left.element();
             if (resource.with() == null
                     && (isSettled(resource) != first
-                            || secondStarts.contains(resource.id())
-                            || secondStarts.contains(next.get(0).id())
+                            || goesAlone(resource)
+                            || goesAlone(next.get(0))
                             || !Collections.disjoint(resource.reads(), unsettled)
                             || first && !ledger.readsAtItsTurn(resource).isEmpty()
                             || first && ledger.isUnpredictable(next.get(next.size() - 1)))) {
@@ -205,20 +215,41 @@ final class Applier {
         return settled.containsKey(resource.id());
     }
 
+    private boolean goesAlone(PlannedResource resource) {
+        return secondStarts.contains(resource.id()) || LateItem.waits(resource);
+    }
+
+    private List<PlannedResource> planLate(String module, PlannedResource resource)
+            throws TransportException, NodeFailure {
+        List<PlannedResource> planned = late.plan(module, resource);
+        ledger = late.ledger();
+        settled.clear(); // the later plans have assumed another result
+        planned.forEach(one -> settled.put(one.id(), one.reads()));
+        return planned;
+    }
+
     /** Reads the resources again, and returns the plans of those that still differ. */
     private List<PlannedResource> planAgain(List<PlannedResource> resources) throws TransportException, NodeFailure {
         Set<Fact<?, ?>> asked = new LinkedHashSet<>();
         resources.forEach(resource -> asked.addAll(resource.reads()));
         Set<ResourceId> ids =
                 resources.stream().map(PlannedResource::id).collect(Collectors.toCollection(HashSet::new));
-        List<PlannedResource> again =
-                Planner.again(units.desired(), session.reader().again(asked, runner.channel()), ids);
+        List<PlannedResource> again = Planner.again(current(), session.reader().again(asked, runner.channel()), ids);
         for (PlannedResource resource : again) {
             settled.put(resource.id(), resource.reads());
             ids.remove(resource.id());
         }
         ids.forEach(id -> journal.set(id, ChangeStatus.SKIPPED));
         return again;
+    }
+
+    /** The declarations of this round, with its late items. */
+    private List<Desired> current() {
+        Map<String, Desired> latest =
+                late.desired().stream().collect(Collectors.toMap(Desired::module, module -> module));
+        return units.desired().stream()
+                .map(module -> latest.getOrDefault(module.module(), module).with(module.touched(), module.force()))
+                .toList();
     }
 
     private Optional<NodeFailure> change(String module, List<PlannedResource> resources)
@@ -281,8 +312,14 @@ final class Applier {
                         .map(PlannedHandler::handler)
                         .toList());
         List<PlannedHandler> due = module.due(done);
-        for (PlannedHandler handler : due) {
+        for (PlannedHandler planned : due) {
             settled.clear();
+            PlannedHandler handler;
+            try {
+                handler = late.handler(planned);
+            } catch (SuilException e) {
+                return Optional.of(ApplyFailure.of(e));
+            }
             // Such a handler may delete the old release, or announce the new one.
             Optional<ApplyFailure> crash = units.serves(handler.handler())
                     ? Optional.empty()

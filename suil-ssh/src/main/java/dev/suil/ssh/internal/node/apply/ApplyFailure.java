@@ -49,4 +49,8 @@ public record ApplyFailure(
     ApplyFailure logged() {
         return new ApplyFailure(cause, resources, handler, checked, failedBefore, unfinished, true);
     }
+
+    ApplyFailure in(ModulePlan part) {
+        return new ApplyFailure(cause, resources, handler, checked, failedBefore, part, hasLog);
+    }
 }

@@ -2,6 +2,7 @@ package dev.suil.ssh.internal.node.apply;
 
 import dev.suil.internal.plan.BuiltInHandlers;
 import dev.suil.internal.plan.Desired;
+import dev.suil.internal.plan.LateItem;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.service.OpenRcServiceResource;
 import dev.suil.internal.types.service.SystemdServiceResource;
@@ -27,6 +28,15 @@ public record HandlerUnits(List<Desired> desired) {
                         .map(Desired.Handler::goesBack)
                         .orElseGet(() -> BuiltInHandlers.goesBack(handler.name()))
                 && Desired.owner(desired, handler).isEmpty();
+    }
+
+    /** Whether it was declared with null in place of a fact that it needs. */
+    public boolean printsNull(HandlerRef handler) {
+        return desired.stream()
+                .filter(module -> module.module().equals(handler.module()))
+                .flatMap(module -> module.late(LateItem.id(handler.name())).stream())
+                .flatMap(item -> item.facts().stream())
+                .anyMatch(fact -> fact.required() || !fact.expectsNull());
     }
 
     /** Whether it is neither a reboot nor a check that waits for one. */

@@ -9,7 +9,6 @@ import dev.suil.internal.plan.Remarks.Verdict;
 import dev.suil.internal.plan.node.DeclaredNode;
 import dev.suil.internal.state.memory.RunElsewhere;
 import dev.suil.internal.state.prune.ChangeStatus;
-import dev.suil.internal.state.prune.LedgerChanges;
 import dev.suil.internal.state.prune.RemovalOrder;
 import dev.suil.internal.types.service.UnitWatch;
 import dev.suil.plan.NodePlan;
@@ -158,12 +157,14 @@ public final class NodeApply {
 
     private Optional<ApplyFailure> send(NodePlan due, List<Desired> wanted) throws NodeFailure, TransportException {
         return session.timeline().step(Step.APPLY, () -> {
-            LedgerChanges ledger = plan.ledgerChanges(declared, desired);
+            LateTurns late = new LateTurns(session, plan, runner, declared, desired);
             try {
-                return new Applier(new ServiceWatch(session, plan, runner, new HandlerUnits(wanted)), steps, ledger)
+                return new Applier(new ServiceWatch(session, plan, runner, new HandlerUnits(wanted)), steps, late)
                         .apply(due);
             } catch (ApplyRefusedException e) {
                 throw NodeFailure.of(e);
+            } finally {
+                desired = late.desired();
             }
         });
     }

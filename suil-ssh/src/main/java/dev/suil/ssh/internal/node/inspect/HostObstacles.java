@@ -1,11 +1,13 @@
 package dev.suil.ssh.internal.node.inspect;
 
 import dev.suil.internal.plan.Desired;
+import dev.suil.internal.plan.LateItem;
 import dev.suil.internal.state.StateFolder;
 import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Locks;
+import dev.suil.plan.NodePlan;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Need;
 import dev.suil.ssh.internal.node.NodeFailure;
@@ -44,6 +46,19 @@ public final class HostObstacles {
             }
         }
         return warnings.stream().distinct().toList();
+    }
+
+    /** The warnings for the items that print null, and have no later chance of a value. */
+    public static Stream<String> nullFacts(List<Desired> desired, NodePlan plan, Facts facts) {
+        return desired.stream()
+                .filter(Desired::touched)
+                .flatMap(module -> module.late().stream()
+                        .filter(item -> module.resources().stream()
+                                .anyMatch(one -> item.ids().contains(one.id()))))
+                .filter(item -> plan.resources().stream()
+                        .noneMatch(
+                                planned -> LateItem.waits(planned) && item.ids().contains(planned.id())))
+                .flatMap(item -> item.warnings(facts).stream());
     }
 
     /** Fails a dry run whose apply could not start. */

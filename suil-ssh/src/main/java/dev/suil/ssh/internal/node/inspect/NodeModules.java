@@ -44,9 +44,22 @@ public final class NodeModules {
                 : declare(before.node(), before.probe(), session.reader().again(probes));
     }
 
+    /** Declares the same items as with {@code start}. Their fields get the latest values of the facts that were null. */
+    public List<Desired> declareLate(DeclaredNode before, Facts start) {
+        NodeContext host =
+                before.probe().context(before.node()).with(session.reader().known());
+        return declarer.withLateFacts(start)
+                .declare(
+                        before.node(),
+                        host,
+                        revealer,
+                        session.context().settings().force());
+    }
+
     private DeclaredNode declare(Node node, Probe probe, Facts answers) throws NodeFailure {
         RunContext context = session.context();
         NodeContext host = probe.context(node).with(answers);
+        declarer.maskSecretFacts(node, host, revealer);
         Map<String, Map<String, @Nullable Object>> named = declarer.facts(node, host);
         List<Desired> desired;
         try {

@@ -2,7 +2,6 @@ package dev.suil.ssh.internal.node.journal;
 
 import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.state.prune.LedgerChange;
-import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedHandler;
 import dev.suil.plan.PlannedResource;
@@ -44,14 +43,17 @@ public final class Journal {
 
     /** Opens an entry for each change of the next round. */
     public void planned(NodePlan plan) {
-        for (ModulePlan module : plan.modules()) {
-            for (PlannedResource resource : module.resources()) {
-                latest.put(resource.id(), entries.size());
-                entries.add(new JournalEntry(
-                        entries.size(), rounds, module.module(), resource, ChangeStatus.PLANNED, LedgerChange.NONE));
-            }
-        }
         rounds++;
+        plan.modules().forEach(module -> planned(module.module(), module.resources()));
+    }
+
+    /** Opens more entries in this round. */
+    public void planned(String module, List<PlannedResource> resources) {
+        for (PlannedResource resource : resources) {
+            latest.put(resource.id(), entries.size());
+            entries.add(new JournalEntry(
+                    entries.size(), rounds - 1, module, resource, ChangeStatus.PLANNED, LedgerChange.NONE));
+        }
     }
 
     /** Notes what has become of a change, and what that means for the ledger. */

@@ -99,6 +99,8 @@ public final class Planning {
         }
         HostObstacles.warnings(planned.desired(), planned.facts())
                 .forEach(text -> session.notice(NoticeCode.NOT_IN_FORCE, text));
+        HostObstacles.nullFacts(planned.desired(), work, planned.facts())
+                .forEach(text -> session.notice(NoticeCode.NULL_FACT, text));
         work.notes().forEach(text -> session.notice(NoticeCode.MAY_FAIL, text));
         context.settings().pruneAnyway().stream()
                 .filter(pattern -> work.leftovers().stream()

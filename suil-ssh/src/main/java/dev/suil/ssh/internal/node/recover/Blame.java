@@ -173,6 +173,7 @@ record Blame(Journal journal, HandlerUnits units, Node node, List<StepItem> irre
     /** Whether a handler that the failure has cut off should run now. */
     boolean isStillDue(PlannedHandler handler) {
         return units.isOrdinary(handler)
+                && !units.printsNull(handler.handler())
                 && handler.isDue(journal.done())
                 && journal.handlers().stream().noneMatch(run -> run.handler().equals(handler))
                 && !isHeldBack(handler);

@@ -1,0 +1,146 @@
+package dev.suil.internal.module.yaml;
+
+import dev.suil.SuilException;
+import dev.suil.data.Mapping;
+import dev.suil.data.Secret;
+import dev.suil.internal.module.Notifications;
+import dev.suil.internal.module.OfflineHost;
+import dev.suil.internal.module.UserData;
+import dev.suil.internal.module.template.RecordedReads;
+import dev.suil.internal.module.template.Variables;
+import dev.suil.internal.plan.Declarations;
+import dev.suil.internal.support.problem.Problems;
+import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
+import dev.suil.resource.DeclaredResource;
+import dev.suil.resource.Facts;
+import dev.suil.resource.NodeContext;
+import dev.suil.resource.Operation;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Declares the items and handlers of a {@code module.yaml} for one node.
+ *
+ * @param facts the values of its facts at the start
+ */
+record YamlDeclaration(
+        YamlModule module,
+        Mapping configuration,
+        NodeContext node,
+        Map<String, @Nullable Object> facts,
+        Problems problems) {
+
+    static YamlDeclaration of(YamlModule module, Mapping configuration, NodeContext node) {
+        Problems problems = new Problems();
+        @Nullable Facts start = module.definitions().start();
+        NodeContext first = start == null || start.all().isEmpty() ? node : node.with(start);
+        return new YamlDeclaration(
+                module, configuration, node, module.definitions().values(configuration, first, problems), problems);
+    }
+
+    /** Whether its result depends only on the configuration, the node and {@link #facts}. */
+    boolean isReusable() {
+        return problems.isEmpty()
+                && OfflineHost.of(node) == null
+                && !hasLateFacts()
+                && !module.definitions().hasSecretFacts();
+    }
+
+    /** The ready modules are written for the values at the start. */
+    private boolean hasLateFacts() {
+        return !module.folder().ready()
+                && (module.definitions().start() != null || OfflineHost.of(node) != null)
+                && facts.containsValue(null);
+    }
+
+    YamlResources items(@Nullable LateFields late) {
+        Notifications notifications = new Notifications(module.yaml().handlers().keySet());
+        return new YamlResources(
+                module.folder(),
+                module.templates(),
+                notifications,
+                configuration,
+                module.definitions(),
+                node,
+                late,
+                problems);
+    }
+
+    Declarations declare(Function<Secret, String> reveal) {
+        @Nullable LateFields late = hasLateFacts() ? new LateFields(module, configuration, node, facts, reveal) : null;
+        Variables variables =
+                late != null ? late.atStart() : module.definitions().variables(configuration, node, facts, reveal);
+        if (variables.confidential()) { // the plain text can take a branch that no stand-in takes
+            problems.addAll(module.definitions().secretsInFacts(configuration, node, reveal));
+        }
+        if (module.templates().isJinja() && node.host() instanceof OfflineHost offline) {
+            offline.reads().add(RecordedReads.JINJA);
+        }
+        List<DeclaredResource> resources = new ArrayList<>();
+        Optional<UserData> data = UserData.of(module.folder(), configuration);
+        YamlResources items = items(late);
+        module.yaml()
+                .items()
+                .forEach(item -> items.declare(
+                        item,
+                        Rounds.Round.outermost(variables),
+                        YamlResources.Inherited.NOTHING.about(data),
+                        resources));
+
+        Map<String, Operation> handlers = new LinkedHashMap<>();
+        Map<String, Map<String, Object>> fields = new HashMap<>();
+        Map<String, Boolean> goesBack = new HashMap<>();
+        module.yaml().handlers().forEach((name, definition) -> {
+            Consumer<Variables> declare =
+                    values -> handler(name, definition, values, late == null ? facts : late.latest(), fields)
+                            .ifPresent(operation -> handlers.put(name, operation));
+            if (late == null) {
+                declare.accept(variables);
+            } else {
+                late.handler(name, definition.command().place(), declare);
+            }
+            Optional.ofNullable(definition.goBack()).ifPresent(stated -> goesBack.put(name, stated));
+        });
+        throwProblems(data);
+        return new Declarations(resources, handlers, goesBack, fields, late == null ? List.of() : late.items())
+                .withPrepared(resource -> resource.configured(configuration));
+    }
+
+    private Optional<Operation> handler(
+            String name,
+            ModuleYaml.Handler definition,
+            Variables variables,
+            Map<String, @Nullable Object> values,
+            Map<String, Map<String, Object>> fields) {
+        Function<ModuleYaml.Handler, Optional<Operation>> build = known -> YamlHandlers.operation(
+                name,
+                known,
+                variables,
+                other -> module.definitions().variables(configuration, node, values, other),
+                fields,
+                problems);
+        return node.host() instanceof OfflineHost offline
+                ? new OfflineItems(offline).handler(name, definition, variables, fields, build)
+                : build.apply(definition);
+    }
+
+    private void throwProblems(Optional<UserData> data) {
+        List<Problem> all = module.unknownNames(configuration);
+        boolean unknown = !all.isEmpty();
+        problems.list().stream()
+                // rendering reports an unknown name again
+                .filter(problem -> !unknown || problem.code() != ProblemCode.MODULE_TEMPLATE)
+                .forEach(problem -> all.add(data.map(own -> own.moved(problem)).orElse(problem)));
+        if (!all.isEmpty()) {
+            throw new SuilException(YamlModule.ofNode(all, node));
+        }
+    }
+}
