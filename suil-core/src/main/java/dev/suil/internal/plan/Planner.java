@@ -44,14 +44,10 @@ public final class Planner {
 
     private final List<Desired> desired;
     private final List<ModulePart> parts;
-    private final Handlers handlers;
+    private final HandlerSchedule handlers;
     private final ClaimedPaths claimed;
     private final List<Problem> problems = new ArrayList<>();
     private final List<Problem> warnings = new ArrayList<>();
-    private final Map<ResourceId, Set<HandlerRef>> notifies = new LinkedHashMap<>();
-    /** The handlers to run, by the position of the part after which they run. */
-    private final Map<Integer, Map<HandlerRef, Set<ResourceId>>> due = new HashMap<>();
-
     /** The facts that the resources of all modules read. */
     private final Set<Fact<?, ?>> asked = new HashSet<>();
     /** The facts in {@link #asked} that any operation may change. */
@@ -94,7 +90,7 @@ public final class Planner {
             boolean applied) {
         this.desired = desired;
         this.parts = ModulePart.of(desired);
-        this.handlers = new Handlers(desired);
+        this.handlers = new HandlerSchedule(desired, parts, pending);
         this.claimed = new ClaimedPaths(desired);
         this.known = facts;
         this.open = facts;
@@ -162,12 +158,12 @@ public final class Planner {
     }
 
     private NodePlan plan() {
-        collectNotifies();
-        Set<HandlerRef> forgotten = placePending();
+        
+        Set<HandlerRef> forgotten = handlers.placePending();
         List<ModulePlan> plans = new ArrayList<>();
         for (int i = 0; i < parts.size(); i++) {
             List<PlannedResource> resources = resources(parts.get(i), i);
-            List<PlannedHandler> run = handlers(i);
+            List<PlannedHandler> run = handlers.after(i);
             Set<ResourceId> notDue = conditions == null ? Set.of() : conditions.notDue();
             unforeseen |=
                     run.stream().anyMatch(handler -> handler.pending() || !notDue.containsAll(handler.notifiedBy()));
@@ -177,33 +173,6 @@ public final class Planner {
             plans.add(new ModulePlan(parts.get(i).module().module(), resources, run));
         }
         return new NodePlan(plans, forgotten, problems, warnings);
-    }
-
-    /** Collects handlers. A resource declared by two modules is changed once, and notifies the handlers of both. */
-    private void collectNotifies() {
-        for (Desired module : desired) {
-            if (module.touched()) {
-                for (Desired.Item item : module.resources()) {
-                    Set<HandlerRef> refs = notifies.computeIfAbsent(item.id(), id -> new LinkedHashSet<>());
-                    for (String notify : item.declared().notifies()) {
-                        handlers.find(module.module(), notify).ifPresent(refs::add);
-                    }
-                }
-            }
-        }
-    }
-
-    private Set<HandlerRef> placePending() {
-        Set<HandlerRef> forgotten = new LinkedHashSet<>();
-        for (HandlerRef handler : pending) {
-            int part = ModulePart.first(parts, handler.module());
-            if (!handlers.isDeclared(handler)) {
-                forgotten.add(handler);
-            } else if (part >= 0) {
-                need(part, handler);
-            }
-        }
-        return forgotten;
     }
 
     private List<PlannedResource> resources(ModulePart part, int position) {
@@ -250,8 +219,7 @@ public final class Planner {
 
     /** An earlier change may give its fact a value, so the item is planned during the apply. It can change anything. */
     private PlannedResource atItsTurn(Desired.Item item, LateItem late, int position) {
-        List<HandlerRef> notified = List.copyOf(notifies.getOrDefault(item.id(), Set.of()));
-        notified.forEach(handler -> due(position, handler).add(item.id()));
+        List<HandlerRef> notified = handlers.notify(item.id(), position);
         try {
             foresee(item.applied().plan(open, false), false);
         } catch (PlanException e) {
@@ -318,8 +286,7 @@ public final class Planner {
         if (conditions != null) {
             conditions.planned(publicly, isDue);
         }
-        List<HandlerRef> needs = List.copyOf(notifies.getOrDefault(id, Set.of()));
-        needs.forEach(handler -> due(position, handler).add(id));
+        List<HandlerRef> needs = handlers.notify(id, position);
         List<String> risks = new ArrayList<>(plan.risks());
         risks.retainAll(visible.risks());
         // A built-in type adds its declared risks itself, if the facts confirm them.
@@ -405,30 +372,4 @@ public final class Planner {
         return unknown;
     }
 
-    private List<PlannedHandler> handlers(int position) {
-        List<PlannedHandler> run = new ArrayList<>();
-        Map<HandlerRef, Set<ResourceId>> here = due.getOrDefault(position, Map.of());
-        // Handlers run in the order in which resources name them, no matter which of those resources changed. Other
-        // pending handlers follow.
-        Stream.concat(notifies.values().stream().flatMap(Set::stream), here.keySet().stream())
-                .distinct()
-                .filter(here::containsKey)
-                .forEach(handler -> {
-                    Set<ResourceId> notifiedBy = here.getOrDefault(handler, Set.of());
-                    (notifiedBy.isEmpty() ? handlers.pending(handler) : handlers.operation(handler))
-                            .ifPresent(operation -> run.add(
-                                    new PlannedHandler(handler, operation, notifiedBy, pending.contains(handler))));
-                });
-        return handlers.sorted(run);
     }
-
-    /** Plans a handler for the end of its module's first part, or of the notifying part if that comes later. */
-    private Set<ResourceId> due(int notifying, HandlerRef handler) {
-        return need(Math.max(notifying, ModulePart.first(parts, handler.module())), handler);
-    }
-
-    private Set<ResourceId> need(int position, HandlerRef handler) {
-        return due.computeIfAbsent(position, at -> new LinkedHashMap<>())
-                .computeIfAbsent(handler, ref -> new LinkedHashSet<>());
-    }
-}
