@@ -189,9 +189,7 @@ final class Traces {
     private Stream<Difference.Detail> detail(String subject, String what, Function<OfflineHost.Trace, String> part) {
         String from = Unknown.shown(text(old, subject, part));
         String to = Unknown.shown(text(now, subject, part));
-        return from.equals(to)
-                ? Stream.empty()
-                : Stream.of(new Difference.Detail(what, from.isEmpty() ? null : from, to.isEmpty() ? null : to, null));
+        return ResourceFields.details(from.isEmpty() ? Map.of() : Map.of(what, from), to.isEmpty() ? Map.of() : Map.of(what, to)).stream();
     }
 
     private static String text(
