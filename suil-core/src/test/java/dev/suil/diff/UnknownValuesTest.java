@@ -226,9 +226,13 @@ class UnknownValuesTest {
                 .isEqualTo(saved ? Collections.nCopies(3, "file /a") : List.of("module m"));
     }
 
-@Test
-void aPlainPasswordInAnUnknownIsMasked() throws IOException {
-template("password = {{ 'hunter2' if host.cpus > 1 else port }}");
+    @Test
+    void aPlainPasswordInAnUnknownIsMasked() throws IOException {
+        template("password = {{ 'hunter2' if host.cpus > 1 else port }}");
 
-assertThat(replacing("80", "81", false).differences()).singleElement().asString().doesNotContain("hunter2"); }
+        assertThat(replacing("80", "81", false).differences())
+                .singleElement()
+                .asString()
+                .doesNotContain("hunter2");
+    }
 }

@@ -189,7 +189,9 @@ final class Traces {
     private Stream<Difference.Detail> detail(String subject, String what, Function<OfflineHost.Trace, String> part) {
         String from = Unknown.shown(text(old, subject, part));
         String to = Unknown.shown(text(now, subject, part));
-        return ResourceFields.details(from.isEmpty() ? Map.of() : Map.of(what, from), to.isEmpty() ? Map.of() : Map.of(what, to)).stream();
+        return ResourceFields.details(
+                from.isEmpty() ? Map.of() : Map.of(what, from), to.isEmpty() ? Map.of() : Map.of(what, to))
+                .stream();
     }
 
     private static String text(

@@ -146,7 +146,7 @@ record Rounds(Mapping configuration, Definitions definitions, Problems problems)
     /** Null if the condition is false. */
     private static @Nullable Round wanted(YamlItem.Common common, Round round) {
         Expression when = common.when();
-        Object truth = when == null ? Boolean.TRUE : round.recording(() -> when.truth(round.variables()));
+        Object truth = when == null ? true : round.recording(() -> when.truth(round.variables()));
         return truth instanceof String unknown ? round.guarded(unknown) : Boolean.TRUE.equals(truth) ? round : null;
     }
 

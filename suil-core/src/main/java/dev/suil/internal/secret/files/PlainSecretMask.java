@@ -14,8 +14,8 @@ public final class PlainSecretMask {
     private static final Pattern KEY_LINE = Pattern.compile("(?m)^([-+ ]\\h*+)[A-Za-z0-9+/]{16,}+=*+$");
 
     /** Digests of secrets, unknown values without a string, shell code, and settings such as those of nsswitch.conf. */
-    private static final Pattern PUBLIC =
-            Pattern.compile("sha256:\\p{XDigit}+.*|<[^']*>|<[(']*sha256:.*>|\\$[({].*|\\$[A-Z_]+|true|false|(files|compat)( .*)?");
+    private static final Pattern PUBLIC = Pattern.compile(
+            "sha256:\\p{XDigit}+.*|<[^']*>|<[(']*sha256:.*>|\\$[({].*|\\$[A-Z_]+|true|false|(files|compat)( .*)?");
 
     private PlainSecretMask() {}
 
