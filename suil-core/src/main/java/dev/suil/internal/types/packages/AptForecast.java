@@ -1,7 +1,6 @@
 package dev.suil.internal.types.packages;
 
 import dev.suil.internal.types.base.BuiltInResource;
-import dev.suil.internal.types.packages.AptTrials.Key;
 import dev.suil.internal.types.packages.AptTrials.Outcome;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedResource;
@@ -27,13 +26,13 @@ public final class AptForecast {
     private final boolean updateFails;
 
     /** @param exact false if an earlier change affects packages in a way that the simulation lacks */
-    private record Transaction(ResourceId first, List<Key> items, List<String> earlier, boolean exact) {
-        Fact<Key, Outcome> trial() {
+    private record Transaction(ResourceId first, List<AptTrials.Key> items, List<String> earlier, boolean exact) {
+        Fact<AptTrials.Key, Outcome> trial() {
             List<String> words =
                     items.stream().flatMap(item -> item.words().stream()).toList();
             return new Fact<>(
                     AptTrials.INSTANCE,
-                    new Key(words, items.get(0).latest(), items.get(0).options(), earlier));
+                    new AptTrials.Key(words, items.get(0).latest(), items.get(0).options(), earlier));
         }
     }
 
@@ -47,8 +46,8 @@ public final class AptForecast {
                     .map(change -> change.change().what())
                     .collect(Collectors.toSet());
             exact &= !changed.contains(PackageResource.INTERRUPTED.what());
-            List<Key> items = items(planned);
-            for (Key item : items) {
+            List<AptTrials.Key> items = items(planned);
+            for (AptTrials.Key item : items) {
                 add(new Transaction(
                         Objects.requireNonNullElse(planned.with(), planned.id()),
                         new ArrayList<>(List.of(item)),
@@ -73,7 +72,7 @@ public final class AptForecast {
     }
 
     private void add(Transaction next) {
-        Key item = next.items().get(0);
+        AptTrials.Key item = next.items().get(0);
         transactions.stream()
                 .filter(same -> same.first().equals(next.first())
                         && same.items().get(0).latest() == item.latest()
@@ -82,11 +81,11 @@ public final class AptForecast {
                 .ifPresentOrElse(same -> same.items().add(item), () -> transactions.add(next));
     }
 
-    private static List<Key> items(PlannedResource planned) {
+    private static List<AptTrials.Key> items(PlannedResource planned) {
         return planned.declared().resource().needs().stream()
                 .flatMap(need -> need.reads().stream())
                 .filter(AptTrials::isTrial)
-                .map(fact -> (Key) fact.key())
+                .map(fact -> (AptTrials.Key) fact.key())
                 .toList();
     }
 
@@ -117,7 +116,7 @@ public final class AptForecast {
     public Facts shared(Facts facts) {
         Map<Fact<?, ?>, Outcome> shares = new HashMap<>();
         for (Transaction transaction : transactions) {
-            for (Key item : transaction.items()) {
+            for (AptTrials.Key item : transaction.items()) {
                 shares.put(
                         new Fact<>(AptTrials.INSTANCE, item), share(item, transaction, facts.get(transaction.trial())));
             }
@@ -126,14 +125,14 @@ public final class AptForecast {
     }
 
     /** What no single item causes goes to the first one. */
-    private static Outcome share(Key item, Transaction transaction, Outcome whole) {
+    private static Outcome share(AptTrials.Key item, Transaction transaction, Outcome whole) {
         List<String> names = item.words().stream().map(AptForecast::name).toList();
-        Key first = transaction.items().get(0);
+        AptTrials.Key first = transaction.items().get(0);
         List<String> removed = whole.removed().stream()
                 .filter(other -> names.stream().anyMatch(name -> whole.causes().contains(name + " " + other))
                         || item.equals(first) && whole.causes().stream().noneMatch(pair -> pair.endsWith(" " + other)))
                 .toList();
-        Key blamed = transaction.items().stream()
+        AptTrials.Key blamed = transaction.items().stream()
                 .filter(one ->
                         one.words().stream().anyMatch(word -> whole.unsolvable().contains(" " + name(word) + " : ")))
                 .findFirst()
