@@ -231,6 +231,39 @@ final class RealNodesWatchTest {
     }
 
     @Test
+    void workersThatSystemdRestartsTooAreWatchedAndComeBack() {
+        shell("""
+                cd /etc/systemd/system
+                run='ExecStart=/bin/sh -c "grep -q %s /etc/shop.d/main || exec sleep infinity; sleep 1; exit %s"'
+                printf "[Unit]\\nRequires=shop.service\\n[Service]\\n$run\\n" job 1 >job.service
+                printf "[Unit]\\nPartOf=shop.service\\n[Service]\\n$run\\n[Install]\\nWantedBy=shop.service\\n" part 0 >part.service
+                systemctl -q enable --now part; systemctl start job""");
+        for (String setting : List.of("job", "part")) {
+            assertThat(apply(1, FILE.formatted(setting), RUNNING, "{service: job, running: yes}"))
+                    .contains(setting + ".service ended", "went back")
+                    .doesNotContain("going back failed");
+            assertThat(shell("systemctl is-active shop job part")).isEqualTo("active\nactive\nactive");
+        }
+    }
+
+    @Test
+    void failedBuildHoldsTheRestartBackAndRunsAgain() {
+        handlers = "{build: {command: 'grep ^v /etc/shop.d/main >/built'}}";
+        String file = "{file: /etc/shop.d/main, content: %s, notify: [build, restart shop]}";
+        assertThat(apply(1, file.formatted("other"))).contains("'restart shop' did not run");
+        assertThat(serves()).isEqualTo("v1");
+        apply(0, file.formatted("v1"));
+        assertThat(shell("cat /built")).isEqualTo("v1");
+    }
+
+    @Test
+    void handlerLeavesAStandbyStopped() {
+        apply(0, FILE.formatted("v2"), "{service: shop, running: no}");
+        assertThat(shell("cat /run/shop/serves /etc/shop.d/main 2>/dev/null || :"))
+                .isEqualTo("v2");
+    }
+
+    @Test
     void waitsOverlap() {
         shell(
                 "printf '[Service]\\nType=idle\\nExecStart=/bin/sleep infinity\\n' >/etc/systemd/system/w@.service\n"

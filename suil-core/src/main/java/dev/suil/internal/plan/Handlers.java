@@ -3,6 +3,8 @@ package dev.suil.internal.plan;
 import dev.suil.data.Origin;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.service.OpenRcServiceResource;
+import dev.suil.internal.types.service.SystemdServiceResource;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.PlannedHandler;
 import dev.suil.problem.Problem;
@@ -10,10 +12,12 @@ import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Operation;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -21,9 +25,19 @@ import org.jspecify.annotations.Nullable;
 final class Handlers {
 
     private final Map<String, Desired> modules = new LinkedHashMap<>();
+    private final Set<String> stopped = new HashSet<>();
 
     Handlers(List<Desired> desired) {
-        desired.forEach(module -> modules.put(module.module(), module));
+        for (Desired module : desired) {
+            modules.put(module.module(), module);
+            for (Desired.Item item : module.resources()) {
+                if (item.applied() instanceof SystemdServiceResource unit && Boolean.FALSE.equals(unit.running())
+                        || item.applied() instanceof OpenRcServiceResource script
+                                && Boolean.FALSE.equals(script.running())) {
+                    stopped.add(item.id().name());
+                }
+            }
+        }
     }
 
     /**
@@ -68,7 +82,17 @@ final class Handlers {
             return Optional.empty();
         }
         Desired.@Nullable Handler own = module.handlers().get(handler.name());
-        return own == null ? builtIn.apply(handler.name()) : Optional.of(own.applied());
+        if (own != null) {
+            return Optional.of(own.applied());
+        }
+        return isStopped(BuiltInHandlers.service(handler.name()))
+                ? BuiltInHandlers.findIfRunning(handler.name())
+                : builtIn.apply(handler.name());
+    }
+
+    /** Whether the data wants a service stopped, as on a standby. Its handlers must not start it. */
+    private boolean isStopped(@Nullable String service) {
+        return service != null && (stopped.contains(service) || stopped.contains(service + ".service"));
     }
 
     Problem unknown(String module, String notify, @Nullable Origin place) {

@@ -80,4 +80,12 @@ public record SystemdUnit(String load, String active, String sub, String file, L
             default -> false;
         };
     }
+
+    /** The unit and its parts, as far as they have a process. */
+    public List<String> daemons() {
+        return health.stream()
+                .filter(one -> one.health().equals("running"))
+                .map(UnitHealth::unit)
+                .toList();
+    }
 }

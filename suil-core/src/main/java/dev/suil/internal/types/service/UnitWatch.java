@@ -18,8 +18,16 @@ import java.util.Set;
  */
 public record UnitWatch(Set<String> units, Set<String> daemons, Set<String> excused, Duration age) {
 
-    /** @param part the unit itself, or the one of its parts that has crashed */
-    public record Crash(String unit, String part, List<String> log) {
+    /**
+     * @param part the unit itself, or the one of its parts that has crashed
+     * @param follows the units with which systemd restarts that part
+     */
+    public record Crash(String unit, String part, List<String> follows, List<String> log) {
+
+        /** Whether a restart of {@code service} has started it. */
+        public boolean isStartedWith(String service) {
+            return service().equals(service) || follows.contains(SystemdUnitName.full(service));
+        }
 
         /** The unit's name in a handler. */
         public String service() {
@@ -40,15 +48,16 @@ public record UnitWatch(Set<String> units, Set<String> daemons, Set<String> excu
         for (String block : output.split("(?m)^crashed ", -1)) {
             String[] names = block.lines().findFirst().orElse("").split(" ", -1);
             if (names.length == 2 && units.contains(names[0])) {
-                crashes.add(new Crash(
-                        names[0],
-                        names[1],
-                        block.lines()
-                                .filter(line -> line.startsWith("log "))
-                                .map(line -> line.substring("log ".length()))
-                                .toList()));
+                crashes.add(new Crash(names[0], names[1], lines("follows ", block), lines("log ", block)));
             }
         }
         return crashes;
+    }
+
+    private static List<String> lines(String start, String block) {
+        return block.lines()
+                .filter(line -> line.startsWith(start))
+                .map(line -> line.substring(start.length()))
+                .toList();
     }
 }

@@ -6,5 +6,6 @@
 suil_since=$(date -r "$locks/lock" +%s.%6N) || exit 1
 suil_watch "$age" "$@" | while read -r owner part; do
   printf 'crashed %s %s\n' "$owner" "$part"
+  systemctl show -p Requires,BindsTo,PartOf -- "$part" </dev/null | cut -d = -f 2- | tr ' ' '\n' | sed -n 's/^./follows &/p'
   suil_reason "$part" | cut -c 1-1000 | sed 's/^/log /'
 done

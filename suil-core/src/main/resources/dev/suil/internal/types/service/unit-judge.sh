@@ -2,7 +2,7 @@
 # shellcheck shell=sh
 suil_show() {
   set -- show --no-pager -p Id,LoadState,ActiveState,SubState,UnitFileState,Type,Result,Job,NRestarts,InvocationID \
-    -p ExecMainStatus,SourcePath,TriggeredBy,ConsistsOf,Wants,Requires \
+    -p Restart,ExecMainStatus,SourcePath,TriggeredBy,ConsistsOf,Wants,Requires \
     -p ActiveEnterTimestamp,InactiveEnterTimestamp,InactiveExitTimestamp,StateChangeTimestamp -- "$@"
   # Older versions of systemctl print only whole seconds.
   { [ -n "${suil_since:-}" ] && TZ=UTC systemctl --timestamp=us "$@" 2>/dev/null; } || TZ=UTC systemctl "$@"
@@ -20,7 +20,7 @@ suil_millis() {
 # Reads the properties of the next unit that suil_show has printed.
 suil_next_unit() {
   id='' load='' active='' sub='' type='' result='' job='' restarts=0 invocation='' status=0 source='' triggers=''
-  parts='' wanted='' started='' stopped='' launched='' changed=''
+  restart=no parts='' wanted='' started='' stopped='' launched='' changed=''
   while IFS= read -r line && [ -n "$line" ]; do
     value=${line#*=}
     case ${line%%=*} in
@@ -30,6 +30,7 @@ suil_next_unit() {
       SubState) sub=$value ;;
       Type) type=$value ;;
       Result) result=$value ;;
+      Restart) restart=$value ;;
       Job) job=${value#0} ;;
       NRestarts) restarts=$value ;;
       InvocationID) invocation=$value ;;
@@ -96,6 +97,8 @@ suil_inactive_health() {
     started:0:* | started:*:oneshot) if suil_runs_on_demand; then health=idle; else health=exited; fi ;;
     *) health=ended ;;
   esac
+  # A part that systemd is to keep alive is a daemon, whatever its status.
+  [ "$1:$health" != wanted:exited ] || [ "$restart" = no ] || health=ended
 }
 
 # Sets $health for the unit that suil_next_unit has read.

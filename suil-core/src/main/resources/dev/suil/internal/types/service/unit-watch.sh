@@ -18,7 +18,7 @@ suil_crashed() {
     case " ${suil_excused:-} " in *" $name "*) [ "$role" = self ] || continue ;; esac
     case $health in
       failed | ended) ;;
-      exited) case "$role ${suil_daemons:-} " in self*" $owner "*) ;; *) continue ;; esac ;;
+      exited) case "$role ${suil_daemons:-} " in self*" $owner "* | *" $name "*) ;; *) continue ;; esac ;;
       running | restarting)
         case $seen in
           *" $name=$invocation "*) continue ;;

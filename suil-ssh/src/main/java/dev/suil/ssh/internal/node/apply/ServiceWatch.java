@@ -52,9 +52,14 @@ public record ServiceWatch(NodeSession session, CheckedPlan plan, OperationRunne
                 .toList();
     }
 
-    /** Watches the services of {@code handlers}. */
+    /** Watches the services of {@code handlers}, and the declared ones that systemd restarts with them. */
     public List<Crash> after(List<PlannedHandler> handlers) throws TransportException {
-        return watch(services(handlers));
+        if (services(handlers).findAny().isEmpty()) {
+            return List.of();
+        }
+        return watch(Stream.concat(services(handlers), units.running().keySet().stream())).stream()
+                .filter(crash -> services(handlers).anyMatch(crash::isStartedWith))
+                .toList();
     }
 
     /** Watches every service of the node that the apply may have started, also through a package or a command. */
@@ -86,6 +91,7 @@ public record ServiceWatch(NodeSession session, CheckedPlan plan, OperationRunne
             SystemdUnit was =
                     before.has(SystemdUnits.of(unit)) ? before.get(SystemdUnits.of(unit)) : SystemdUnit.NOT_FOUND;
             watched.add(unit);
+            daemons.addAll(was.daemons());
             excused.addAll(was.otherFailedParts(before));
             if (was.running() || running.contains(service)) {
                 daemons.add(unit);
@@ -115,8 +121,8 @@ public record ServiceWatch(NodeSession session, CheckedPlan plan, OperationRunne
             throws TransportException, NodeFailure {
         for (Crash crash : crashes) {
             Optional<PlannedHandler> handler = succeeded().stream()
-                    .filter(one -> units.startedBy(one.handler()).anyMatch(crash.service()::equals))
-                    .reduce((first, last) -> last);
+                    .filter(one -> units.startedBy(one.handler()).anyMatch(crash::isStartedWith))
+                    .reduce((first, last) -> namesIt(first, crash) && !namesIt(last, crash) ? first : last);
             if (handler.isPresent()) {
                 markFailed(handler.get());
                 return Optional.of(ApplyFailure.ofHandler(
@@ -135,6 +141,10 @@ public record ServiceWatch(NodeSession session, CheckedPlan plan, OperationRunne
             }
         }
         return Optional.empty();
+    }
+
+    private boolean namesIt(PlannedHandler handler, Crash crash) {
+        return units.startedBy(handler.handler()).anyMatch(crash.service()::equals);
     }
 
     private void markFailed(PlannedHandler handler) throws TransportException, NodeFailure {

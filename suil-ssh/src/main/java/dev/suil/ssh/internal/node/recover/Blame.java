@@ -98,14 +98,21 @@ record Blame(Journal journal, HandlerUnits units, Node node, List<StepItem> irre
                 .toList();
     }
 
-    /** Whether a step that has failed, or was not reached, notifies the same service as {@code handler}. */
+    /**
+     * Whether a step that has failed, or was not reached, notifies the same service as {@code handler}. An earlier handler
+     * of the same change, such as a build, is such a step too.
+     */
     boolean isIncomplete(PlannedHandler handler, ModulePlan part) {
-        return units.serves(handler.handler())
-                && part.resources().stream()
-                        .map(resource -> journal.entry(resource.id()))
-                        .anyMatch(entry -> entry.isUnfinished()
-                                && !entry.isCheck()
-                                && notifiesAny(entry, List.of(handler.handler())));
+        boolean step = part.resources().stream()
+                .map(resource -> journal.entry(resource.id()))
+                .anyMatch(entry ->
+                        entry.isUnfinished() && !entry.isCheck() && notifiesAny(entry, List.of(handler.handler())));
+        List<HandlerRef> failed = journal.recentHandlers().stream()
+                .filter(run -> run.status() == ChangeStatus.FAILED)
+                .map(run -> run.handler().handler())
+                .filter(other -> !units.serves(other))
+                .toList();
+        return units.serves(handler.handler()) && (step || waitsFor(handler, failed));
     }
 
     /** Whether the host can restore it from its copies: files, or a thing that a custom type saves with its own script. */

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.node.recover;
 
+import dev.suil.internal.plan.BuiltInHandlers;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.state.memory.StepItem;
 import dev.suil.internal.state.prune.ChangeStatus;
@@ -247,25 +248,58 @@ record GoingBack(NodeSession session, CheckedPlan plan, OperationRunner runner, 
             }
         }
         ServiceWatch watch = new ServiceWatch(session, plan, runner, blame.units());
-        List<UnitWatch.Crash> crashes = watch.after(ran);
+        List<UnitWatch.Crash> found = watch.after(ran);
+        List<UnitWatch.Crash> crashes = startFollowers(found, ran, report) ? watch.after(ran) : found;
         for (PlannedHandler handler : ran) {
             HandlerRef name = handler.handler();
             crashes.stream()
-                    .filter(crash -> blame.units().startedBy(name).anyMatch(crash.service()::equals))
+                    .filter(crash -> blame.units().startedBy(name).anyMatch(crash::isStartedWith))
                     .findFirst()
                     .ifPresentOrElse(
                             crash -> report.failed(watch.cause("handler " + name.name(), crash)),
                             () -> report.ran(name));
         }
-        runner.channel()
-                .forget(restored.stream()
-                        .flatMap(entry -> entry.resource().notifies().stream())
-                        .distinct()
-                        .filter(handler -> blame.changed()
-                                        .noneMatch(entry ->
-                                                entry.resource().notifies().contains(handler))
-                                && !plan.found().probe().pending().contains(handler))
-                        .toList());
+        updatePending(restored);
+    }
+
+    /** systemd restarts a unit with the one that it requires, but not once it has failed. Returns whether there was one. */
+    private boolean startFollowers(List<UnitWatch.Crash> crashes, List<PlannedHandler> ran, WentBack report)
+            throws TransportException {
+        List<String> own = ran.stream()
+                .flatMap(handler -> blame.units().startedBy(handler.handler()))
+                .toList();
+        List<String> followers = crashes.stream()
+                .map(UnitWatch.Crash::service)
+                .filter(service -> !own.contains(service))
+                .distinct()
+                .toList();
+        for (String service : followers) {
+            HandlerRef name = new HandlerRef(ran.get(0).handler().module(), "restart " + service);
+            try {
+                runner.recover(name, BuiltInHandlers.find(name.name()).orElseThrow(), List.of());
+            } catch (NodeFailure e) {
+                report.failed(e);
+            }
+        }
+        return !followers.isEmpty();
+    }
+
+    /** A handler such as a build, which has worked on files that are gone, must run again. The others are not needed. */
+    private void updatePending(List<JournalEntry> restored) throws TransportException, ApplyRefusedException {
+        for (HandlerRef handler : restored.stream()
+                .flatMap(entry -> entry.resource().notifies().stream())
+                .distinct()
+                .toList()) {
+            if (!blame.units().serves(handler)
+                    && runner.journal().recentHandlers().stream()
+                            .anyMatch(run -> run.handler().handler().equals(handler))) {
+                runner.channel().makePending(handler);
+            } else if (blame.changed()
+                            .noneMatch(entry -> entry.resource().notifies().contains(handler))
+                    && !plan.found().probe().pending().contains(handler)) {
+                runner.channel().forget(List.of(handler));
+            }
+        }
     }
 
     private Stream<PlannedHandler> notified(List<JournalEntry> entries) {

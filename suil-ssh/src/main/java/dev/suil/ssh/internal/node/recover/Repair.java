@@ -120,7 +120,7 @@ final class Repair {
             // Going back for an earlier crash may have repaired this one too.
             if (unjudged()
                     .flatMap(handler -> units.startedBy(handler.handler()))
-                    .anyMatch(crash.service()::equals)) {
+                    .anyMatch(crash::isStartedWith)) {
                 watch.failure(List.of(crash), null).ifPresent(this::goBack);
             }
         }
