@@ -2,6 +2,8 @@ package dev.suil.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.OsFacts;
+import dev.suil.internal.types.base.HostFacts;
 import dev.suil.resource.Bytes;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
@@ -9,6 +11,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -109,6 +112,51 @@ final class LateFactsTest extends PruningHost {
         items("", GENERATE, FILE);
         suil(0, "apply --confirm --plan " + plan);
         assertThat(host.resolve("env")).hasContent("TOKEN=" + token());
+    }
+
+    @Test
+    void hostThatWasNeverReadIsNotMadeUp() throws IOException {
+        resources("{file: HOST/a, content: x}");
+        apply();
+        try (Stream<Path> saved = Files.walk(workspace().resolve("facts"))) {
+            Files.delete(
+                    saved.filter(file -> file.endsWith("host.yaml")).findFirst().orElseThrow());
+        }
+        resources("{file: HOST/a, content: '{{ 1 // (host.memory - %s) }}'}"
+                .formatted(HostFacts.orStandIn("a", OsFacts.named("debian/12").orElseThrow(), Map.of())
+                        .get("memory")));
+
+        assertThat(apply()).contains("1 changed");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"{% if facts.token %}{{ facts.token }}{% endif %}", "{{ facts[item] }}", "{{ facts.get(item) }}"
+            })
+    void planShowsTheKnownPartsOfAnyWayToPrintIt(String text) throws IOException {
+        module(
+                "m",
+                "templates: jinja\nfacts: {token: {command: 'cat HOST/token | cat', required: yes}}\nresources: ["
+                        + GENERATE + ", {each: [token], file: HOST/env, mode: '0666', content: 'open=" + text + "'}]");
+        assertThat(apply()).contains("mode: 0666", "+open=");
+        assertThat(host.resolve("env")).hasContent("open=" + token());
+    }
+
+    @Test
+    void secretShowsNeitherInALaterStepNorBesideAnotherLine() throws IOException {
+        String secret = "{line: HOST/env, match: ^T=, text: 'T={{ facts.token }}'}";
+        items(
+                ", secret: yes",
+                GENERATE,
+                "{command: cat HOST/token, triggers: 1}",
+                "{line: HOST/env, create: yes, text: a}",
+                secret);
+        String output = apply();
+        String old = token();
+        Files.delete(host.resolve("token"));
+        items(", secret: yes", GENERATE, "{line: HOST/env, text: b}", secret);
+
+        assertThat(output + apply() + stored()).doesNotContain(old, token());
     }
 
     private void items(String options, String... items) throws IOException {

@@ -3,6 +3,7 @@ package dev.suil.diff;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.OpenWorkspace;
+import dev.suil.OsFacts;
 import dev.suil.Run;
 import dev.suil.Suil;
 import dev.suil.WorkspaceOptions;
@@ -191,6 +192,28 @@ class UnknownValuesTest {
                 .filteredOn(row -> row.module().equals("m"))
                 .flatMap(Difference::causes)
                 .containsExactly(new Difference.Cause(ROLE, 3, false));
+    }
+
+    @Test
+    void anEditedFactIsShown() throws IOException {
+        files.put(MODULE, "facts: {kind: {command: cat /old}}\nresources: [{file: /a, content: '{{ facts.kind }}'}]");
+        assertThat(replacing("/old", "/new", true).differences()).asString().contains("cat /old", "cat /new");
+    }
+
+    @Test
+    void aNamedSystemGivesNoArchitecture() throws IOException {
+        files.put("data/nodes/new.yaml", "role: web");
+        template("{% if os.arch == 'aarch64' %}old{% endif %}");
+        OpenWorkspace before = judge.open(files, false);
+        template("{% if os.arch == 'aarch64' %}new{% endif %}");
+        assertThat(WorkspaceDiff.of(
+                                before,
+                                judge.open(files, false),
+                                Run.node("new"),
+                                OsFacts.named("debian/12").orElseThrow())
+                        .differences())
+                .singleElement()
+                .matches(row -> row.doubt() != null);
     }
 
     record Port(int port) {}

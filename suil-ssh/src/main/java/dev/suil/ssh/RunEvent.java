@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +49,7 @@ public sealed interface RunEvent {
     record Notice(@Nullable String node, String message, NoticeCode code) implements RunEvent {
 
         public Notice {
+            code = Objects.requireNonNullElse(code, NoticeCode.OTHER);
             if (code.severity() == NoticeCode.Severity.WARNING && !message.startsWith(prefix())) {
                 message = prefix() + message;
             }

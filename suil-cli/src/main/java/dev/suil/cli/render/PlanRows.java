@@ -64,11 +64,10 @@ final class PlanRows {
                 .toList();
     }
 
-    /** The facts that the apply reads at the resource's turn. */
+    /** The facts that the apply reads at the resource's turn, and the fields that are known now. */
     private static Optional<String> lateFacts(PlannedNode.Resource resource) {
         return resource.changes().stream()
-                .filter(change ->
-                        resource.operations().isEmpty() && change.what().startsWith("facts."))
+                .filter(change -> resource.operations().isEmpty() && change.to() != null)
                 .map(change -> change.what() + ": " + change.to())
                 .reduce((first, next) -> first + ", " + next);
     }

@@ -168,4 +168,8 @@ public interface LoadedModule {
     default LoadedModule withLateFacts(Facts start) {
         return this;
     }
+
+    default boolean hasSecretFacts() {
+        return false;
+    }
 }

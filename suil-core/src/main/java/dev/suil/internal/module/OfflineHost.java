@@ -154,9 +154,9 @@ public final class OfflineHost extends AbstractMap<String, Object> implements Un
     public String reason(Set<String> paths) {
         if (paths.stream().anyMatch(read -> read.startsWith("facts/")) && !reads.isAnswered()) {
             return Messages.text("Rendered.factsUnknown");
-} else if (reads.readsNull(paths)) {
-return Messages.text("Rendered.factIsNull");
-}
+        } else if (reads.readsNull(paths)) {
+            return Messages.text("Rendered.factIsNull");
+        }
         return values.values().stream().anyMatch(Unknown::is)
                         && paths.stream().anyMatch(read -> read.startsWith("host/") && !read.equals(INIT))
                 ? Messages.text("Rendered.hostUnknown")

@@ -1,35 +1,35 @@
 package dev.suil.internal.plan;
 
-import java.util.ArrayList;
 import dev.suil.plan.HandlerRef;
+import dev.suil.plan.PlannedHandler;
+import dev.suil.resource.ResourceId;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import dev.suil.plan.PlannedHandler;
-import dev.suil.resource.ResourceId;
 import java.util.Set;
 import java.util.stream.Stream;
+
 /** Decides after which part of a plan each handler runs. Use an instance for one plan. */
 final class HandlerSchedule {
 
-private final List<ModulePart> parts;
-private final Handlers handlers;
-private final Set<HandlerRef> pending;
-private final Map<ResourceId, Set<HandlerRef>> notifies = new LinkedHashMap<>();
+    private final List<ModulePart> parts;
+    private final Handlers handlers;
+    private final Set<HandlerRef> pending;
+    private final Map<ResourceId, Set<HandlerRef>> notifies = new LinkedHashMap<>();
     /** The handlers to run, by the position of the part after which they run. */
     private final Map<Integer, Map<HandlerRef, Set<ResourceId>>> due = new HashMap<>();
 
-    
-HandlerSchedule(List<Desired> desired, List<ModulePart> parts, Set<HandlerRef> pending) {
-this.parts = parts;
-this.handlers = new Handlers(desired);
-this.pending = pending;
-collectNotifies(desired);
-}
+    HandlerSchedule(List<Desired> desired, List<ModulePart> parts, Set<HandlerRef> pending) {
+        this.parts = parts;
+        this.handlers = new Handlers(desired);
+        this.pending = pending;
+        collectNotifies(desired);
+    }
 
-/** Collects handlers. A resource declared by two modules is changed once, and notifies the handlers of both. */
+    /** Collects handlers. A resource declared by two modules is changed once, and notifies the handlers of both. */
     private void collectNotifies(List<Desired> desired) {
         for (Desired module : desired) {
             if (module.touched()) {
@@ -44,7 +44,7 @@ collectNotifies(desired);
     }
 
     /** Returns the pending handlers that are no longer declared. */
-Set<HandlerRef> placePending() {
+    Set<HandlerRef> placePending() {
         Set<HandlerRef> forgotten = new LinkedHashSet<>();
         for (HandlerRef handler : pending) {
             int part = ModulePart.first(parts, handler.module());
@@ -58,13 +58,13 @@ Set<HandlerRef> placePending() {
     }
 
     /** Plans the handlers of a change in the part at {@code position}, and returns them. */
-List<HandlerRef> notify(ResourceId change, int position) {
-List<HandlerRef> notified = List.copyOf(notifies.getOrDefault(change, Set.of()));
-notified.forEach(handler -> due(position, handler).add(change));
-return notified;
-}
+    List<HandlerRef> notify(ResourceId change, int position) {
+        List<HandlerRef> notified = List.copyOf(notifies.getOrDefault(change, Set.of()));
+        notified.forEach(handler -> due(position, handler).add(change));
+        return notified;
+    }
 
-List<PlannedHandler> after(int position) {
+    List<PlannedHandler> after(int position) {
         List<PlannedHandler> run = new ArrayList<>();
         Map<HandlerRef, Set<ResourceId>> here = due.getOrDefault(position, Map.of());
         // Handlers run in the order in which resources name them, no matter which of those resources changed. Other

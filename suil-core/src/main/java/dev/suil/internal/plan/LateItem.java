@@ -8,9 +8,11 @@ import dev.suil.plan.PlannedChange;
 import dev.suil.plan.PlannedResource;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
+import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Command;
+import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
@@ -18,7 +20,10 @@ import dev.suil.resource.Plan;
 import dev.suil.resource.Removal;
 import dev.suil.resource.ResourceId;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param facts those that are null in this declaration
  * @param problems why the item cannot be built with null. Its resources are then {@link Unbuilt}
  * @param source a digest of the code and the data that say what becomes of the value
+ * @param preview the resources of its module, with an unknown in place of the value
  */
 public record LateItem(
         int number,
@@ -39,7 +45,8 @@ public record LateItem(
         @Nullable Origin place,
         List<NullFact> facts,
         List<Problem> problems,
-        String source) {
+        String source,
+        Supplier<List<DeclaredResource>> preview) {
 
     /**
      * @param errors asks for the error output of its command; null if there is none to show
@@ -51,6 +58,7 @@ public record LateItem(
             Fact<?, ?> question,
             @Nullable Fact<Command, CommandOutput.Output> errors,
             boolean required,
+            boolean secret,
             boolean expectsNull,
             boolean inName) {
 
@@ -102,15 +110,36 @@ public record LateItem(
                 && facts.stream().noneMatch(fact -> fact.inName && fact.required);
     }
 
-    /** What a plan shows in place of its changes. */
-    List<PlannedChange> changes() {
-        return facts.stream()
+    /** What a plan shows in place of the changes of {@code resource}: its facts, and what is known of its fields. */
+    List<PlannedChange> changes(DeclaredResource resource) {
+        Stream<Change> waiting = facts.stream()
                 .filter(fact -> !fact.inName)
                 .map(NullFact::name)
                 .distinct()
-                .map(name -> new PlannedChange(
-                        new Change.Attribute("facts." + name, null, Messages.text("LateItem.known")), false))
+                .map(name -> new Change.Attribute("facts." + name, null, Messages.text("LateItem.known")));
+        ResourceId id = resource.resource().id();
+        Stream<Change> fields = preview.get().stream()
+                .filter(one -> Objects.equals(one.place(), resource.place())
+                        && (one.resource().id().name() + " ").startsWith(id.name() + " "))
+                .limit(1)
+                .flatMap(one -> new TreeMap<>(one.fields()).entrySet().stream())
+                .filter(field ->
+                        !field.getValue().equals(id.name()) && !field.getKey().matches("template|source"))
+                .map(field -> change(field.getKey(), field.getValue()));
+        return Stream.concat(waiting, fields)
+                .map(change -> new PlannedChange(change, change.what().matches(".*password|secrets|stdin|environment")))
                 .toList();
+    }
+
+    private static Change change(String field, Object value) {
+        return value instanceof Bytes || field.equals("content")
+                ? Change.Content.of(field, null, value instanceof Bytes bytes ? bytes : Bytes.of(value.toString()))
+                : new Change.Attribute(field, null, value.toString());
+    }
+
+    /** Returns a copy whose facts all have values. */
+    public LateItem answered() {
+        return new LateItem(number, ids, place, List.of(), List.of(), source, preview);
     }
 
     /** What {@link #warnings} and {@link #failures} ask the host. */

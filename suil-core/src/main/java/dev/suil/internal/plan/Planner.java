@@ -25,7 +25,6 @@ import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +32,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -158,7 +156,7 @@ public final class Planner {
     }
 
     private NodePlan plan() {
-        
+
         Set<HandlerRef> forgotten = handlers.placePending();
         List<ModulePlan> plans = new ArrayList<>();
         for (int i = 0; i < parts.size(); i++) {
@@ -228,7 +226,7 @@ public final class Planner {
         unforeseen = true;
         return new PlannedResource(
                 item.declared(),
-                late.changes(),
+                late.changes(item.declared()),
                 List.of(),
                 null,
                 notified,
@@ -371,5 +369,4 @@ public final class Planner {
         unknown.addAll(dependent);
         return unknown;
     }
-
-    }
+}

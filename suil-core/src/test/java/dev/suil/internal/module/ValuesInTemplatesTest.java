@@ -235,7 +235,7 @@ class ValuesInTemplatesTest {
     @Test
     void ansibleNameThatSuilLacksIsReportedBehindAGuard() {
         LoadedModule module = template(JINJA, """
-            {{ groups['db'] | default([]) }}{% if ansible_eth0 is defined %}{% endif %}
+            {{ groups['db'] | default([]) }}{% if ansible_eth0 is defined %}{% endif -%}
             {{ ansible_default_ipv4.mtu | default(1) }}{{ ansible_facts['lsb'] | default(1) }}
             {{ ansible_facts.get('selinux') }}{{ 'dns' in ansible_facts }}{{ ansible_facts.get('fqdn') }}
             {{ ansible_fqdn }}{{ ansible_default_ipv6.address | default(1) }}{{ ansible_own | default(1) }}""");

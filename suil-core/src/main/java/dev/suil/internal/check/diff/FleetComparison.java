@@ -170,7 +170,7 @@ public final class FleetComparison {
                 Objects.requireNonNull(read.updateAndGet(known -> known == null ? after.facts(now.name()) : known));
         List<Difference> found = new ArrayList<>();
         names.forEach(module -> found.addAll(modules.of(
-                module, was.get(module), is.get(module), facts, after.isOsAssumed(now.name()), this::isFleetChanged)));
+                module, was.get(module), is.get(module), facts, after.assumedPath(now.name()), this::isFleetChanged)));
         if (found.stream().noneMatch(Removals::isUndeclared)) {
             return found;
         }

@@ -99,7 +99,7 @@ final class ModuleComparison {
             @Nullable Input before,
             @Nullable Input after,
             Supplier<SavedFacts> facts,
-            boolean osAssumed,
+            Optional<String> assumed,
             BooleanSupplier fleetChanged) {
         Input any = Objects.requireNonNull(after == null ? before : after);
         boolean linked = unseen.isLinked(module);
@@ -151,7 +151,10 @@ final class ModuleComparison {
         }
         // If only the OS is in doubt, the resources already show what the values do.
         boolean showsValues = doubt != null || found.isEmpty();
-        if (doubt == null && osAssumed && (outcome.reads("os") || isForOtherSystems(before, after))) {
+        if (doubt == null
+                && assumed.filter(
+                                path -> outcome.reads(path) || (path.equals("os") && isForOtherSystems(before, after)))
+                        .isPresent()) {
             doubt = Messages.text("Side.osUnknown");
         } else if (doubt == null
                 && found.isEmpty()
@@ -172,7 +175,10 @@ final class ModuleComparison {
                     kind,
                     module,
                     "module " + module,
-                    showsValues ? values.stream().flatMap(ValueEdit::details).toList() : List.of(),
+                    Stream.concat(
+                                    outcome.traces().otherQuestions().stream(),
+                                    showsValues ? values.stream().flatMap(ValueEdit::details) : Stream.empty())
+                            .toList(),
                     List.of(),
                     doubt,
                     null,

@@ -42,6 +42,10 @@ public final class Side {
     private final Directory directory;
     private final List<String> read;
     private final Set<String> assumed = new HashSet<>();
+
+    /** The nodes whose OS only the caller has named. */
+    private final Set<String> named = new HashSet<>();
+
     private final Map<String, OsFacts> systems = new HashMap<>();
     private final Map<String, ModuleCode> modules = new ConcurrentHashMap<>();
     private @Nullable Directory everyNode;
@@ -60,6 +64,10 @@ public final class Side {
             systems.put(node, known == null ? ASSUMED : known);
             if (known == null) {
                 assumed.add(node);
+            } else if (os != null
+                    && !others.containsKey(node)
+                    && workspace.savedOs(node).isEmpty()) {
+                named.add(node);
             }
         }
         directory = workspace.resolveLeniently(run, systems);
@@ -109,6 +117,13 @@ public final class Side {
     /** The OS with which each node of the workspace is resolved. */
     Map<String, OsFacts> systems() {
         return systems;
+    }
+
+    /** The recorded read whose value is only assumed. A name such as {@code debian/12} gives no architecture. */
+    Optional<String> assumedPath(String node) {
+        return assumed.contains(node)
+                ? Optional.of("os")
+                : Optional.of("os/arch").filter(path -> named.contains(node));
     }
 
     boolean isOsAssumed(String node) {

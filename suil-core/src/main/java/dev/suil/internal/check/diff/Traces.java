@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -229,5 +230,18 @@ final class Traces {
         return own.keySet().stream()
                 .filter(subject -> other.containsKey(subject) && of(subject).allMatch(OfflineHost.Trace::isCertain))
                 .toList();
+    }
+
+    /** The named facts that the two revisions ask in different ways. */
+    List<Difference.Detail> otherQuestions() {
+        Map<String, Object> was = new TreeMap<>();
+        Map<String, Object> is = new TreeMap<>();
+        after.reads().questions().forEach((name, question) -> {
+            was.put(
+                    "how facts." + name + " is read",
+                    Unknown.shown(before.reads().questions().getOrDefault(name, question)));
+            is.put("how facts." + name + " is read", Unknown.shown(question));
+        });
+        return ResourceFields.details(was, is);
     }
 }

@@ -19,6 +19,10 @@ final class Branches extends IfNode {
 
     @Override
     public void render(PebbleTemplateImpl self, Writer writer, EvaluationContextImpl context) throws IOException {
+        PrintedFacts printed = Rendering.printedFacts();
+        if (printed != null) {
+            getConditionsWithBodies().forEach(branch -> printed.guarded(branch.getLeft(), branch.getRight()));
+        }
         if (Rendering.guards() == null) {
             super.render(self, writer, context);
         } else {

@@ -1,11 +1,13 @@
 package dev.suil.internal.module.template;
 
 import dev.suil.internal.module.template.python.Undefined;
+import io.pebbletemplates.pebble.node.Node;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -72,10 +74,7 @@ public final class PrintedFacts {
     Object evaluate(Term term, Supplier<@Nullable Object> rule) {
         Term around = outer;
         int first = uses.size();
-        List<String> path = term.kind() == Term.Kind.ATTRIBUTE ? PathUses.keys(term) : List.of();
-        if (path.size() == 2 && path.get(0).equals("facts") && followed.contains(path.get(1))) {
-            uses.add(new Use(path.get(1), false));
-        } else if (term.kind() == Term.Kind.VARIABLE) {
+        if (term.kind() == Term.Kind.VARIABLE) {
             read(term.name());
         }
         Object value;
@@ -94,7 +93,31 @@ public final class PrintedFacts {
                 expectNull(first);
             }
         }
+        if (around != null
+                && asksFacts(around)
+                && around.parts().get(1).equals(term)
+                && DataAttributes.plain(value) instanceof String name
+                && followed.contains(name)) {
+            uses.add(new Use(name, false));
+        }
         return value;
+    }
+
+    /** {@code facts.name}, {@code facts[name]} or {@code facts.get(name)} */
+    private static boolean asksFacts(Term term) {
+        return term.parts().size() > 1
+                && (term.kind() == Term.Kind.ATTRIBUTE || term.name().equals("get"))
+                && PathUses.keys(term.parts().get(0)).equals(List.of("facts"));
+    }
+
+    /** Notes the facts that {@code body} would print if they passed its {@code condition}. */
+    void guarded(Node condition, Node body) {
+        for (String fact : followed) {
+            Predicate<Term> reads = term -> PathUses.keys(term).equals(List.of("facts", fact));
+            if (Nodes.any(condition, reads) && Nodes.any(body, reads)) {
+                uses.add(new Use(fact, true));
+            }
+        }
     }
 
     /** Another key of the same variable may hold the fact. */

@@ -180,8 +180,10 @@ public final class RecordedReads {
         return !questions.isEmpty() && facts.keySet().containsAll(questions.keySet());
     }
 
-/** Whether one of {@code paths} reads a fact that was saved without a value. */
-public boolean readsNull(Set<String> paths) {
-return facts.keySet().stream().anyMatch(name -> facts.get(name) == null && paths.stream().anyMatch(path -> path.startsWith("facts/" + name + "/")));
-}
+    /** Whether one of {@code paths} reads a fact that was saved without a value. */
+    public boolean readsNull(Set<String> paths) {
+        return facts.keySet().stream()
+                .anyMatch(name -> facts.get(name) == null
+                        && paths.stream().anyMatch(path -> path.startsWith("facts/" + name + "/")));
+    }
 }

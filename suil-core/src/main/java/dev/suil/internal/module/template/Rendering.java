@@ -94,7 +94,8 @@ final class Rendering {
         return printed == null ? list.get() : printed.looping(list);
     }
 
-    private static @Nullable PrintedFacts printedFacts() {
+    /** Null unless the rendering looks for them. */
+    static @Nullable PrintedFacts printedFacts() {
         Rendering current = WATCHING.get();
         return current == null ? null : current.rules.printed();
     }

@@ -166,8 +166,14 @@ record Definitions(
             facts.forEach(fact -> values.put(fact.name(), assumed.get(fact.name())));
         } else if (!facts.isEmpty() && node.host() instanceof OfflineHost offline) {
             Variables variables = forFacts(configuration, node, Secret::digest);
-            facts.forEach(fact ->
-                    values.put(fact.name(), offline.reads().fact(fact.name(), () -> fact.question(variables))));
+            facts.forEach(fact -> values.put(
+                    fact.name(),
+                    offline.reads()
+                            .fact(
+                                    fact.name(),
+                                    () -> fact.question(variables)
+                                            + (fact.secret() ? ", secret" : "")
+                                            + (fact.required() ? ", required" : ""))));
         } else if (!facts.isEmpty()) {
             Variables variables = forFacts(configuration, node, Secret::digest);
             for (NamedFact fact : facts) {

@@ -1,11 +1,13 @@
 package dev.suil.internal.module.yaml;
 
+import dev.suil.SuilException;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Secret;
 import dev.suil.internal.module.OfflineHost;
 import dev.suil.internal.module.template.PlainValues;
 import dev.suil.internal.module.template.PrintedFacts;
+import dev.suil.internal.module.template.RecordedReads;
 import dev.suil.internal.module.template.Unknown;
 import dev.suil.internal.module.template.Variables;
 import dev.suil.internal.plan.LateItem;
@@ -47,6 +49,7 @@ final class LateFields {
     private final Variables ofFields;
     private final List<LateItem> items = new ArrayList<>();
     private int number;
+    private @Nullable List<DeclaredResource> preview;
 
     /** Declares one item with the given variables for its fields. */
     interface Item {
@@ -148,6 +151,22 @@ final class LateFields {
         return variables.with(unknown, null);
     }
 
+    private List<DeclaredResource> preview() {
+        if (preview == null) {
+            NodeContext offline = new OfflineHost(
+                            node.host(), new RecordedReads(module.facts(configuration, node), true))
+                    .under(node);
+            try {
+                preview = YamlDeclaration.of(module, configuration, offline)
+                        .declare(Secret::digest)
+                        .resources();
+            } catch (SuilException e) {
+                preview = List.of(); // the item reports it at its turn
+            }
+        }
+        return preview;
+    }
+
     private void note(
             List<ResourceId> ids,
             Origin place,
@@ -165,7 +184,7 @@ final class LateFields {
                     .ifPresent(facts::add);
         }
         String source = ValueDigest.EXACT.of(List.of(module.digest(), PlainValues.of(configuration, Secret::digest)));
-        items.add(new LateItem(number, ids, place, facts, problems, source));
+        items.add(new LateItem(number, ids, place, facts, problems, source, this::preview));
     }
 
     private Optional<LateItem.NullFact> nullFact(NamedFact fact, List<PrintedFacts.Use> uses, boolean inName) {
@@ -182,6 +201,7 @@ final class LateFields {
                                 ? CommandOutput.errorsOf(command)
                                 : null,
                         fact.required(),
+                        fact.secret(),
                         !unexpected,
                         inName));
     }

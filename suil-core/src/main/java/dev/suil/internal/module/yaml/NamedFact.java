@@ -17,6 +17,7 @@ import dev.suil.resource.Command;
 import dev.suil.resource.Facts;
 import dev.suil.resource.NodeContext;
 import dev.suil.resource.ResourceType.BadResource;
+import dev.suil.resource.Sh;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -158,6 +159,8 @@ record NamedFact(
                 return all.stream()
                         .filter(user -> users.isTrue(known.with(fields((Map<?, ?>) user))))
                         .toList();
+            } else if (required && "".equals(answer)) {
+                return null; // a pipe hides the failure of its first command
             } else if (answer instanceof String text && kind == Kind.COMMAND) {
                 return switch (output) {
                     case TEXT -> text;
@@ -182,13 +185,19 @@ record NamedFact(
             Map<String, Variables.Found> user = new HashMap<>();
             HostQuery.USER_FIELDS.forEach(field -> user.put(field, Variables.Found.of(Unknown.of(field))));
             try {
-                return kind + " "
+                return kind.key() + " "
                         + users.truth(variables.knowing(HostQuery.USER_FIELDS).with(user));
             } catch (TemplateException e) {
                 return e.problem().message();
             }
         }
-        return kind + " " + output + (about == null ? "" : " " + about.render(variables, new Problems()));
+        String subject = Optional.ofNullable(about)
+                .flatMap(texts -> texts.render(variables, new Problems()))
+                .map(text -> text.list()
+                        ? "[" + Sh.words(text.texts()) + "]"
+                        : text.texts().get(0))
+                .orElse("");
+        return kind.key() + " " + subject + (output == Output.TEXT ? "" : ", output " + output.key());
     }
 
     private static Map<String, Variables.Found> fields(Map<?, ?> user) {

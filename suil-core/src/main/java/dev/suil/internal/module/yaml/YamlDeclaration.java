@@ -41,7 +41,8 @@ record YamlDeclaration(
     static YamlDeclaration of(YamlModule module, Mapping configuration, NodeContext node) {
         Problems problems = new Problems();
         @Nullable Facts start = module.definitions().start();
-        NodeContext first = start == null || start.all().isEmpty() ? node : node.with(start);
+        NodeContext first =
+                start == null || start.all().isEmpty() || OfflineHost.of(node) != null ? node : node.with(start);
         return new YamlDeclaration(
                 module, configuration, node, module.definitions().values(configuration, first, problems), problems);
     }

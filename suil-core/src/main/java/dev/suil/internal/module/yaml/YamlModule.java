@@ -250,6 +250,11 @@ record YamlModule(
     }
 
     @Override
+    public boolean hasSecretFacts() {
+        return definitions.hasSecretFacts();
+    }
+
+    @Override
     public List<String> secretFacts(Mapping configuration, NodeContext node) {
         return !definitions.hasSecretFacts()
                 ? List.of()

@@ -99,7 +99,10 @@ public final class ShellPlanner {
                     new NodePlanner(scope, declared).plan(elsewhere, (desired, facts) -> desired, this::facts),
                     declared,
                     directory);
-            return new SafePlan(Redactor.of(revealer.texts()), probe.memory().secrets()).of(plan);
+            return new SafePlan(
+                            Redactor.of(revealer.texts()),
+                            OldSecrets.withNeighbours(probe.memory().secrets(), plan))
+                    .of(plan);
         } catch (FactException e) {
             throw new IOException(e.getMessage(), e);
         }

@@ -8,6 +8,7 @@ import dev.suil.internal.types.OnEveryNode;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Sh;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -101,6 +103,7 @@ final class ComposeInputsOnNodeTest {
     }
 
     @Test
+    @Tag(Tier.VERIFY)
     void stateFolderFollowsTheEnvironment() throws IOException {
         List<String> names = List.of("moved");
         ProcessBuilder shell = new ProcessBuilder("sh", "-c", ComposeControls.INSTANCE.script(names));

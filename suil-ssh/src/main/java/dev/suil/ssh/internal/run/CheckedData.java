@@ -8,6 +8,7 @@ import dev.suil.SuilException;
 import dev.suil.internal.check.RunChecks;
 import dev.suil.internal.host.Declarer;
 import dev.suil.internal.module.LoadedModule;
+import dev.suil.internal.module.OfflineHost;
 import dev.suil.internal.plan.node.Narrowed;
 import dev.suil.internal.resolve.NodeCommand;
 import dev.suil.internal.resolve.ResolvedRun;
@@ -250,11 +251,21 @@ final class CheckedData {
         if (os == null) {
             return List.of();
         }
-        Map<String, Object> host =
-                HostFacts.orStandIn(node.name(), os, hosts.getOrDefault(node.name(), facts.host(node.name())));
+        Map<String, Object> known = hosts.getOrDefault(node.name(), facts.host(node.name()));
+        NodeContext host = new NodeContext(node.name(), node.role(), os, HostFacts.orStandIn(node.name(), os, known))
+                .labelled(node.labels());
+        List<Problem> found = problems(node, host);
+        // The example values let the run prepare its read. An error that they cause is not the user's.
+        return found.isEmpty() || !known.isEmpty()
+                ? found
+                : found.stream()
+                        .filter(problems(node, OfflineHost.unknown(host))::contains)
+                        .toList();
+    }
+
+    private List<Problem> problems(Node node, NodeContext host) {
         try {
-            declarer.declare(
-                    node, new NodeContext(node.name(), node.role(), os, host).labelled(node.labels()), null, false);
+            declarer.declare(node, host, null, false);
             return List.of();
         } catch (SuilException e) {
             return e.problems();

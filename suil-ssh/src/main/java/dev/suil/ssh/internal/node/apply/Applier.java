@@ -268,6 +268,7 @@ final class Applier {
             settled.remove(resource.id());
         }
         settled.values().removeIf(reads -> !Collections.disjoint(unsettled, reads));
+        late.changed(resources);
         steps.passed(journal.done()::contains, runner.channel());
         return failure;
     }

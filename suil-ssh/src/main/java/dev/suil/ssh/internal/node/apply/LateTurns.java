@@ -7,6 +7,7 @@ import dev.suil.internal.plan.Planner;
 import dev.suil.internal.plan.node.DeclaredNode;
 import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.state.prune.LedgerChanges;
+import dev.suil.internal.state.undo.Undo;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
@@ -70,6 +71,15 @@ final class LateTurns {
         return plan.ledgerChanges(declared, desired);
     }
 
+    /** Call this after changes. Any but a file can have made a secret. */
+    void changed(List<PlannedResource> resources) throws TransportException {
+        if (resources.stream()
+                .anyMatch(
+                        one -> Undo.files(one.declared().resource().footprint()).isEmpty())) {
+            plan.found().modules().maskSecretFacts(declared, runner.channel());
+        }
+    }
+
     boolean waits(String module, PlannedResource resource) {
         return LateItem.waits(resource)
                 && (changes.containsKey(resource.id())
@@ -128,8 +138,7 @@ final class LateTurns {
         LateItem now = again.late().stream()
                 .filter(one -> one.number() == item.number())
                 .findFirst()
-                .orElseGet(() ->
-                        new LateItem(item.number(), item.ids(), item.place(), List.of(), List.of(), item.source()));
+                .orElseGet(item::answered);
         Facts facts = session.reader().again(now.reasons(), runner.channel());
         List<Problem> failures = now.failures(facts);
         if (optional && !failures.isEmpty()) {

@@ -23,7 +23,6 @@ import dev.suil.resource.NodeContext;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.RunEvent.Step;
-import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.FactReader;
 import dev.suil.ssh.internal.node.NodeFailure;
@@ -35,7 +34,6 @@ import dev.suil.ssh.internal.record.LeftoverCache;
 import dev.suil.ssh.internal.record.RecordedMemory;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -55,10 +53,7 @@ public final class Inspector {
         this.prepared = prepared;
         Declarer built = context.declarer().with(prepared.build()::built);
         // Such a plan was reviewed with the values at the start.
-        @Nullable SavedPlan plan = context.settings().plan();
-        boolean released =
-                plan != null && Objects.toString(plan.suil(), "0.2.0").matches("0\\.[23]\\.0");
-        this.declarer = released ? built : built.withLateFacts(Facts.none());
+        this.declarer = context.appliesOlderPlan() ? built : built.withLateFacts(Facts.none());
         this.modules = new NodeModules(session, declarer, revealer);
     }
 

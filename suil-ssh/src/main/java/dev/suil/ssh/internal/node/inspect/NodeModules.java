@@ -2,6 +2,7 @@ package dev.suil.ssh.internal.node.inspect;
 
 import dev.suil.Node;
 import dev.suil.internal.host.Declarer;
+import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.plan.node.DeclaredNode;
 import dev.suil.internal.plan.prepared.PreparedResource;
@@ -15,6 +16,7 @@ import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.node.RunContext;
+import dev.suil.ssh.internal.remote.ApplyChannel;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -54,6 +56,17 @@ public final class NodeModules {
                         host,
                         revealer,
                         session.context().settings().force());
+    }
+
+    /** Reads the secret facts again, so that the output of the next steps cannot show a new value. */
+    public void maskSecretFacts(DeclaredNode declared, ApplyChannel channel) throws TransportException {
+        Node node = declared.node();
+        if (declarer.touched(node).stream().anyMatch(LoadedModule::hasSecretFacts)) {
+            NodeContext host = declared.probe().context(node);
+            session.reader()
+                    .tryAgain(declarer.probes(node, host), channel)
+                    .ifPresent(now -> declarer.maskSecretFacts(node, host.with(now), revealer));
+        }
     }
 
     private DeclaredNode declare(Node node, Probe probe, Facts answers) throws NodeFailure {

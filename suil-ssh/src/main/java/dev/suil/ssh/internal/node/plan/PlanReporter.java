@@ -6,6 +6,7 @@ import dev.suil.internal.plan.AffectedModules;
 import dev.suil.internal.plan.ContentDiff;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.plan.node.NodePlanner;
+import dev.suil.internal.plan.node.OldSecrets;
 import dev.suil.internal.resolve.NodeCommand;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.state.memory.HostMemory;
@@ -44,12 +45,14 @@ public final class PlanReporter {
 
     private final RunContext context;
     private final SafeText safe;
-    private final HostMemory memory;
+
+    /** The resources whose present content may have a secret. */
+    private Set<String> hadSecret;
 
     PlanReporter(RunContext context, SafeText safe, HostMemory memory) {
         this.context = context;
         this.safe = safe;
-        this.memory = memory;
+        this.hadSecret = memory.secrets();
     }
 
     /** The part of a plan that the record keeps. */
@@ -69,6 +72,9 @@ public final class PlanReporter {
             boolean afterPending) {
         Node node = found.node();
         NodePlan plan = result.plan();
+        if (!context.appliesOlderPlan()) {
+            hadSecret = OldSecrets.withNeighbours(hadSecret, plan);
+        }
         ResolvedRun run = ResolvedRun.of(context.directory());
         run.before(node).filter(command -> changes).ifPresent(command -> report(node, "before", command));
         Map<String, List<ModulePlan>> plans =
@@ -166,8 +172,7 @@ public final class PlanReporter {
         String module = plan.module();
         for (PlannedResource resource : plan.resources()) {
             String id = resource.id().toString();
-            List<ShownChange> changes =
-                    shown(resource.changes(), memory.secrets().contains(id));
+            List<ShownChange> changes = shown(resource.changes(), hadSecret.contains(id));
             @Nullable Origin place = resource.place();
             @Nullable String title = resource.declared().title();
             planned.add(new NodeRecord.Planned(

@@ -4,6 +4,7 @@ import dev.suil.Node;
 import dev.suil.internal.json.RunJson;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.plan.Desired;
+import dev.suil.internal.plan.LateItem;
 import dev.suil.internal.plan.OldArchiveFiles;
 import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.plan.node.Narrowed;
@@ -287,7 +288,10 @@ public final class HostRecorder {
         Set<String> secrets = new LinkedHashSet<>();
         for (Desired module : touched) {
             module.resources().stream()
-                    .filter(Desired.Item::hasSecret)
+                    .filter(item -> item.hasSecret()
+                            || module.late(item.id()).stream()
+                                    .flatMap(late -> late.facts().stream())
+                                    .anyMatch(LateItem.NullFact::secret))
                     .forEach(item -> secrets.add(item.id().toString()));
         }
         return secrets;
