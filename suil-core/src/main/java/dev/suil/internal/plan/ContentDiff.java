@@ -175,6 +175,10 @@ public final class ContentDiff {
      * NUL, or such bytes are frequent or come with control characters.
      */
     private static @Nullable String text(byte[] content) {
+        String valid = new String(content, StandardCharsets.UTF_8);
+        if (valid.indexOf(0xFFFD) < 0) {
+            return valid.indexOf(0) < 0 ? valid : null;
+        }
         CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
         ByteBuffer bytes = ByteBuffer.wrap(content);
         CharBuffer decoded = CharBuffer.allocate(content.length);

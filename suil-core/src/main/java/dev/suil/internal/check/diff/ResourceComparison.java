@@ -1,6 +1,7 @@
 package dev.suil.internal.check.diff;
 
 import dev.suil.diff.Difference;
+import dev.suil.internal.module.config.ItemFields;
 import dev.suil.internal.plan.Declarations;
 import dev.suil.internal.plan.prepared.PreparedResource;
 import dev.suil.internal.resolve.Lazy;
@@ -139,18 +140,18 @@ record ResourceComparison(String module, NodeContext host) {
     }
 
     private static boolean isSame(DeclaredResource one, DeclaredResource other) {
-        Map<String, Object> old = ResourceFields.of(one);
-        Map<String, Object> now = ResourceFields.of(other);
         // Other words can declare the same resource, and equal records can come from two class loaders.
-        return old.equals(now) && keys(one).equals(keys(other))
-                || one.resource().equals(other.resource())
+        return one.resource().equals(other.resource())
                         && isKnown(one)
                         && isKnown(other)
-                        && ResourceFields.options(one).equals(ResourceFields.options(other));
+                        && ResourceFields.options(one).equals(ResourceFields.options(other))
+                || ResourceFields.of(one).equals(ResourceFields.of(other))
+                        && keys(one).equals(keys(other));
     }
 
     private static boolean isKnown(DeclaredResource declared) {
-        return ResourceFields.of(declared).values().stream().noneMatch(UnknownField.class::isInstance);
+        return declared.fields() instanceof ItemFields
+                || ResourceFields.of(declared).values().stream().noneMatch(UnknownField.class::isInstance);
     }
 
     /** The keys of each mapping, in order. A type can write them into a file in that order. */

@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 final class Filters {
 
     /** The placeholders in the format string of the {@code lines} filter. */
+    private static final Pattern SPACES = Pattern.compile("\\s+");
+
     private static final Pattern PLACE = Pattern.compile("\\{(key|value)}");
 
     /** The filters that write a missing value as an empty word. */
@@ -90,10 +92,8 @@ final class Filters {
                 List.of("separator"),
                 Messages.text("Filters.split"),
                 (x, args) -> args.has(0)
-                        ? List.of(text(x).split(Pattern.quote(args.text(0, "")), -1))
-                        : text(x).isBlank()
-                                ? List.of()
-                                : List.of(text(x).strip().split("\\s+")));
+                        ? split(text(x), args.text(0, ""))
+                        : text(x).isBlank() ? List.of() : List.of(SPACES.split(text(x).strip())));
         on(
                 "indent",
                 List.of("width"),
@@ -280,6 +280,9 @@ final class Filters {
 
     /** Replaces {@code {key}} and {@code {value}} in one pass, because a key may contain {@code {value}}. */
     private static String filled(String format, @Nullable String key, @Nullable Object value) {
+        if (format.contains("{value}") && !format.contains("{key}")) {
+            return format.replace("{value}", Printed.text(value));
+        }
         return PLACE.matcher(format).replaceAll(place -> {
             if (place.group().equals("{value}")) {
                 return Matcher.quoteReplacement(Printed.text(value));
@@ -288,6 +291,20 @@ final class Filters {
             }
             return Matcher.quoteReplacement(key);
         });
+    }
+
+    private static List<String> split(String text, String separator) {
+        if (separator.isEmpty()) {
+            return List.of(text.split("", -1));
+        }
+        List<String> parts = new ArrayList<>();
+        int start = 0;
+        for (int at = text.indexOf(separator); at >= 0; at = text.indexOf(separator, start)) {
+            parts.add(text.substring(start, at));
+            start = at + separator.length();
+        }
+        parts.add(text.substring(start));
+        return List.copyOf(parts);
     }
 
     private static String replaced(Object value, Arguments arguments) {

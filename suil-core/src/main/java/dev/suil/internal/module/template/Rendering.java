@@ -77,6 +77,12 @@ final class Rendering {
             return term.calculate(self, context);
         }
         PrintedFacts printed = current.rules.printed();
+        if (current.unknowns != null
+                && printed == null
+                && current.rules.warnings() == null
+                && current.secrets.isEmpty()) {
+            return current.unknowns.evaluate(term, null, self, context);
+        }
         return printed == null
                 ? evaluate(current, term, self, context)
                 : printed.evaluate(term, () -> evaluate(current, term, self, context));
@@ -106,7 +112,7 @@ final class Rendering {
         Supplier<@Nullable Object> rule = () -> current.secrets.isEmpty()
                 ? term.calculate(self, context)
                 : current.secrets.evaluate(term, () -> term.calculate(self, context));
-        Object value = current.unknowns == null ? rule.get() : current.unknowns.evaluate(term, rule);
+        Object value = current.unknowns == null ? rule.get() : current.unknowns.evaluate(term, rule, self, context);
         if (current.notes.size() == first) {
             return value;
         }

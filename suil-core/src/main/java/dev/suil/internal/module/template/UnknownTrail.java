@@ -3,7 +3,9 @@ package dev.suil.internal.module.template;
 import dev.suil.internal.module.template.python.Builtin;
 import dev.suil.internal.module.template.python.Python;
 import dev.suil.internal.module.template.python.Undefined;
+import io.pebbletemplates.pebble.template.EvaluationContextImpl;
 import io.pebbletemplates.pebble.template.MacroAttributeProvider;
+import io.pebbletemplates.pebble.template.PebbleTemplateImpl;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -52,7 +54,16 @@ final class UnknownTrail {
     private static final class Frame {
         final Term term;
         final @Nullable Frame outer;
-        final List<@Nullable Object> operands;
+
+        /** Its last finished part, and the part that had finished before this one. Most terms never need them. */
+        @Nullable
+        Frame last;
+
+        @Nullable
+        Frame previous;
+
+        @Nullable
+        Object result;
 
         @Nullable
         RuntimeException ofPart;
@@ -60,14 +71,23 @@ final class UnknownTrail {
         Frame(Term term, @Nullable Frame outer) {
             this.term = term;
             this.outer = outer;
-            this.operands = term.parts().isEmpty()
-                    ? List.of()
-                    : Arrays.asList(new Object[term.parts().size()]);
+        }
+
+        List<@Nullable Object> operands() {
+            List<@Nullable Object> operands =
+                    Arrays.asList(new Object[term.parts().size()]);
+            for (Frame part = last; part != null; part = part.previous) {
+                int position = position(part.term);
+                if (position >= 0) {
+                    operands.set(position, part.result);
+                }
+            }
+            return operands;
         }
 
         @SuppressWarnings("ReferenceEquality") // equal terms can stand side by side
         int position(Term part) {
-            for (int i = 0; i < operands.size(); i++) {
+            for (int i = 0; i < term.parts().size(); i++) {
                 if (term.parts().get(i) == part) {
                     return i;
                 }
@@ -91,50 +111,62 @@ final class UnknownTrail {
         return guards;
     }
 
+    /** @param rule calculates the term; null if nothing else watches it */
     @Nullable
-    Object evaluate(Term term, Supplier<@Nullable Object> rule) {
+    Object evaluate(
+            Term term,
+            @Nullable Supplier<@Nullable Object> rule,
+            PebbleTemplateImpl self,
+            EvaluationContextImpl context) {
         Frame outer = frame;
-        if (term.kind() == Term.Kind.LITERAL) {
-            return finished(term, term.constant());
-        }
         Frame own = new Frame(term, outer);
+        if (term.kind() == Term.Kind.LITERAL) {
+            return finished(own, term.constant());
+        }
         if (term.kind() == Term.Kind.VARIABLE && recorded.add(term)) {
             record(own);
         }
         Object result;
         frame = own;
         try {
-            result = rule.get();
+            result = rule == null ? term.calculate(self, context) : rule.get();
             if (secrets != null || reads.mayHoldUnknown()) {
-                result = guards.current(computed(term, own.operands, result));
+                result = guards.current(computed(term, own.operands(), result));
             }
         } catch (RuntimeException e) {
             if (e.equals(own.ofPart)
-                    || !(isUnknown(term, own.operands)
-                            || usesSecret(term, own.operands)
+                    || !(isUnknown(term, own.operands())
+                            || usesSecret(term, own.operands())
                             || (term.kind() == Term.Kind.FUNCTION
                                     && Calls.FUNCTIONS.contains(term.name())
-                                    && guards.holdsUnknown(own.operands)))) {
+                                    && guards.holdsUnknown(own.operands())))) {
                 if (outer != null) {
                     outer.ofPart = e;
                 }
                 throw e;
             }
-            noteChange(term, own.operands, true);
-            result = expression(term, own.operands);
+            noteChange(term, own.operands(), true);
+            result = expression(term, own.operands());
         } finally {
             frame = outer;
         }
-        return finished(term, result);
+        return finished(own, result);
     }
 
-    private @Nullable Object finished(Term term, @Nullable Object result) {
-        Frame outer = frame;
-        int position = outer == null ? -1 : outer.position(term);
-        if (outer != null && position >= 0) {
-            outer.operands.set(position, result);
+    private @Nullable Object finished(Frame own, @Nullable Object result) {
+        Frame outer = own.outer;
+        own.last = null;
+        // The terms in the body of a macro are no operands of its call.
+        if (outer != null
+                && ((outer.term.kind() != Term.Kind.FUNCTION && outer.term.kind() != Term.Kind.METHOD)
+                        || outer.position(own.term) >= 0)) {
+            own.result = result;
+            own.previous = outer.last;
+            outer.last = own;
         }
-        reads.isUnknown(result);
+        if (secrets != null || reads.mayHoldUnknown()) {
+            reads.isUnknown(result);
+        }
         return result;
     }
 
