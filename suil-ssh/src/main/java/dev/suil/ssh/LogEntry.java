@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param changes the number of changed resources, or of planned resources if the result is {@code unknown}
  * @param changed up to 100 of these resources, as {@code module: resource}
  * @param handlers the handlers that ran, as {@code module/handler}
+ * @param plan the digest of the host's part of the saved plan that was applied; null without one
  */
 public record LogEntry(
         String time,
@@ -39,7 +40,7 @@ public record LogEntry(
         String result,
         int changes,
         List<String> changed,
-        List<String> handlers) {
+        List<String> handlers, @Nullable String plan) {
 
     /** The maximum number of resources listed in an entry. The log is limited to 1 MiB and should cover a long time. */
     private static final int NAMED = 100;
@@ -55,7 +56,13 @@ public record LogEntry(
         handlers = handlers == null ? List.of() : List.copyOf(handlers);
     }
 
-    /** Parses a line of the log; empty if the line is damaged. */
+    /** An entry of an apply without a saved plan. */
+public LogEntry(String time, String by, String machine, @Nullable String commit, boolean dirty, Map<String, Object> run,
+String role, String result, int changes, List<String> changed, List<String> handlers) {
+this(time, by, machine, commit, dirty, run, role, result, changes, changed, handlers, null);
+}
+
+/** Parses a line of the log; empty if the line is damaged. */
     public static Optional<LogEntry> parse(String line) {
         try {
             return Optional.of(RecordReader.read(line.getBytes(StandardCharsets.UTF_8), LogEntry.class));

@@ -36,7 +36,8 @@ final class ModuleEventJson {
             json.writeBooleanField("undecided", e.undecided());
         } else if (event instanceof RunEvent.NodePlanned e) {
             json.writeStringField("node", e.node());
-            json.writeObjectFieldStart("digests");
+            json.writeStringField("address", e.address());
+json.writeObjectFieldStart("digests");
             for (Map.Entry<String, String> digest : e.digests().entrySet()) {
                 json.writeStringField(digest.getKey(), digest.getValue());
             }

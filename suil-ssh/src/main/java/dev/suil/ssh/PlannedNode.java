@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param handlers the handlers that would run after that, in order
  * @param risks what could not be taken back, or would stop working
  * @param leftovers what is no longer declared and still exists
+ * @param address the machine that was read: its address and port after the user's ssh configuration, {@code local}, or
+ *     the host that a program's {@link Connector} got. If null, as before 0.4.0, the plan binds no machine
  */
 public record PlannedNode(
         String name,
@@ -29,7 +31,7 @@ public record PlannedNode(
         List<Resource> resources,
         List<Handler> handlers,
         List<String> risks,
-        List<PlannedLeftover> leftovers) {
+        List<PlannedLeftover> leftovers, @Nullable String address) {
 
     public PlannedNode {
         commands = commands == null ? List.of() : List.copyOf(commands); // a plan file may omit these fields
@@ -39,7 +41,13 @@ public record PlannedNode(
         leftovers = leftovers == null ? List.of() : List.copyOf(leftovers);
     }
 
-    /** A plan without leftovers. */
+    /** A plan that binds no machine. */
+public PlannedNode(String name, String phase, String result, @Nullable String message, List<Command> commands,
+List<Resource> resources, List<Handler> handlers, List<String> risks, List<PlannedLeftover> leftovers) {
+this(name, phase, result, message, commands, resources, handlers, risks, leftovers, null);
+}
+
+/** A plan without leftovers. */
     public PlannedNode(
             String name,
             String phase,
@@ -125,11 +133,8 @@ public record PlannedNode(
         List<Handler> handlers = new ArrayList<>();
         List<String> risks = new ArrayList<>();
         List<PlannedLeftover> leftovers = new ArrayList<>();
-        events.forEach(event -> {
-            if (event instanceof RunEvent.NodePlanned e) {
-                digests.putAll(e.digests());
-            }
-        });
+        @Nullable String address = null;
+for (RunEvent event : events) { if (event instanceof RunEvent.NodePlanned e) { digests.putAll(e.digests()); address = e.address(); } }
         for (RunEvent event : events) {
             if (event instanceof RunEvent.CommandPlanned e) {
                 commands.add(new Command(e.when(), e.on(), e.command()));
@@ -155,10 +160,9 @@ public record PlannedNode(
                         digests.get("handler " + e.module() + "/" + e.handler())));
             }
         }
-        return new PlannedNode(name, phase, result, message, commands, resources, handlers, risks, leftovers);
-    }
+        return new PlannedNode(name, phase, result, message, commands, resources, handlers, risks, leftovers, address); }
 
-    /** Whether nothing would be done on the node. */
+/** Whether nothing would be done on the node. */
     public boolean isEmpty() {
         return commands.isEmpty() && resources.isEmpty() && handlers.isEmpty();
     }

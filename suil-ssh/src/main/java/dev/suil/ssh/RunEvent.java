@@ -137,8 +137,14 @@ public sealed interface RunEvent {
      *
      * @param digests the digests of what the operations do, by resource and by handler. A different digest means a
      *     different operation, even if everything else looks the same
+     * @param address the machine that was read, as in {@link PlannedNode#address}
      */
-    record NodePlanned(String node, Map<String, String> digests) implements RunEvent {}
+record NodePlanned(String node, Map<String, String> digests, @Nullable String address) implements RunEvent {
+/** An event without an address. */
+public NodePlanned(String node, Map<String, String> digests) {
+this(node, digests, null);
+}
+}
 
     /**
      * A command from the node's phase will run on other nodes; in a dry run, it would run.

@@ -42,13 +42,8 @@ public final class PlanReport {
                 .toList();
         return new ChangeReport(
                 Messages.text("PlanReport.title", RunText.run(plan.selected()), totals(nodes)),
-                plan.commit() == null
-                        ? List.of()
-                        : List.of(
-                                plan.dirty()
-                                        ? Messages.text("PlanReport.dirty", plan.commit())
-                                        : Messages.text("PlanReport.commit", plan.commit())),
-                remarks(nodes, PlannedNode::risks),
+                facts(plan),
+remarks(nodes, PlannedNode::risks),
                 plan.warnings(),
                 leftovers,
                 failures,
@@ -59,7 +54,21 @@ public final class PlanReport {
                 sections.isEmpty() && failures.isEmpty() ? List.of() : unchanged);
     }
 
-    private static List<ChangeReport.Remark> remarks(
+    private static List<String> facts(SavedPlan plan) {
+List<String> facts = new ArrayList<>();
+if (plan.commit() != null) {
+facts.add(plan.dirty() ? Messages.text("PlanReport.dirty", plan.commit()) : Messages.text("PlanReport.commit", plan.commit()));
+}
+List<String> machines = plan.nodes().stream()
+.filter(node -> node.message() == null && !node.isEmpty() && node.address() != null && !node.name().equals(node.address()))
+.map(node -> node.name() + " (" + node.address() + ")").toList();
+if (!machines.isEmpty()) {
+facts.add(Messages.text("PlanReport.machines", ChangeReport.names(machines)));
+}
+return facts;
+}
+
+private static List<ChangeReport.Remark> remarks(
             List<PlannedNode> nodes, Function<PlannedNode, List<String>> texts) {
         return ChangeReport.shared(nodes, texts).entrySet().stream()
                 .map(one -> new ChangeReport.Remark(one.getValue(), one.getKey()))

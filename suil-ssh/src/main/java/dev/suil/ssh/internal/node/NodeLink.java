@@ -1,5 +1,7 @@
 package dev.suil.ssh.internal.node;
 
+import dev.suil.ssh.PlannedNode;
+import dev.suil.ssh.SavedPlan;
 import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.Section;
 import dev.suil.internal.secret.Revealer;
@@ -36,6 +38,7 @@ public final class NodeLink implements AutoCloseable {
     private final Interruption interruption;
     private final Revealer revealer;
     private final @Nullable String sudoPassword;
+private final @Nullable SavedPlan plan;
     private @Nullable Deployment deployment;
     private @Nullable Connection connection;
 
@@ -59,8 +62,10 @@ public final class NodeLink implements AutoCloseable {
     /**
      * @param revealer decrypts credentials, and remembers them so that they can be removed from output
      * @param sudoPassword the sudo password for a node without one in its data; null for none
+     * @param plan the plan that the run applies; null for none
      */
-    NodeLink(Transport transport, Interruption interruption, Revealer revealer, @Nullable String sudoPassword) {
+NodeLink(Transport transport, Interruption interruption, Revealer revealer, @Nullable String sudoPassword, @Nullable SavedPlan plan) {
+this.plan = plan;
         this.transport = transport;
         this.interruption = interruption;
         this.revealer = revealer;
@@ -74,7 +79,8 @@ public final class NodeLink implements AutoCloseable {
             return;
         }
         close();
-        bootstrap = null;
+bootstrap = null;
+refuseOtherMachine(to);
         try {
             connection = interruption.open(paced(to, () -> transport.connect(to, this::reveal)));
         } catch (TransportException e) {
@@ -82,7 +88,21 @@ public final class NodeLink implements AutoCloseable {
         }
     }
 
-    /** Opens the bootstrap login, or throws {@code refusal} if that is not to be tried. */
+    /** This comes before the login, because passwords and the reads of some facts send secrets too. */
+private void refuseOtherMachine(Deployment to) throws TransportException {
+@Nullable String reviewed = plan == null ? null : plan.node(to.node()).map(PlannedNode::address).orElse(null);
+if (reviewed != null && !proven && !reviewed.equalsIgnoreCase(address())) {
+throw new TransportException(Kind.UNREACHABLE,
+Messages.text("NodeLink.otherMachine", reviewed, address()), Messages.text("NodeLink.otherMachineHint"), null);
+}
+}
+
+/** Where the ordinary login goes, also while the bootstrap login is used. */
+public String address() throws TransportException {
+return transport.address(Objects.requireNonNull(deployment, "never connected"));
+}
+
+/** Opens the bootstrap login, or throws {@code refusal} if that is not to be tried. */
     private void bootstrap(Deployment to, TransportException refusal) throws TransportException {
         @Nullable Deployment fresh = to.bootstrap();
         if (fresh == null

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.node;
 
+import dev.suil.ssh.RunSettings;
 import dev.suil.Node;
 import dev.suil.internal.secret.Identities;
 import dev.suil.internal.secret.Revealer;
@@ -14,19 +15,19 @@ public final class NodeLinks {
     private final Transport transport;
     private final Interruption interruption;
     private final Identities identities;
-    private final @Nullable String sudoPassword;
+    private final RunSettings settings;
     private final Function<Node, Deployment> deployments;
 
     public NodeLinks(
             Transport transport,
             Interruption interruption,
             Identities identities,
-            @Nullable String sudoPassword,
+            RunSettings settings,
             Function<Node, Deployment> deployments) {
         this.transport = transport;
         this.interruption = interruption;
         this.identities = identities;
-        this.sudoPassword = sudoPassword;
+        this.settings = settings;
         this.deployments = deployments;
     }
 
@@ -41,7 +42,7 @@ public final class NodeLinks {
     }
 
     public NodeLink create(Revealer revealer) {
-        return new NodeLink(transport, interruption, revealer, sudoPassword);
+        return new NodeLink(transport, interruption, revealer, settings.sudoPassword(), settings.plan());
     }
 
     public Revealer revealer() {

@@ -1,5 +1,7 @@
 package dev.suil.ssh.internal.remote;
 
+import dev.suil.ssh.LogEntry;
+import java.util.Optional;
 import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.Machine;
 import dev.suil.internal.host.Section;
@@ -25,7 +27,13 @@ public final class StateFiles {
         return lines(connection, elevation, new Section(Messages.text("StateFiles.log"), script), limit);
     }
 
-    public static List<HandlerRef> pendingHandlers(Connection connection, Elevation elevation, Duration limit)
+    /** The last entry of the apply log; empty if there is none, or it is damaged. */
+public static Optional<LogEntry> lastApply(Connection connection, Elevation elevation, Duration limit) throws TransportException {
+Section section = new Section(Messages.text("StateFiles.log"), StateFolder.reading("read_log '' | tail -n 1"));
+return lines(connection, elevation, section, limit).stream().findFirst().flatMap(LogEntry::parse);
+}
+
+public static List<HandlerRef> pendingHandlers(Connection connection, Elevation elevation, Duration limit)
             throws TransportException {
         return List.copyOf(Machine.handlers(read(connection, elevation, Machine.pendingHandlers(), limit)));
     }

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.run;
 
+import java.util.stream.Stream;
 import dev.suil.CancelledException;
 import dev.suil.Directory;
 import dev.suil.Node;
@@ -103,6 +104,9 @@ public final class RunEngine {
         }
         RunLog log = new RunLog(run, operator.holder(), started, directory);
         listener.on(new RunEvent.RunStarted(directory, settings.dryRun()));
+Stream.ofNullable(settings.plan()).flatMap(plan -> plan.nodes().stream()).filter(node -> node.message() != null)
+.map(node -> Messages.text("RunEngine.notInPlan", node.name(), node.message()))
+.forEach(text -> listener.on(new RunEvent.Notice(null, text, NoticeCode.NOT_IN_PLAN)));
         try (transport) {
             RunContext context = new RunContext(
                     new RunSource(state, data.touching(directory), operator, checkout),
@@ -110,7 +114,7 @@ public final class RunEngine {
                     factsOnly,
                     directory,
                     data.declarer(),
-                    new NodeLinks(transport, interruption, identities, settings.sudoPassword(), inputs::deployment),
+                    new NodeLinks(transport, interruption, identities, settings, inputs::deployment),
                     listener,
                     interruption,
                     new AtomicBoolean());

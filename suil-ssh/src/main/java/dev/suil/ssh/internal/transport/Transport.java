@@ -40,7 +40,12 @@ public interface Transport extends AutoCloseable {
         return Optional.empty();
     }
 
-    /** A user on a port, after the user's ssh configuration was applied. */
+    /** The machine that {@code deployment} leads to, as a saved plan names it. */
+default String address(Deployment deployment) throws TransportException {
+return deployment.host();
+}
+
+/** A user on a port, after the user's ssh configuration was applied. */
     record SshLogin(String user, int port) {}
 
     @Override

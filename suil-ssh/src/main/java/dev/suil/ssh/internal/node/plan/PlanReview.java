@@ -1,5 +1,10 @@
 package dev.suil.ssh.internal.node.plan;
 
+import dev.suil.ssh.internal.node.NodeSession;
+import dev.suil.ssh.NoticeCode;
+import java.util.Optional;
+import dev.suil.internal.state.memory.Probe;
+import dev.suil.ssh.TransportException;
 import dev.suil.Node;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.plan.node.Foresight;
@@ -35,19 +40,17 @@ final class PlanReview {
 
     private final RunContext context;
     private final Node node;
-    private final SafeText safe;
+    private final NodeSession session;
     private final List<RunEvent> reported = new ArrayList<>();
 
-    PlanReview(RunContext context, Node node, SafeText safe) {
-        this.safe = safe;
-        this.context = context;
+    PlanReview(NodeSession session, Node node) { this.session = session; this.context = session.context();
         this.node = node;
     }
 
     /** The context for reporting the changes. It also collects them for {@link #check}. */
     RunContext context() {
         return context.with(event -> {
-            reported.add(safe.all(event)); // the reviewed plan has no secrets either
+            reported.add(session.safe().all(event)); // the reviewed plan has no secrets either
             context.listener().on(event);
         });
     }
@@ -55,25 +58,28 @@ final class PlanReview {
     /**
      * Compares the changes. Call this after all of them have been reported.
      *
+     * @param hasWork whether there is a change, a handler or a command to run
      * @throws NodeFailure if they differ from the reviewed plan
      */
-    void check(NodePlanner.Result planned, Set<HandlerRef> pending) throws NodeFailure {
+    void check(NodePlanner.Result planned, Probe probe, boolean hasWork) throws NodeFailure, TransportException {
         @Nullable SavedPlan plan = context.settings().plan();
         if (plan == null && !context.settings().dryRun()) {
             return;
         }
-        Map<String, String> current = PlanDigests.of(planned.plan(), planned.desired(), planned.facts());
-        context().listener().on(new RunEvent.NodePlanned(node.name(), current));
-        if (plan == null) {
+        Map<String, String> current = hasWork ? PlanDigests.of(planned.plan(), planned.desired(), planned.facts()) : Map.of();
+        context().listener().on(new RunEvent.NodePlanned(node.name(), current, session.link().address())); if (plan == null || !hasWork) {
             return;
         }
         PlannedNode now = PlannedNode.of(node.name(), node.phase(), "", null, reported);
-        List<String> differences = plan.node(node.name())
-                .map(saved -> saved.differences(now).isEmpty() ? saved : new PlanWording(plan).translate(saved, now))
+        Optional<PlannedNode> expected = plan.node(node.name())
+.map(saved -> saved.differences(now).isEmpty() ? saved : new PlanWording(plan).translate(saved, now));
+Optional<UnfinishedPlan> unfinished = expected.isEmpty() || expected.get().differences(now).isEmpty()
+? Optional.empty() : UnfinishedPlan.read(session, probe.memory().after());
+List<String> differences = expected
+.map(whole -> unfinished.map(part -> part.rest(whole, now)).orElse(whole))
                 .map(reviewed -> reviewed.differences(
                         OlderPlan.is(plan)
-                                ? older(plan, planned, pending)
-                                        .asSaved(now, reviewed, risk -> isNew(risk, planned.due()))
+                                ? older(plan, planned, probe.pending()).asSaved(now, reviewed, risk -> isNew(risk, planned.due()))
                                 : "0.3.0".equals(plan.suil()) ? OlderPlan.withRemovalsAsSaved(now, reviewed) : now))
                 .orElse(List.of(Messages.text("PlanReview.nodeNotInPlan")));
         if (!differences.isEmpty()) {
@@ -86,8 +92,8 @@ final class PlanReview {
                             more > 0 ? Messages.text("PlanReview.more", more) : ""),
                     StoredFormat.VERSION.equals(plan.suil())
                             ? hint
-                            : Messages.text("PlanReview.otherVersionHint", hint));
-        }
+                            : Messages.text("PlanReview.otherVersionHint", hint)); }
+unfinished.ifPresent(part -> session.notice(NoticeCode.RETRY, Messages.text("PlanReview.resumes", part.time())));
     }
 
     private static OlderPlan older(SavedPlan plan, NodePlanner.Result planned, Set<HandlerRef> pending) {

@@ -50,16 +50,14 @@ public final class Planning {
                 && ResolvedRun.of(context.directory()).after(found.node()).isPresent();
         warn(found, planned, work);
         Consent consent = new Consent(session, found, planned);
-        PlanReview review = new PlanReview(context, found.node(), session.safe());
+        PlanReview review = new PlanReview(session, found.node());
         PlanReporter.Reported reported = new PlanReporter(
                         review.context(), session.safe(), found.probe().memory())
                 .report(found, planned, consent.behind(), !work.isEmpty(), afterPending);
         Assertions assertions = new Assertions(session, found, planned);
         Assertions.Judgement judged;
         try {
-            if (!work.isEmpty() || afterPending) {
-                review.check(planned, found.probe().pending());
-            }
+            review.check(planned, found.probe(), !work.isEmpty() || afterPending);
             refuse(found, planned, work);
             if (!work.isEmpty()) {
                 consent.check();

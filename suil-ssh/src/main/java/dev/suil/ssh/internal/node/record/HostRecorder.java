@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.node.record;
 
+import dev.suil.ssh.internal.node.plan.UnfinishedPlan;
 import dev.suil.Node;
 import dev.suil.internal.json.RunJson;
 import dev.suil.internal.module.LoadedModule;
@@ -338,7 +339,7 @@ public final class HostRecorder {
                 result,
                 changed.size(),
                 session.safe().all(changed),
-                session.safe().all(handlers));
+                session.safe().all(handlers), UnfinishedPlan.digest(session).orElse(null));
     }
 
     /** The selection, without parts that may be long or secret: the list of nodes, and the values of {@code --set}. */

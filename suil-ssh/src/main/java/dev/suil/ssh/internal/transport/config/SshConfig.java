@@ -273,4 +273,9 @@ public record SshConfig(
             return System.getProperty("user.home");
         }
     }
+
+/** Such as {@code 192.0.2.1:22} or {@code [2001:db8::1]:22}. */
+String hostAndPort() {
+return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+}
 }

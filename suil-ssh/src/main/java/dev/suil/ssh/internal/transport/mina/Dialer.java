@@ -253,4 +253,8 @@ final class Dialer {
                     e);
         }
     }
+
+String address(Deployment deployment) throws TransportException {
+return configs.address(deployment);
+}
 }

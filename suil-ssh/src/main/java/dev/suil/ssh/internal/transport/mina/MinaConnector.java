@@ -74,7 +74,12 @@ public final class MinaConnector implements Transport {
         return Optional.of(new SshLogin(config.user(), config.port()));
     }
 
-    private Connection open(
+    @Override
+public String address(Deployment deployment) throws TransportException {
+return dialer.address(deployment);
+}
+
+private Connection open(
             Deployment deployment, @Nullable SameHost same, Function<Deployment.Credential, String> reveal)
             throws TransportException {
         prepare(deployment);

@@ -87,7 +87,12 @@ public final class OpenSshConnector implements Transport {
         return Optional.of(new SshLogin(config.user(), config.port()));
     }
 
-    private Hop node(Deployment deployment) throws TransportException {
+    @Override
+public String address(Deployment deployment) throws TransportException {
+return configs.address(deployment);
+}
+
+private Hop node(Deployment deployment) throws TransportException {
         SshAddress address = new SshAddress(deployment.user(), deployment.host(), deployment.port());
         SshConfig config = configs.read(deployment, address);
         if (!config.fromClient()) {
