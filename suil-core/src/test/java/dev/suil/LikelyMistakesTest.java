@@ -60,6 +60,7 @@ class LikelyMistakesTest {
                     data/roles/web.yaml            | modules: [nginx, cron]~cron: {nginx: {a: b}}     | nginx
                     data/modules/nginx.yaml        | nginx: {sites: [{name: a, enabeld: yes}]}        | nginx
                     data/modules/nginx.yaml        | '# nothing'                                      | nginx
+                    modules/cron/module.yaml       | resources: [{file: /a, when: node.role == "wbe"}] | cron
                     modules/nginx/data/main.yaml   | ''                                               | nginx
                     data/modules/nginx.yaml        | nginx: {sites: [], blog: {name: b}}              | nginx
                     data/modules/nginx.yaml        | nginx: {sites: [{name: a}], enabled: yes}        | nginx

@@ -187,4 +187,27 @@ final class NearMissesTest {
             assertThat(site.run(command)).contains("modules/m/module.yaml:2", "file /srv/run", says);
         }
     }
+
+@ParameterizedTest
+@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            true  | os.family == "Debian"             | did you mean 'debian'
+            false | "ubuntu" != os.family             | os.family is never 'ubuntu'
+            true  | os.family in ["redhat", "debain"] | did you mean 'debian'
+            true  | os.release == 12                  | never equals the number 12
+            true  | node.role == "wbe"                | did you mean 'web'
+            false | os.release == 12                  |
+            true  | os.family in ["debian", "ubuntu"] |
+            true  | os.family == "void"               |
+            true  | node.role in ["db", "web2", "lb"] |
+            true  | ansible_os_family == "Debian"     |
+            """)
+void conditionThatNeverMatchesIsNamed(boolean jinja, String condition, String says) {
+site.with("modules/backup/module.yaml", "resources: [{file: /a, content: a, when: '" + condition + "'}]\n" + (jinja ? "templates: jinja\n" : ""));
+
+assertThat(open().check().problems()).isEmpty();
+assertThat(open().check().warnings().stream().map(Problem::toString))
+.filteredOn(warning -> warning.startsWith("modules/backup/module.yaml:1"))
+.hasSize(says == null ? 0 : 1)
+.allSatisfy(warning -> assertThat(warning).contains(says));
+}
 }

@@ -48,7 +48,7 @@ assertThat(run(site, 1, apply)).doesNotContain("no longer matches");
 nodes.shell(HOST, "command -v nginx && touch /repaired");
 
 assertThat(run(site, 0, apply)).contains("this is the rest of it");
-assertThat(nodes.shell(HOST, "curl -s -H 'Host: www.example.com' http://127.0.0.1/")).isEqualTo("shop");
+assertThat(nodes.shell(HOST, "bash -c 'exec 3<>/dev/tcp/127.0.0.1/80; printf \"GET / HTTP/1.0\\nHost: www.example.com\\n\\n\" >&3; cat <&3'")).endsWith("shop");
 assertThat(run(site, 0, apply)).contains("nothing to do");
 }
 

@@ -36,12 +36,17 @@ public final class LikelyMistakes {
      */
     public Optional<String> hiding(String module) {
         return Optional.ofNullable(modules.get(module))
-                .flatMap(LoadedModule::likelyMistake)
+                .flatMap(this::inCode)
                 .or(() -> inConfiguration(module))
                 .or(() -> inFiles(module));
     }
 
-    private Optional<String> inConfiguration(String module) {
+    private Optional<String> inCode(LoadedModule module) {
+return module.likelyMistake().or(() -> RunChecks.impossibleConditions(directory, module).stream()
+.map(problem -> problem.place() + ": " + problem.message()).findFirst());
+}
+
+private Optional<String> inConfiguration(String module) {
         UnreadKeys unread = new UnreadKeys(directory, true);
         for (LoadedModule owner : modules.values()) {
             for (UnreadKeys.Key key : unread.of(node, owner)) {

@@ -38,7 +38,6 @@ import org.jspecify.annotations.Nullable;
 /** Finds suspicious things in a workspace that are not errors. Most are unused items, for example because of a typo. */
 final class WorkspaceWarnings {
 
-    private final LayeredWorkspace workspace;
     private final WorkspaceData data;
     private final Map<LoadedNode, List<Layer>> layers;
     private final IgnoredInput ignored;
@@ -47,7 +46,6 @@ final class WorkspaceWarnings {
 
     /** @throws SuilException if the data of a node is invalid */
     WorkspaceWarnings(LayeredWorkspace workspace) {
-        this.workspace = workspace;
         this.data = workspace.data();
         this.layers = workspace.layers();
         this.ignored = new IgnoredInput(data);
@@ -67,21 +65,22 @@ final class WorkspaceWarnings {
         }
         DataFiles files = DataFiles.of(data.layers().files());
         unusedPatterns(files);
-        unusedFiles(files);
+List<Problem> unread = ignored.everywhere(layers.keySet());
+unread.stream().filter(warning -> warning.code() == ProblemCode.WORKSPACE_UNUSED_FILE).distinct().forEach(warnings::add);
         unusedRoles();
         reversedHierarchy();
         warnings.addAll(new MergeWarnings(files, data.common(), data.layers()).of(layers));
-        return withIgnored(nix);
+        return withIgnored(unread.stream().filter(warning -> warning.code() != ProblemCode.WORKSPACE_UNUSED_FILE).toList(), nix);
     }
 
     /** Adds what {@link IgnoredInput} finds. It knows the cause, so it replaces a warning at the same place. */
-    private List<Problem> withIgnored(boolean nix) {
+    private List<Problem> withIgnored(List<Problem> unread, boolean nix) {
         Map<Object, Problem> all = new LinkedHashMap<>();
         for (int i = 0; i < warnings.size(); i++) {
             all.put(all.containsKey(subject(warnings.get(i))) ? i : subject(warnings.get(i)), warnings.get(i));
         }
         ProblemCollector more = new ProblemCollector();
-        more.addAll(ignored.everywhere(layers.keySet()));
+        more.addAll(unread);
         for (Problem warning : more.list()) {
             if (!nix || warning.code() != ProblemCode.WORKSPACE_UNUSED_KEY || isInRequires(warning)) {
                 all.put(subject(warning), warning);
@@ -178,69 +177,6 @@ final class WorkspaceWarnings {
                         .withHint(Messages.text("WorkspaceWarnings.unusedPatternHint", pattern.text())));
             }
         }
-    }
-
-    private void unusedFiles(DataFiles files) {
-        Set<String> reached = new TreeSet<>();
-        layers.values().forEach(all -> all.forEach(layer -> reached.add(layer.file())));
-        for (String file : files.all()) {
-            String path = "data/" + file;
-            if (reached.contains(path)
-                    || reached.contains(YamlFiles.asYaml(path))
-                    || YamlFiles.asYaml(path).equals(CommonFile.FILE)) {
-                continue;
-            }
-            List<Problem> reasons = new ArrayList<>();
-            boolean possible = false;
-            for (LayerPattern pattern : data.common().hierarchy().patterns()) {
-                Map<String, String> values = files.values(pattern, file);
-                if (values != null) {
-                    Problem reason = unused(path, values);
-                    possible |= reason == null;
-                    Optional.ofNullable(reason).ifPresent(reasons::add);
-                }
-            }
-            if (!possible) {
-                warnings.add(reasons.isEmpty() ? ignored.unmatched(path) : reasons.get(0));
-            }
-        }
-    }
-
-    /**
-     * Explains why no node has a layer with these placeholder values. Returns null if a node has the layer, or may have
-     * it once its OS is known.
-     */
-    private @Nullable Problem unused(String path, Map<String, String> values) {
-        for (Map.Entry<String, String> value : values.entrySet()) {
-            String name = value.getValue();
-            String label = LayerPattern.label(value.getKey());
-            Set<String> known = new TreeSet<>();
-            switch (value.getKey()) {
-                case "node" -> layers.keySet().forEach(node -> known.add(node.name()));
-                case "role" -> known.addAll(data.roles());
-                case "module" -> {
-                    known.addAll(modules);
-                    workspace.modules().forEach(module -> known.add(module.name()));
-                }
-                default -> {
-                    if (label != null) {
-                        layers.keySet().forEach(node -> known.addAll(LabelMap.values(node.labels(), label)));
-                    }
-                }
-            }
-            boolean counts = label != null || Set.of("node", "role", "module").contains(value.getKey());
-            if (counts && !known.contains(name)) {
-                String what = label == null
-                        ? Messages.text("WorkspaceWarnings.unknownValue", value.getKey(), name)
-                        : Messages.text("WorkspaceWarnings.unknownLabel", label, name);
-                return Problem.of(
-                                ProblemCode.WORKSPACE_UNUSED_FILE,
-                                Origin.file(path),
-                                Messages.text("WorkspaceWarnings.nothingReadsFile", what))
-                        .withHint(Suggest.hint(name, known));
-            }
-        }
-        return null;
     }
 
     /** Warns if the hierarchy looks reversed, as when it is copied from Hiera, which lists the highest layer first. */

@@ -10,6 +10,7 @@ import dev.suil.problem.Problem;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.NodeContext;
+import java.util.function.Supplier;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -88,7 +89,12 @@ public interface LoadedModule {
         return warnings(configuration);
     }
 
-    /** What the module can read of its configuration. Only known for a YAML module without a schema. */
+    /** Warnings about conditions that compare the OS or the role with a value that no node can have. */
+default List<Problem> impossibleConditions(Supplier<List<String>> roles) {
+return List.of();
+}
+
+/** What the module can read of its configuration. Only known for a YAML module without a schema. */
     default ReadKeys reads() {
         return ReadKeys.ALL;
     }

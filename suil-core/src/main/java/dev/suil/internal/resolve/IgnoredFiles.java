@@ -1,5 +1,6 @@
 package dev.suil.internal.resolve;
 
+import java.util.Collection;
 import dev.suil.Run;
 import dev.suil.data.Entries;
 import dev.suil.data.Origin;
@@ -30,8 +31,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the files under {@code data/} that seem to be meant for a run, but are not read. A run of one node does not
- * list the folder of the node files, which may be large.
+ * Finds the files under {@code data/} that seem to be meant for a run, but are not read. {@code validate}, runs and
+ * pruning all ask this class.
  */
 final class IgnoredFiles {
 
@@ -45,7 +46,9 @@ final class IgnoredFiles {
     private final Hierarchy hierarchy;
     private final Run run;
     private final RunValues values;
-    private final boolean everything;
+    private final Reach reach;
+private final boolean everything;
+private final LayerReaders readers;
     /** By the text of each pattern, because the first comparison of two records takes the JVM a long time. */
     private final Map<String, Pattern> regexes = new HashMap<>();
 
@@ -53,18 +56,30 @@ final class IgnoredFiles {
     private final List<String> shared = new ArrayList<>();
 
     /** A pattern, and the value of each of its placeholders in a path. */
-    private record Match(LayerPattern pattern, Map<String, String> values) {}
+    record Match(LayerPattern pattern, Map<String, String> values) {}
 
-    /** @param everything whether to report the files that concern no node too */
-    IgnoredFiles(WorkspaceData data, Run run, RunValues values, boolean everything) {
-        this.data = data;
+    /** How far the search goes. */
+enum Reach {
+/** A run of one node skips the files that are named after nodes, unless they start with its name. There may be many. */
+RUN,
+/** Before a removal, only the node files themselves are skipped. */
+REMOVAL,
+/** Files that concern no node are reported too. */
+WORKSPACE
+}
+
+IgnoredFiles(WorkspaceData data, Run run, Collection<LoadedNode> nodes, RunValues values, Reach reach) {
+this.data = data;
         this.files = data.layers().files();
         this.hierarchy = data.common().hierarchy();
         this.run = run;
         this.values = values;
-        this.everything = everything;
+        this.reach = reach;
+this.everything = reach == Reach.WORKSPACE;
+this.readers = new LayerReaders(data, values, everything);
         hierarchy.patterns().forEach(pattern -> regexes.put(pattern.text(), DataFiles.regex(pattern)));
         walk("data", 0);
+warnings.addAll(readers.missed(nodes).stream().filter(missed -> warnings.stream().noneMatch(other -> Objects.equals(other.place(), missed.place()))).toList());
         if (run.kind() == Run.Kind.NODE && values.has("node", run.name())) {
             files.hidden(data.nodeFile(run.name())).ifPresent(warnings::add);
         }
@@ -92,8 +107,7 @@ final class IgnoredFiles {
         for (String name : files.names(folder)) {
             String path = folder + "/" + name;
             if (name.startsWith(".")
-                    || ofOtherNodes
-                            && !name.regionMatches(
+                    || ofOtherNodes && reach == Reach.RUN && !name.regionMatches(
                                     true, 0, run.name(), 0, run.name().length())
                     || isUsualNodeFile(folder, name)) {
                 continue;
@@ -144,8 +158,7 @@ final class IgnoredFiles {
                 files.hidden(meant).ifPresent(warnings::add);
             }
         } else if (YamlFiles.isYaml(name) && namesRun(meant)) {
-            warnings.add(unmatched(path, hierarchy));
-        }
+            warnings.add(unmatched(path, hierarchy)); } else { readers.unread(path, meant, matches).ifPresent(warnings::add); }
     }
 
     private static boolean isBare(String name, List<Match> matches) {
@@ -233,9 +246,7 @@ final class IgnoredFiles {
         Problem first = null;
         for (Match match : matches) {
             Problem miss = hierarchy.isOwnFile(match.pattern()) ? null : miss(path, layer, match);
-            if (miss == null) {
-                return;
-            }
+            if (miss == null) { if (!layer.equals(CommonFile.FILE)) { readers.unread(path, layer, matches).ifPresent(warnings::add); } return; }
             first = first == null ? miss : first;
         }
         if (first != null) {

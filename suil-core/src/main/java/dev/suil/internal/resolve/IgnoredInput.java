@@ -4,6 +4,7 @@ import dev.suil.OsFacts;
 import dev.suil.Run;
 import dev.suil.internal.workspace.OsCache;
 import dev.suil.problem.Problem;
+import dev.suil.internal.resolve.IgnoredFiles.Reach;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -21,18 +22,13 @@ public final class IgnoredInput {
         this.data = data;
     }
 
-    List<Problem> of(Run run, Collection<LoadedNode> nodes) {
-        return nodes.isEmpty() ? List.of() : find(run, nodes, false);
+    List<Problem> of(Run run, Collection<LoadedNode> nodes, Reach reach) {
+        return nodes.isEmpty() ? List.of() : find(run, nodes, reach);
     }
 
     /** Also finds what concerns no node. {@code nodes} are all nodes of the workspace. */
     public List<Problem> everywhere(Collection<LoadedNode> nodes) {
-        return find(Run.all(), nodes, true);
-    }
-
-    /** The warning for the file {@code path}, which no pattern matches. */
-    public Problem unmatched(String path) {
-        return IgnoredFiles.unmatched(path, data.common().hierarchy());
+        return find(Run.all(), nodes, Reach.WORKSPACE);
     }
 
     /** The problem with the module {@code code} if its only code is Python; otherwise empty. */
@@ -40,9 +36,10 @@ public final class IgnoredInput {
         return IgnoredModules.python(data, code);
     }
 
-    private List<Problem> find(Run run, Collection<LoadedNode> nodes, boolean everything) {
+    private List<Problem> find(Run run, Collection<LoadedNode> nodes, Reach reach) {
+boolean everything = reach == Reach.WORKSPACE;
         RunValues values = new RunValues(nodes, data.common().hierarchy().patterns(), everything);
-        IgnoredFiles files = new IgnoredFiles(data, run, values, everything);
+        IgnoredFiles files = new IgnoredFiles(data, run, nodes, values, reach);
         List<Problem> warnings = new ArrayList<>(files.warnings());
         if (everything || nodes.size() <= MOST_FACTS_FOLDERS) {
             nodes.stream()

@@ -1,5 +1,6 @@
 package dev.suil.internal.resolve;
 
+import dev.suil.internal.workspace.DataFiles;
 import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.Run;
@@ -68,12 +69,11 @@ public final class NodeMistakes {
             List<ExplainedLayer> explained = data.nodeLayers().explain(loaded.files(), List.of());
             explained.forEach(one -> Stream.ofNullable(one.layer()).forEach(layers::add));
             new RunWarnings(data)
-                    .of(Run.node(node.name()), List.of(loaded), List.of())
+                    .beforeRemoval(loaded)
                     .forEach(this::warning);
             ofRun.stream()
                     .filter(one -> one.code() == ProblemCode.WORKSPACE_UNUSED_KEY)
                     .forEach(this::warning);
-            new UnreadFiles(data).of(explained).forEach(this::unread);
             explained.forEach(one -> emptyModuleFile(one.lookup()));
         }
         emptyParts();
@@ -122,8 +122,7 @@ public final class NodeMistakes {
     /** A file in a misspelt folder gets a warning if any name in its path is one of the node's. */
     private boolean isOfOthers(List<String> path) {
         List<String> names = path.stream().map(NodeMistakes::stem).toList();
-        return path.get(0).equals("data")
-                && !names.contains(node.name())
+        return path.get(0).equals("data") && data.common().hierarchy().patterns().stream().noneMatch(pattern -> DataFiles.regex(pattern).matcher(YamlFiles.asYaml(String.join("/", path.subList(1, path.size())))).matches()) && !names.contains(node.name())
                 && !names.contains(node.role())
                 && names.stream()
                         .filter(name -> !modules.contains(name))
@@ -132,7 +131,7 @@ public final class NodeMistakes {
     }
 
     private static String stem(String name) {
-        return UnreadFiles.stem(NearNames.meant(name).orElse(name));
+        return LayerReaders.stem(NearNames.meant(name).orElse(name));
     }
 
     private void unused(String key, Origin place) {

@@ -43,6 +43,14 @@ final class RunWarnings {
     }
 
     List<Problem> of(Run run, Collection<LoadedNode> nodes, List<Layer> overrides) {
+return find(run, nodes, overrides, IgnoredFiles.Reach.RUN);
+}
+
+List<Problem> beforeRemoval(LoadedNode node) {
+return find(Run.node(node.name()), List.of(node), List.of(), IgnoredFiles.Reach.REMOVAL);
+}
+
+private List<Problem> find(Run run, Collection<LoadedNode> nodes, List<Layer> overrides, IgnoredFiles.Reach reach) {
         ProblemCollector warnings = new ProblemCollector();
         warnings.addAll(modules.homes().warnings());
         warnings.addAll(common.hierarchy().warnings());
@@ -50,7 +58,7 @@ final class RunWarnings {
             node.merged().warnings().forEach(warning -> warnings.addAll(List.of(warning.withNode(node.name()))));
             keys(node, warnings);
         }
-        warnings.addAll(ignored.of(run, nodes));
+        warnings.addAll(ignored.of(run, nodes, reach));
         if (!overrides.isEmpty()) {
             warnings.addAll(new OverrideWarnings(nodeLayers, nodes)
                     .find(overrides, key -> used.get().has(key)));

@@ -24,6 +24,7 @@ import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.function.Supplier;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -44,6 +45,7 @@ final class KeyCheck {
     private @Nullable List<PathUse> uses;
     private @Nullable List<Problem> misspelt;
     private @Nullable ReadKeys reads;
+private List<PathUse> comparisons = List.of();
 
     KeyCheck(Templates templates, ModuleYaml yaml, ModuleScope scope) {
         this.templates = templates;
@@ -65,7 +67,13 @@ final class KeyCheck {
         return misspelt;
     }
 
-    /** What the module can read of its configuration. */
+    /** The comparisons with a value that no node can have. */
+synchronized List<Problem> impossible(Supplier<List<String>> roles) {
+uses();
+return comparisons.stream().flatMap(use -> ImpossibleValues.of(use, templates.isJinja(), roles)).distinct().toList();
+}
+
+/** What the module can read of its configuration. */
     synchronized ReadKeys reads(ModuleFolder folder) {
         if (reads == null) {
             reads = ModuleReads.of(folder, templates, yaml);
@@ -124,7 +132,8 @@ final class KeyCheck {
             Set<String> own = new HashSet<>(ModuleScope.RESERVED);
             own.add("outer");
             yaml.vars().forEach(one -> own.add(one.name()));
-            all.removeIf(use -> own.contains(use.keys().get(0)));
+            comparisons = all.stream().filter(use -> !use.literals().isEmpty()).toList();
+all.removeIf(use -> own.contains(use.keys().get(0)) || !use.literals().isEmpty());
             uses = all;
         }
         return uses;
@@ -170,7 +179,7 @@ final class KeyCheck {
         List<String> keys = new ArrayList<>(list);
         keys.add(PathUse.ANY);
         keys.addAll(use.keys().subList(1, use.keys().size()));
-        return new PathUse(keys, use.optional(), use.truth(), use.place());
+        return new PathUse(keys, use.optional(), use.truth(), use.place(), use.literals());
     }
 
     private Optional<Problem> misspelt(PathUse use, JsonNode root) {

@@ -32,6 +32,7 @@ import dev.suil.resource.ResourceType;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.function.Supplier;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -156,6 +157,11 @@ record YamlModule(
     }
 
     @Override
+public List<Problem> impossibleConditions(Supplier<List<String>> roles) {
+return folder.ready() ? List.of() : keys.impossible(roles);
+}
+
+@Override
     public ReadKeys reads() {
         return folder.ready()
                         || definitions.scope().schema() != null

@@ -76,7 +76,7 @@ final class PlanReview {
 Optional<UnfinishedPlan> unfinished = expected.isEmpty() || expected.get().differences(now).isEmpty()
 ? Optional.empty() : UnfinishedPlan.read(session, probe.memory().after());
 List<String> differences = expected
-.map(whole -> unfinished.map(part -> part.rest(whole, now)).orElse(whole))
+.map(whole -> unfinished.map(part -> part.rest(whole, now, planned)).orElse(whole))
                 .map(reviewed -> reviewed.differences(
                         OlderPlan.is(plan)
                                 ? older(plan, planned, probe.pending()).asSaved(now, reviewed, risk -> isNew(risk, planned.due()))

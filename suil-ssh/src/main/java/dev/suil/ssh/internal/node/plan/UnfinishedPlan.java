@@ -1,5 +1,10 @@
 package dev.suil.ssh.internal.node.plan;
 
+import dev.suil.internal.plan.node.NodePlanner;
+import dev.suil.internal.plan.Remarks;
+import java.util.HashSet;
+import dev.suil.plan.NodePlan;
+import java.util.stream.Stream;
 import java.util.ArrayList;
 import dev.suil.resource.Bytes;
 import java.util.HashMap;
@@ -52,11 +57,15 @@ return StateFiles.lastApply(link.connection(), link.elevation(), session.context
 /**
  * Returns the steps of {@code reviewed} that are still needed, to compare them with {@code now}. Each keeps its
  * digest, so it must lead to the reviewed state. It may start from another state only if the plan can have caused that.
+ * The same goes for a new risk, such as the loss of the default site that a package has brought.
+ *
+ * @param plan the plan that {@code now} shows
  */
-PlannedNode rest(PlannedNode reviewed, PlannedNode now) {
+PlannedNode rest(PlannedNode reviewed, PlannedNode now, NodePlanner.Result plan) {
 Map<String, PlannedNode.Resource> needed = new HashMap<>();
 now.resources().forEach(step -> needed.put(step.resource(), step));
 List<PlannedNode.Resource> steps = new ArrayList<>();
+Set<String> affected = new HashSet<>();
 boolean sideEffects = false;
 for (PlannedNode.Resource step : reviewed.resources()) {
 PlannedNode.@Nullable Resource current = needed.get(step.resource());
@@ -65,7 +74,10 @@ if (current == null) {
 sideEffects |= !plain;
 continue;
 }
-PlannedNode.Resource shown = !plain || (sideEffects && !wasDone(step)) ? current : step;
+if (sideEffects && !wasDone(step) && (plain || step.undecided())) {
+affected.add(step.resource());
+}
+PlannedNode.Resource shown = !plain || affected.contains(step.resource()) ? current : step;
 steps.add(new PlannedNode.Resource(step.module(), step.resource(), step.place(), shown.changes(), shown.operations(), current.undecided(), step.digest()));
 }
 return new PlannedNode(reviewed.name(), reviewed.phase(), reviewed.result(), reviewed.message(),
@@ -75,7 +87,17 @@ now.handlers().stream()
 .flatMap(handler -> reviewed.handlers().stream()
 .filter(old -> old.module().equals(handler.module()) && old.handler().equals(handler.handler())).limit(1))
 .toList(),
-reviewed.risks());
+Stream.concat(reviewed.risks().stream(), risks(plan, affected)).toList());
+}
+
+/** The risks of these steps, and those that their modules declare. */
+private static Stream<String> risks(NodePlanner.Result plan, Set<String> steps) {
+return plan.plan().modules().stream().flatMap(module -> module.resources().stream()
+.filter(step -> steps.contains(step.id().toString()))
+.flatMap(step -> Stream.concat(step.risks().stream(), plan.desired().stream()
+.filter(desired -> desired.module().equals(module.module()))
+.flatMap(desired -> Remarks.risks(desired, plan.facts()).stream())))
+.map(risk -> module.module() + ": " + risk));
 }
 
 /** An apply that was cut off lists what it had planned. */
