@@ -40,7 +40,8 @@ public record LogEntry(
         String result,
         int changes,
         List<String> changed,
-        List<String> handlers, @Nullable String plan) {
+        List<String> handlers,
+        @Nullable String plan) {
 
     /** The maximum number of resources listed in an entry. The log is limited to 1 MiB and should cover a long time. */
     private static final int NAMED = 100;
@@ -57,12 +58,22 @@ public record LogEntry(
     }
 
     /** An entry of an apply without a saved plan. */
-public LogEntry(String time, String by, String machine, @Nullable String commit, boolean dirty, Map<String, Object> run,
-String role, String result, int changes, List<String> changed, List<String> handlers) {
-this(time, by, machine, commit, dirty, run, role, result, changes, changed, handlers, null);
-}
+    public LogEntry(
+            String time,
+            String by,
+            String machine,
+            @Nullable String commit,
+            boolean dirty,
+            Map<String, Object> run,
+            String role,
+            String result,
+            int changes,
+            List<String> changed,
+            List<String> handlers) {
+        this(time, by, machine, commit, dirty, run, role, result, changes, changed, handlers, null);
+    }
 
-/** Parses a line of the log; empty if the line is damaged. */
+    /** Parses a line of the log; empty if the line is damaged. */
     public static Optional<LogEntry> parse(String line) {
         try {
             return Optional.of(RecordReader.read(line.getBytes(StandardCharsets.UTF_8), LogEntry.class));

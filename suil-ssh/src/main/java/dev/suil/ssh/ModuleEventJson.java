@@ -37,7 +37,7 @@ final class ModuleEventJson {
         } else if (event instanceof RunEvent.NodePlanned e) {
             json.writeStringField("node", e.node());
             json.writeStringField("address", e.address());
-json.writeObjectFieldStart("digests");
+            json.writeObjectFieldStart("digests");
             for (Map.Entry<String, String> digest : e.digests().entrySet()) {
                 json.writeStringField(digest.getKey(), digest.getValue());
             }

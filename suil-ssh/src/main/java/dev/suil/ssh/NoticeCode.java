@@ -49,8 +49,8 @@ public enum NoticeCode {
     /** The host has undone its last apply. */
     APPLY_UNDONE(Severity.WARNING),
     /** A saved plan leaves out a node, because its dry run failed there. */
-NOT_IN_PLAN(Severity.WARNING),
-/** The records in the workspace cannot be updated. */
+    NOT_IN_PLAN(Severity.WARNING),
+    /** The records in the workspace cannot be updated. */
     NOT_RECORDED(Severity.WARNING);
 
     /** Every format of a plan shows the warnings. */

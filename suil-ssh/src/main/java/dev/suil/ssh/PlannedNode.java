@@ -31,7 +31,8 @@ public record PlannedNode(
         List<Resource> resources,
         List<Handler> handlers,
         List<String> risks,
-        List<PlannedLeftover> leftovers, @Nullable String address) {
+        List<PlannedLeftover> leftovers,
+        @Nullable String address) {
 
     public PlannedNode {
         commands = commands == null ? List.of() : List.copyOf(commands); // a plan file may omit these fields
@@ -42,12 +43,20 @@ public record PlannedNode(
     }
 
     /** A plan that binds no machine. */
-public PlannedNode(String name, String phase, String result, @Nullable String message, List<Command> commands,
-List<Resource> resources, List<Handler> handlers, List<String> risks, List<PlannedLeftover> leftovers) {
-this(name, phase, result, message, commands, resources, handlers, risks, leftovers, null);
-}
+    public PlannedNode(
+            String name,
+            String phase,
+            String result,
+            @Nullable String message,
+            List<Command> commands,
+            List<Resource> resources,
+            List<Handler> handlers,
+            List<String> risks,
+            List<PlannedLeftover> leftovers) {
+        this(name, phase, result, message, commands, resources, handlers, risks, leftovers, null);
+    }
 
-/** A plan without leftovers. */
+    /** A plan without leftovers. */
     public PlannedNode(
             String name,
             String phase,
@@ -134,7 +143,12 @@ this(name, phase, result, message, commands, resources, handlers, risks, leftove
         List<String> risks = new ArrayList<>();
         List<PlannedLeftover> leftovers = new ArrayList<>();
         @Nullable String address = null;
-for (RunEvent event : events) { if (event instanceof RunEvent.NodePlanned e) { digests.putAll(e.digests()); address = e.address(); } }
+        for (RunEvent event : events) {
+            if (event instanceof RunEvent.NodePlanned e) {
+                digests.putAll(e.digests());
+                address = e.address();
+            }
+        }
         for (RunEvent event : events) {
             if (event instanceof RunEvent.CommandPlanned e) {
                 commands.add(new Command(e.when(), e.on(), e.command()));
@@ -160,9 +174,10 @@ for (RunEvent event : events) { if (event instanceof RunEvent.NodePlanned e) { d
                         digests.get("handler " + e.module() + "/" + e.handler())));
             }
         }
-        return new PlannedNode(name, phase, result, message, commands, resources, handlers, risks, leftovers, address); }
+        return new PlannedNode(name, phase, result, message, commands, resources, handlers, risks, leftovers, address);
+    }
 
-/** Whether nothing would be done on the node. */
+    /** Whether nothing would be done on the node. */
     public boolean isEmpty() {
         return commands.isEmpty() && resources.isEmpty() && handlers.isEmpty();
     }

@@ -139,12 +139,15 @@ public sealed interface RunEvent {
      *     different operation, even if everything else looks the same
      * @param address the machine that was read, as in {@link PlannedNode#address}
      */
-record NodePlanned(String node, Map<String, String> digests, @Nullable String address) implements RunEvent {
-/** An event without an address. */
-public NodePlanned(String node, Map<String, String> digests) {
-this(node, digests, null);
-}
-}
+    record NodePlanned(
+            String node,
+            Map<String, String> digests,
+            @Nullable String address) implements RunEvent {
+        /** An event without an address. */
+        public NodePlanned(String node, Map<String, String> digests) {
+            this(node, digests, null);
+        }
+    }
 
     /**
      * A command from the node's phase will run on other nodes; in a dry run, it would run.

@@ -43,7 +43,7 @@ public final class PlanReport {
         return new ChangeReport(
                 Messages.text("PlanReport.title", RunText.run(plan.selected()), totals(nodes)),
                 facts(plan),
-remarks(nodes, PlannedNode::risks),
+                remarks(nodes, PlannedNode::risks),
                 plan.warnings(),
                 leftovers,
                 failures,
@@ -55,20 +55,27 @@ remarks(nodes, PlannedNode::risks),
     }
 
     private static List<String> facts(SavedPlan plan) {
-List<String> facts = new ArrayList<>();
-if (plan.commit() != null) {
-facts.add(plan.dirty() ? Messages.text("PlanReport.dirty", plan.commit()) : Messages.text("PlanReport.commit", plan.commit()));
-}
-List<String> machines = plan.nodes().stream()
-.filter(node -> node.message() == null && !node.isEmpty() && node.address() != null && !node.name().equals(node.address()))
-.map(node -> node.name() + " (" + node.address() + ")").toList();
-if (!machines.isEmpty()) {
-facts.add(Messages.text("PlanReport.machines", ChangeReport.names(machines)));
-}
-return facts;
-}
+        List<String> facts = new ArrayList<>();
+        if (plan.commit() != null) {
+            facts.add(
+                    plan.dirty()
+                            ? Messages.text("PlanReport.dirty", plan.commit())
+                            : Messages.text("PlanReport.commit", plan.commit()));
+        }
+        List<String> machines = plan.nodes().stream()
+                .filter(node -> node.message() == null
+                        && !node.isEmpty()
+                        && node.address() != null
+                        && !node.name().equals(node.address()))
+                .map(node -> node.name() + " (" + node.address() + ")")
+                .toList();
+        if (!machines.isEmpty()) {
+            facts.add(Messages.text("PlanReport.machines", ChangeReport.names(machines)));
+        }
+        return facts;
+    }
 
-private static List<ChangeReport.Remark> remarks(
+    private static List<ChangeReport.Remark> remarks(
             List<PlannedNode> nodes, Function<PlannedNode, List<String>> texts) {
         return ChangeReport.shared(nodes, texts).entrySet().stream()
                 .map(one -> new ChangeReport.Remark(one.getValue(), one.getKey()))

@@ -1,28 +1,29 @@
 package dev.suil.cli.files;
 
-import org.junit.jupiter.params.provider.CsvSource;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.suil.Directory;
-import java.util.List;
-import dev.suil.internal.resolve.NodeMistakes;
-import java.util.Objects;
 import dev.suil.OpenWorkspace;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import dev.suil.problem.Problem;
-import dev.suil.problem.ProblemCode;
-import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.Run;
 import dev.suil.Suil;
+import dev.suil.internal.resolve.NodeMistakes;
+import dev.suil.internal.resolve.ResolvedRun;
+import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code validate}, a run and pruning give one answer about a layer that a node almost reads. */
 final class LayerTyposTest {
-@TempDir
-Path folder;
+    @TempDir
+    Path folder;
 
-@ParameterizedTest
-@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             site/dc-berln      | dc: berlin       |                  | did you mean 'dc-berlin'
             site/dc_berlin     | dc: berlin       |                  | did you mean 'dc-berlin'
             sites/dc-berlin    | dc: berlin       |                  | did you mean 'site'
@@ -45,27 +46,31 @@ Path folder;
             os/void/1          |                  |                  |
             web-eu-west.both   | env: eu-west     |                  |
             """)
-void allThreeAgree(String layer, String own, String others, String says) {
-String path = "data/" + layer + ".yaml";
-SmallSite site = SmallSite.in(folder)
-.with("data/common.yaml", """
+    void allThreeAgree(String layer, String own, String others, String says) {
+        String path = "data/" + layer + ".yaml";
+        SmallSite site = SmallSite.in(folder)
+                .with("data/common.yaml", """
                         hierarchy: [defaults.yaml, 'os/{family}/{release}.yaml', 'site/dc-{label.dc}.yaml', 'env/{label.env}.yaml',
                           'groups/{label.groups}.yaml', '{role}-{label.env}.both.yaml', 'roles/{role}.yaml', 'nodes/{node}.yaml']
                         """)
-.with("data/roles/mail.yaml", "modules: [m]\n")
-.with("data/nodes/a.yaml", "role: web\nlabels: {" + Objects.toString(own, "") + "}\n")
-.with("data/nodes/b.yaml", "role: mail\nlabels: {" + Objects.toString(others, "") + "}\n")
-.with(path, "m: {x: 1}\n");
-OpenWorkspace workspace = Suil.open(site.root(), folder.resolve("cache"));
-Directory run = Suil.preview(workspace, Run.node("a"));
+                .with("data/roles/mail.yaml", "modules: [m]\n")
+                .with("data/nodes/a.yaml", "role: web\nlabels: {" + Objects.toString(own, "") + "}\n")
+                .with("data/nodes/b.yaml", "role: mail\nlabels: {" + Objects.toString(others, "") + "}\n")
+                .with(path, "m: {x: 1}\n");
+        OpenWorkspace workspace = Suil.open(site.root(), folder.resolve("cache"));
+        Directory run = Suil.preview(workspace, Run.node("a"));
 
-for (List<Problem> warnings : List.of(workspace.check().warnings(), run.warnings())) {
-assertThat(warnings).filteredOn(warning -> warning.code() == ProblemCode.WORKSPACE_UNUSED_FILE)
-.hasSize(says == null ? 0 : 1)
-.allSatisfy(warning -> assertThat(warning + " " + warning.other()).startsWith(path).contains(says));
-}
-NodeMistakes mistakes = new NodeMistakes(ResolvedRun.of(run).workspace(), run.node("a").orElseThrow(), List.of(), (module, key) -> false);
-assertThat(mistakes.hiding("m").isPresent()).isEqualTo(says != null);
-assertThat(mistakes.hiding("unrelated")).isEmpty();
-}
+        for (List<Problem> warnings : List.of(workspace.check().warnings(), run.warnings())) {
+            assertThat(warnings)
+                    .filteredOn(warning -> warning.code() == ProblemCode.WORKSPACE_UNUSED_FILE)
+                    .hasSize(says == null ? 0 : 1)
+                    .allSatisfy(warning -> assertThat(warning + " " + warning.other())
+                            .startsWith(path)
+                            .contains(says));
+        }
+        NodeMistakes mistakes = new NodeMistakes(
+                ResolvedRun.of(run).workspace(), run.node("a").orElseThrow(), List.of(), (module, key) -> false);
+        assertThat(mistakes.hiding("m").isPresent()).isEqualTo(says != null);
+        assertThat(mistakes.hiding("unrelated")).isEmpty();
+    }
 }

@@ -188,8 +188,8 @@ final class NearMissesTest {
         }
     }
 
-@ParameterizedTest
-@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             true  | os.family == "Debian"             | did you mean 'debian'
             false | "ubuntu" != os.family             | os.family is never 'ubuntu'
             true  | os.family in ["redhat", "debain"] | did you mean 'debian'
@@ -201,13 +201,16 @@ final class NearMissesTest {
             true  | node.role in ["db", "web2", "lb"] |
             true  | ansible_os_family == "Debian"     |
             """)
-void conditionThatNeverMatchesIsNamed(boolean jinja, String condition, String says) {
-site.with("modules/backup/module.yaml", "resources: [{file: /a, content: a, when: '" + condition + "'}]\n" + (jinja ? "templates: jinja\n" : ""));
+    void conditionThatNeverMatchesIsNamed(boolean jinja, String condition, String says) {
+        site.with(
+                "modules/backup/module.yaml",
+                "resources: [{file: /a, content: a, when: '" + condition + "'}]\n"
+                        + (jinja ? "templates: jinja\n" : ""));
 
-assertThat(open().check().problems()).isEmpty();
-assertThat(open().check().warnings().stream().map(Problem::toString))
-.filteredOn(warning -> warning.startsWith("modules/backup/module.yaml:1"))
-.hasSize(says == null ? 0 : 1)
-.allSatisfy(warning -> assertThat(warning).contains(says));
-}
+        assertThat(open().check().problems()).isEmpty();
+        assertThat(open().check().warnings().stream().map(Problem::toString))
+                .filteredOn(warning -> warning.startsWith("modules/backup/module.yaml:1"))
+                .hasSize(says == null ? 0 : 1)
+                .allSatisfy(warning -> assertThat(warning).contains(says));
+    }
 }

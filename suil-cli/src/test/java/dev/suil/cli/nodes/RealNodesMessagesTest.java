@@ -76,8 +76,12 @@ final class RealNodesMessagesTest {
         nodes.shell(HOST, "rm -f /usr/bin/curl /usr/bin/wget");
 
         assertThat(suil(1, "--dry-run", module)).contains("no unit php-fpm.service", "curl or wget");
-        assertThat(suil(0, "--dry-run", "- package: apache2\n" + module))
+        assertThat(suil(0, "--dry-run", "- {command: touch /built, creates: /built}\n" + module))
                 .contains("warning: handler reload php-fpm", "warning: http");
+        assertThat(suil(0, "--dry-run", "- package: apache2\n" + module))
+                .as("any package can bring the unit")
+                .contains("warning: http")
+                .doesNotContain("warning: handler");
     }
 
     private String suil(int exit, String option, String resources) {

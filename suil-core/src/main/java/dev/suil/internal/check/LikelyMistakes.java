@@ -42,11 +42,13 @@ public final class LikelyMistakes {
     }
 
     private Optional<String> inCode(LoadedModule module) {
-return module.likelyMistake().or(() -> RunChecks.impossibleConditions(directory, module).stream()
-.map(problem -> problem.place() + ": " + problem.message()).findFirst());
-}
+        return module.likelyMistake()
+                .or(() -> RunChecks.impossibleConditions(directory, module).stream()
+                        .map(problem -> problem.place() + ": " + problem.message())
+                        .findFirst());
+    }
 
-private Optional<String> inConfiguration(String module) {
+    private Optional<String> inConfiguration(String module) {
         UnreadKeys unread = new UnreadKeys(directory, true);
         for (LoadedModule owner : modules.values()) {
             for (UnreadKeys.Key key : unread.of(node, owner)) {

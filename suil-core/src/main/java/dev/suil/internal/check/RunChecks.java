@@ -59,7 +59,7 @@ public final class RunChecks {
             warnings.addAll(ModuleSupport.of(node, node.os(), ofNode).warnings());
             for (LoadedModule module : ofNode) {
                 if (seen.add(module.name() + module.digest())) {
-warnings.addAll(impossibleConditions(directory, module));
+                    warnings.addAll(impossibleConditions(directory, module));
                     warnings.addAll(module.warnings().stream()
                             .filter(warning -> warning.code() != ProblemCode.MODULE_UPGRADE)
                             .toList());
@@ -78,11 +78,11 @@ warnings.addAll(impossibleConditions(directory, module));
     }
 
     static List<Problem> impossibleConditions(Directory directory, LoadedModule module) {
-WorkspaceData data = ResolvedRun.of(directory).workspace();
-return module.impossibleConditions(() -> data == null ? List.of() : data.roles());
-}
+        WorkspaceData data = ResolvedRun.of(directory).workspace();
+        return module.impossibleConditions(() -> data == null ? List.of() : data.roles());
+    }
 
-static Directory with(Directory directory, List<Problem> more) {
+    static Directory with(Directory directory, List<Problem> more) {
         if (more.isEmpty()) {
             return directory;
         }

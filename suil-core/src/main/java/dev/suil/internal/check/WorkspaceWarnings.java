@@ -11,12 +11,10 @@ import dev.suil.internal.resolve.LoadedNode;
 import dev.suil.internal.resolve.OwnFile;
 import dev.suil.internal.resolve.UsedKeys;
 import dev.suil.internal.resolve.WorkspaceData;
-import dev.suil.internal.support.data.LabelMap;
 import dev.suil.internal.support.problem.ProblemCollector;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.YamlFiles;
-import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.DataFiles;
 import dev.suil.internal.workspace.Hierarchy;
 import dev.suil.internal.workspace.Layer;
@@ -65,12 +63,19 @@ final class WorkspaceWarnings {
         }
         DataFiles files = DataFiles.of(data.layers().files());
         unusedPatterns(files);
-List<Problem> unread = ignored.everywhere(layers.keySet());
-unread.stream().filter(warning -> warning.code() == ProblemCode.WORKSPACE_UNUSED_FILE).distinct().forEach(warnings::add);
+        List<Problem> unread = ignored.everywhere(layers.keySet());
+        unread.stream()
+                .filter(warning -> warning.code() == ProblemCode.WORKSPACE_UNUSED_FILE)
+                .distinct()
+                .forEach(warnings::add);
         unusedRoles();
         reversedHierarchy();
         warnings.addAll(new MergeWarnings(files, data.common(), data.layers()).of(layers));
-        return withIgnored(unread.stream().filter(warning -> warning.code() != ProblemCode.WORKSPACE_UNUSED_FILE).toList(), nix);
+        return withIgnored(
+                unread.stream()
+                        .filter(warning -> warning.code() != ProblemCode.WORKSPACE_UNUSED_FILE)
+                        .toList(),
+                nix);
     }
 
     /** Adds what {@link IgnoredInput} finds. It knows the cause, so it replaces a warning at the same place. */

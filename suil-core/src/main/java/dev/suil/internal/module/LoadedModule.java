@@ -10,12 +10,12 @@ import dev.suil.problem.Problem;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.NodeContext;
-import java.util.function.Supplier;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A module whose code is loaded. It declares the resources for a node. */
@@ -90,11 +90,11 @@ public interface LoadedModule {
     }
 
     /** Warnings about conditions that compare the OS or the role with a value that no node can have. */
-default List<Problem> impossibleConditions(Supplier<List<String>> roles) {
-return List.of();
-}
+    default List<Problem> impossibleConditions(Supplier<List<String>> roles) {
+        return List.of();
+    }
 
-/** What the module can read of its configuration. Only known for a YAML module without a schema. */
+    /** What the module can read of its configuration. Only known for a YAML module without a schema. */
     default ReadKeys reads() {
         return ReadKeys.ALL;
     }

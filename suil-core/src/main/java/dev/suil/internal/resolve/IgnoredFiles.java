@@ -1,6 +1,5 @@
 package dev.suil.internal.resolve;
 
-import java.util.Collection;
 import dev.suil.Run;
 import dev.suil.data.Entries;
 import dev.suil.data.Origin;
@@ -19,6 +18,7 @@ import dev.suil.internal.workspace.yaml.ReadFile;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,8 +47,8 @@ final class IgnoredFiles {
     private final Run run;
     private final RunValues values;
     private final Reach reach;
-private final boolean everything;
-private final LayerReaders readers;
+    private final boolean everything;
+    private final LayerReaders readers;
     /** By the text of each pattern, because the first comparison of two records takes the JVM a long time. */
     private final Map<String, Pattern> regexes = new HashMap<>();
 
@@ -59,27 +59,29 @@ private final LayerReaders readers;
     record Match(LayerPattern pattern, Map<String, String> values) {}
 
     /** How far the search goes. */
-enum Reach {
-/** A run of one node skips the files that are named after nodes, unless they start with its name. There may be many. */
-RUN,
-/** Before a removal, only the node files themselves are skipped. */
-REMOVAL,
-/** Files that concern no node are reported too. */
-WORKSPACE
-}
+    enum Reach {
+        /** A run of one node skips the files that are named after nodes, unless they start with its name. There may be many. */
+        RUN,
+        /** Before a removal, only the node files themselves are skipped. */
+        REMOVAL,
+        /** Files that concern no node are reported too. */
+        WORKSPACE
+    }
 
-IgnoredFiles(WorkspaceData data, Run run, Collection<LoadedNode> nodes, RunValues values, Reach reach) {
-this.data = data;
+    IgnoredFiles(WorkspaceData data, Run run, Collection<LoadedNode> nodes, RunValues values, Reach reach) {
+        this.data = data;
         this.files = data.layers().files();
         this.hierarchy = data.common().hierarchy();
         this.run = run;
         this.values = values;
         this.reach = reach;
-this.everything = reach == Reach.WORKSPACE;
-this.readers = new LayerReaders(data, values, everything);
+        this.everything = reach == Reach.WORKSPACE;
+        this.readers = new LayerReaders(data, values, everything);
         hierarchy.patterns().forEach(pattern -> regexes.put(pattern.text(), DataFiles.regex(pattern)));
         walk("data", 0);
-warnings.addAll(readers.missed(nodes).stream().filter(missed -> warnings.stream().noneMatch(other -> Objects.equals(other.place(), missed.place()))).toList());
+        warnings.addAll(readers.missed(nodes).stream()
+                .filter(missed -> warnings.stream().noneMatch(other -> Objects.equals(other.place(), missed.place())))
+                .toList());
         if (run.kind() == Run.Kind.NODE && values.has("node", run.name())) {
             files.hidden(data.nodeFile(run.name())).ifPresent(warnings::add);
         }
@@ -107,7 +109,9 @@ warnings.addAll(readers.missed(nodes).stream().filter(missed -> warnings.stream(
         for (String name : files.names(folder)) {
             String path = folder + "/" + name;
             if (name.startsWith(".")
-                    || ofOtherNodes && reach == Reach.RUN && !name.regionMatches(
+                    || ofOtherNodes
+                            && reach == Reach.RUN
+                            && !name.regionMatches(
                                     true, 0, run.name(), 0, run.name().length())
                     || isUsualNodeFile(folder, name)) {
                 continue;
@@ -158,7 +162,10 @@ warnings.addAll(readers.missed(nodes).stream().filter(missed -> warnings.stream(
                 files.hidden(meant).ifPresent(warnings::add);
             }
         } else if (YamlFiles.isYaml(name) && namesRun(meant)) {
-            warnings.add(unmatched(path, hierarchy)); } else { readers.unread(path, meant, matches).ifPresent(warnings::add); }
+            warnings.add(unmatched(path, hierarchy));
+        } else {
+            readers.unread(path, meant, matches).ifPresent(warnings::add);
+        }
     }
 
     private static boolean isBare(String name, List<Match> matches) {
@@ -246,7 +253,12 @@ warnings.addAll(readers.missed(nodes).stream().filter(missed -> warnings.stream(
         Problem first = null;
         for (Match match : matches) {
             Problem miss = hierarchy.isOwnFile(match.pattern()) ? null : miss(path, layer, match);
-            if (miss == null) { if (!layer.equals(CommonFile.FILE)) { readers.unread(path, layer, matches).ifPresent(warnings::add); } return; }
+            if (miss == null) {
+                if (!layer.equals(CommonFile.FILE)) {
+                    readers.unread(path, layer, matches).ifPresent(warnings::add);
+                }
+                return;
+            }
             first = first == null ? miss : first;
         }
         if (first != null) {

@@ -2,9 +2,9 @@ package dev.suil.internal.resolve;
 
 import dev.suil.OsFacts;
 import dev.suil.Run;
+import dev.suil.internal.resolve.IgnoredFiles.Reach;
 import dev.suil.internal.workspace.OsCache;
 import dev.suil.problem.Problem;
-import dev.suil.internal.resolve.IgnoredFiles.Reach;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -37,7 +37,7 @@ public final class IgnoredInput {
     }
 
     private List<Problem> find(Run run, Collection<LoadedNode> nodes, Reach reach) {
-boolean everything = reach == Reach.WORKSPACE;
+        boolean everything = reach == Reach.WORKSPACE;
         RunValues values = new RunValues(nodes, data.common().hierarchy().patterns(), everything);
         IgnoredFiles files = new IgnoredFiles(data, run, nodes, values, reach);
         List<Problem> warnings = new ArrayList<>(files.warnings());

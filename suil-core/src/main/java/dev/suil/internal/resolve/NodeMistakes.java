@@ -1,9 +1,7 @@
 package dev.suil.internal.resolve;
 
-import dev.suil.internal.workspace.DataFiles;
 import dev.suil.Node;
 import dev.suil.OsFacts;
-import dev.suil.Run;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
@@ -16,6 +14,7 @@ import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.YamlFiles;
 import dev.suil.internal.workspace.CommonFile;
+import dev.suil.internal.workspace.DataFiles;
 import dev.suil.internal.workspace.Layer;
 import dev.suil.internal.workspace.LayerPattern;
 import dev.suil.internal.workspace.NearNames;
@@ -68,9 +67,7 @@ public final class NodeMistakes {
                     .load(node.name());
             List<ExplainedLayer> explained = data.nodeLayers().explain(loaded.files(), List.of());
             explained.forEach(one -> Stream.ofNullable(one.layer()).forEach(layers::add));
-            new RunWarnings(data)
-                    .beforeRemoval(loaded)
-                    .forEach(this::warning);
+            new RunWarnings(data).beforeRemoval(loaded).forEach(this::warning);
             ofRun.stream()
                     .filter(one -> one.code() == ProblemCode.WORKSPACE_UNUSED_KEY)
                     .forEach(this::warning);
@@ -122,7 +119,12 @@ public final class NodeMistakes {
     /** A file in a misspelt folder gets a warning if any name in its path is one of the node's. */
     private boolean isOfOthers(List<String> path) {
         List<String> names = path.stream().map(NodeMistakes::stem).toList();
-        return path.get(0).equals("data") && data.common().hierarchy().patterns().stream().noneMatch(pattern -> DataFiles.regex(pattern).matcher(YamlFiles.asYaml(String.join("/", path.subList(1, path.size())))).matches()) && !names.contains(node.name())
+        return path.get(0).equals("data")
+                && data.common().hierarchy().patterns().stream()
+                        .noneMatch(pattern -> DataFiles.regex(pattern)
+                                .matcher(YamlFiles.asYaml(String.join("/", path.subList(1, path.size()))))
+                                .matches())
+                && !names.contains(node.name())
                 && !names.contains(node.role())
                 && names.stream()
                         .filter(name -> !modules.contains(name))

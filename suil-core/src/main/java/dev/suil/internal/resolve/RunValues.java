@@ -91,15 +91,15 @@ final class RunValues {
     }
 
     /** The values that nodes have, and the families that they may have once their OS is known. */
-Set<String> possible(String placeholder) {
-Set<String> all = new HashSet<>(exact.getOrDefault(placeholder, Set.of()));
-if (anyOs && placeholder.equals("family")) {
-all.addAll(OsRelease.knownFamilies());
-}
-return all;
-}
+    Set<String> possible(String placeholder) {
+        Set<String> all = new HashSet<>(exact.getOrDefault(placeholder, Set.of()));
+        if (anyOs && placeholder.equals("family")) {
+            all.addAll(OsRelease.knownFamilies());
+        }
+        return all;
+    }
 
-/** Whether any placeholder has this value, in any case. */
+    /** Whether any placeholder has this value, in any case. */
     boolean mentions(String word) {
         return lower.values().stream().anyMatch(values -> values.containsKey(lower(word)));
     }

@@ -43,14 +43,14 @@ final class RunWarnings {
     }
 
     List<Problem> of(Run run, Collection<LoadedNode> nodes, List<Layer> overrides) {
-return find(run, nodes, overrides, IgnoredFiles.Reach.RUN);
-}
+        return find(run, nodes, overrides, IgnoredFiles.Reach.RUN);
+    }
 
-List<Problem> beforeRemoval(LoadedNode node) {
-return find(Run.node(node.name()), List.of(node), List.of(), IgnoredFiles.Reach.REMOVAL);
-}
+    List<Problem> beforeRemoval(LoadedNode node) {
+        return find(Run.node(node.name()), List.of(node), List.of(), IgnoredFiles.Reach.REMOVAL);
+    }
 
-private List<Problem> find(Run run, Collection<LoadedNode> nodes, List<Layer> overrides, IgnoredFiles.Reach reach) {
+    private List<Problem> find(Run run, Collection<LoadedNode> nodes, List<Layer> overrides, IgnoredFiles.Reach reach) {
         ProblemCollector warnings = new ProblemCollector();
         warnings.addAll(modules.homes().warnings());
         warnings.addAll(common.hierarchy().warnings());

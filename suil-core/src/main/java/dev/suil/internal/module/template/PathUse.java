@@ -13,7 +13,8 @@ import java.util.function.Function;
  * @param place returns the location of one of its keys
  * @param literals the values that it is compared with, by {@code ==}, {@code in} or their opposites
  */
-public record PathUse(List<String> keys, boolean optional, boolean truth, Function<String, Origin> place, List<Object> literals) {
+public record PathUse(
+        List<String> keys, boolean optional, boolean truth, Function<String, Origin> place, List<Object> literals) {
 
     /** Stands for any item of a list or value of a mapping. */
     public static final String ANY = "\0any";
@@ -21,7 +22,7 @@ public record PathUse(List<String> keys, boolean optional, boolean truth, Functi
     /** Stands for the variable of a loop: an item of a list, or an entry of a mapping with its key and value. */
     public static final String LOOPED = "\0looped";
 
-public PathUse(List<String> keys, boolean optional, boolean truth, Function<String, Origin> place) {
-this(keys, optional, truth, place, List.of());
-}
+    public PathUse(List<String> keys, boolean optional, boolean truth, Function<String, Origin> place) {
+        this(keys, optional, truth, place, List.of());
+    }
 }

@@ -72,8 +72,8 @@ final class PathUses {
                 found.add(new PathUse(path, optional, truth, places.apply(((Term) node).line())));
             }
         } else if (node instanceof Term term) {
-comparison(term);
-boolean condition = term.kind() == Term.Kind.CONDITION || term.kind() == Term.Kind.LOGIC;
+            comparison(term);
+            boolean condition = term.kind() == Term.Kind.CONDITION || term.kind() == Term.Kind.LOGIC;
             boolean forMissing = Calls.FOR_MISSING.contains(term.name());
             boolean passes = term.kind() == Term.Kind.BRACKETS || (term.kind() == Term.Kind.FILTER && forMissing);
             for (int i = 0; i < below.size(); i++) {
@@ -104,29 +104,36 @@ boolean condition = term.kind() == Term.Kind.CONDITION || term.kind() == Term.Ki
     }
 
     private void comparison(Term term) {
-if (term.kind() != Term.Kind.COMPARISON) {
-return;
-}
-List<Node> sides = Nodes.below(term);
-if (term.name().equals("==") || term.name().equals("!=")) {
-compared(sides.get(0), sides.subList(1, 2), term);
-compared(sides.get(1), sides.subList(0, 1), term);
-} else if ((term.name().equals("in") || term.name().equals("not in")) && sides.get(1) instanceof Term list && list.kind() == Term.Kind.OTHER && list.name().isEmpty()) {
-compared(sides.get(0), Nodes.below(list), term);
-}
-}
+        if (term.kind() != Term.Kind.COMPARISON) {
+            return;
+        }
+        List<Node> sides = Nodes.below(term);
+        if (term.name().equals("==") || term.name().equals("!=")) {
+            compared(sides.get(0), sides.subList(1, 2), term);
+            compared(sides.get(1), sides.subList(0, 1), term);
+        } else if ((term.name().equals("in") || term.name().equals("not in"))
+                && sides.get(1) instanceof Term list
+                && list.kind() == Term.Kind.OTHER
+                && list.name().isEmpty()) {
+            compared(sides.get(0), Nodes.below(list), term);
+        }
+    }
 
-private void compared(Node subject, List<Node> values, Term comparison) {
-List<String> path = resolved(subject);
-if (!path.isEmpty() && !values.isEmpty() && values.stream().allMatch(value -> Term.is(value, Term.Kind.LITERAL))) {
-List<Object> literals = values.stream().flatMap(value -> Stream.ofNullable(((Term) value).constant())).toList();
-if (!literals.isEmpty()) {
-found.add(new PathUse(path, false, false, places.apply(comparison.line()), literals));
-}
-}
-}
+    private void compared(Node subject, List<Node> values, Term comparison) {
+        List<String> path = resolved(subject);
+        if (!path.isEmpty()
+                && !values.isEmpty()
+                && values.stream().allMatch(value -> Term.is(value, Term.Kind.LITERAL))) {
+            List<Object> literals = values.stream()
+                    .flatMap(value -> Stream.ofNullable(((Term) value).constant()))
+                    .toList();
+            if (!literals.isEmpty()) {
+                found.add(new PathUse(path, false, false, places.apply(comparison.line()), literals));
+            }
+        }
+    }
 
-private void enter(Loop loop) {
+    private void enter(Loop loop) {
         List<String> names = loop.target().names();
         String method = loop.items() instanceof Term term && term.kind() == Term.Kind.METHOD ? term.name() : "";
         List<String> path = resolved(

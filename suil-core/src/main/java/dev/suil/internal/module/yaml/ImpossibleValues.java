@@ -1,43 +1,55 @@
 package dev.suil.internal.module.yaml;
 
-import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.support.problem.NameTypos;
-import java.util.Optional;
-import dev.suil.internal.workspace.OsRelease;
 import dev.suil.internal.module.template.PathUse;
+import dev.suil.internal.support.problem.NameTypos;
+import dev.suil.internal.support.problem.Suggest;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.workspace.OsRelease;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
-import java.util.stream.Stream;
-import dev.suil.internal.support.problem.Suggest;
-import java.util.function.Supplier;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Finds comparisons of the OS or the role that never match, such as {@code os.family == "Debian"}. */
 final class ImpossibleValues {
-private ImpossibleValues() {}
+    private ImpossibleValues() {}
 
-/** A list that has the right value too gets no warning. */
-static Stream<Problem> of(PathUse use, boolean jinja, Supplier<List<String>> roles) {
-String path = String.join(".", use.keys());
-return use.literals().stream().flatMap(literal -> meant(path, literal, jinja, roles)
-.filter(meant -> !use.literals().contains(meant))
-.map(meant -> Problem.of(ProblemCode.MODULE_TEMPLATE, use.place().apply(use.keys().get(0)),
-literal instanceof String ? Messages.text("ImpossibleValues.text", path, literal) : Messages.text("ImpossibleValues.number", path, literal.toString()))
-.withHint(Messages.text("Suggest.didYouMean", meant))).stream());
-}
+    /** A list that has the right value too gets no warning. */
+    static Stream<Problem> of(PathUse use, boolean jinja, Supplier<List<String>> roles) {
+        String path = String.join(".", use.keys());
+        return use.literals().stream()
+                .flatMap(literal -> meant(path, literal, jinja, roles)
+                        .filter(meant -> !use.literals().contains(meant))
+                        .map(meant -> Problem.of(
+                                        ProblemCode.MODULE_TEMPLATE,
+                                        use.place().apply(use.keys().get(0)),
+                                        literal instanceof String
+                                                ? Messages.text("ImpossibleValues.text", path, literal)
+                                                : Messages.text("ImpossibleValues.number", path, literal.toString()))
+                                .withHint(Messages.text("Suggest.didYouMean", meant)))
+                        .stream());
+    }
 
-/** A value that resembles nothing is right: the module may also serve other systems and workspaces. */
-private static Optional<String> meant(String path, Object literal, boolean jinja, Supplier<List<String>> roles) {
-if (!(literal instanceof String text)) {
-return Optional.of(literal.toString()).filter(number -> jinja && literal instanceof Number && path.equals("os.release"));
-}
-String lower = text.toLowerCase(Locale.ROOT);
-return switch (path) {
-case "os.family" -> OsRelease.family(text).or(() -> Suggest.nearest(lower, OsRelease.knownFamilies()));
-case "os.distribution", "os.codename" -> Optional.of(lower);
-case "node.role" -> roles.get().contains(text) ? Optional.empty() : roles.get().stream().filter(role -> NameTypos.mayMean(text, role)).findFirst();
-default -> Optional.empty();
-};
-}
+    /** A value that resembles nothing is right: the module may also serve other systems and workspaces. */
+    private static Optional<String> meant(String path, Object literal, boolean jinja, Supplier<List<String>> roles) {
+        if (!(literal instanceof String text)) {
+            return Optional.of(literal.toString())
+                    .filter(number -> jinja && literal instanceof Number && path.equals("os.release"));
+        }
+        String lower = text.toLowerCase(Locale.ROOT);
+        return switch (path) {
+            case "os.family" -> OsRelease.family(text).or(() -> Suggest.nearest(lower, OsRelease.knownFamilies()));
+            case "os.distribution", "os.codename" -> Optional.of(lower);
+            case "node.role" ->
+                roles.get().contains(text)
+                        ? Optional.empty()
+                        : roles.get().stream()
+                                .filter(role -> NameTypos.mayMean(text, role))
+                                .findFirst();
+            default -> Optional.empty();
+        };
+    }
 }

@@ -24,12 +24,12 @@ import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.function.Supplier;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +45,7 @@ final class KeyCheck {
     private @Nullable List<PathUse> uses;
     private @Nullable List<Problem> misspelt;
     private @Nullable ReadKeys reads;
-private List<PathUse> comparisons = List.of();
+    private List<PathUse> comparisons = List.of();
 
     KeyCheck(Templates templates, ModuleYaml yaml, ModuleScope scope) {
         this.templates = templates;
@@ -68,12 +68,15 @@ private List<PathUse> comparisons = List.of();
     }
 
     /** The comparisons with a value that no node can have. */
-synchronized List<Problem> impossible(Supplier<List<String>> roles) {
-uses();
-return comparisons.stream().flatMap(use -> ImpossibleValues.of(use, templates.isJinja(), roles)).distinct().toList();
-}
+    synchronized List<Problem> impossible(Supplier<List<String>> roles) {
+        uses();
+        return comparisons.stream()
+                .flatMap(use -> ImpossibleValues.of(use, templates.isJinja(), roles))
+                .distinct()
+                .toList();
+    }
 
-/** What the module can read of its configuration. */
+    /** What the module can read of its configuration. */
     synchronized ReadKeys reads(ModuleFolder folder) {
         if (reads == null) {
             reads = ModuleReads.of(folder, templates, yaml);
@@ -133,7 +136,8 @@ return comparisons.stream().flatMap(use -> ImpossibleValues.of(use, templates.is
             own.add("outer");
             yaml.vars().forEach(one -> own.add(one.name()));
             comparisons = all.stream().filter(use -> !use.literals().isEmpty()).toList();
-all.removeIf(use -> own.contains(use.keys().get(0)) || !use.literals().isEmpty());
+            all.removeIf(
+                    use -> own.contains(use.keys().get(0)) || !use.literals().isEmpty());
             uses = all;
         }
         return uses;

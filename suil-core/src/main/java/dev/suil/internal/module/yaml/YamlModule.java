@@ -32,12 +32,12 @@ import dev.suil.resource.ResourceType;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.function.Supplier;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -157,11 +157,11 @@ record YamlModule(
     }
 
     @Override
-public List<Problem> impossibleConditions(Supplier<List<String>> roles) {
-return folder.ready() ? List.of() : keys.impossible(roles);
-}
+    public List<Problem> impossibleConditions(Supplier<List<String>> roles) {
+        return folder.ready() ? List.of() : keys.impossible(roles);
+    }
 
-@Override
+    @Override
     public ReadKeys reads() {
         return folder.ready()
                         || definitions.scope().schema() != null

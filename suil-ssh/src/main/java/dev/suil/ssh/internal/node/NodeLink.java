@@ -1,7 +1,5 @@
 package dev.suil.ssh.internal.node;
 
-import dev.suil.ssh.PlannedNode;
-import dev.suil.ssh.SavedPlan;
 import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.Section;
 import dev.suil.internal.secret.Revealer;
@@ -9,6 +7,8 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.internal.workspace.Deployment.Credential;
 import dev.suil.ssh.Connection;
+import dev.suil.ssh.PlannedNode;
+import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.remote.Elevation;
@@ -38,7 +38,7 @@ public final class NodeLink implements AutoCloseable {
     private final Interruption interruption;
     private final Revealer revealer;
     private final @Nullable String sudoPassword;
-private final @Nullable SavedPlan plan;
+    private final @Nullable SavedPlan plan;
     private @Nullable Deployment deployment;
     private @Nullable Connection connection;
 
@@ -64,8 +64,13 @@ private final @Nullable SavedPlan plan;
      * @param sudoPassword the sudo password for a node without one in its data; null for none
      * @param plan the plan that the run applies; null for none
      */
-NodeLink(Transport transport, Interruption interruption, Revealer revealer, @Nullable String sudoPassword, @Nullable SavedPlan plan) {
-this.plan = plan;
+    NodeLink(
+            Transport transport,
+            Interruption interruption,
+            Revealer revealer,
+            @Nullable String sudoPassword,
+            @Nullable SavedPlan plan) {
+        this.plan = plan;
         this.transport = transport;
         this.interruption = interruption;
         this.revealer = revealer;
@@ -79,8 +84,8 @@ this.plan = plan;
             return;
         }
         close();
-bootstrap = null;
-refuseOtherMachine(to);
+        bootstrap = null;
+        refuseOtherMachine(to);
         try {
             connection = interruption.open(paced(to, () -> transport.connect(to, this::reveal)));
         } catch (TransportException e) {
@@ -89,20 +94,26 @@ refuseOtherMachine(to);
     }
 
     /** This comes before the login, because passwords and the reads of some facts send secrets too. */
-private void refuseOtherMachine(Deployment to) throws TransportException {
-@Nullable String reviewed = plan == null ? null : plan.node(to.node()).map(PlannedNode::address).orElse(null);
-if (reviewed != null && !proven && !reviewed.equalsIgnoreCase(address())) {
-throw new TransportException(Kind.UNREACHABLE,
-Messages.text("NodeLink.otherMachine", reviewed, address()), Messages.text("NodeLink.otherMachineHint"), null);
-}
-}
+    private void refuseOtherMachine(Deployment to) throws TransportException {
+        @Nullable
+        String reviewed = plan == null
+                ? null
+                : plan.node(to.node()).map(PlannedNode::address).orElse(null);
+        if (reviewed != null && !proven && !reviewed.equalsIgnoreCase(address())) {
+            throw new TransportException(
+                    Kind.UNREACHABLE,
+                    Messages.text("NodeLink.otherMachine", reviewed, address()),
+                    Messages.text("NodeLink.otherMachineHint"),
+                    null);
+        }
+    }
 
-/** Where the ordinary login goes, also while the bootstrap login is used. */
-public String address() throws TransportException {
-return transport.address(Objects.requireNonNull(deployment, "never connected"));
-}
+    /** Where the ordinary login goes, also while the bootstrap login is used. */
+    public String address() throws TransportException {
+        return transport.address(Objects.requireNonNull(deployment, "never connected"));
+    }
 
-/** Opens the bootstrap login, or throws {@code refusal} if that is not to be tried. */
+    /** Opens the bootstrap login, or throws {@code refusal} if that is not to be tried. */
     private void bootstrap(Deployment to, TransportException refusal) throws TransportException {
         @Nullable Deployment fresh = to.bootstrap();
         if (fresh == null

@@ -1,13 +1,12 @@
 package dev.suil.ssh.internal.node;
 
-import dev.suil.ssh.RunSettings;
 import dev.suil.Node;
 import dev.suil.internal.secret.Identities;
 import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.workspace.Deployment;
+import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.internal.transport.Transport;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** Creates the links to the hosts of a run. Thread-safe. */
 public final class NodeLinks {

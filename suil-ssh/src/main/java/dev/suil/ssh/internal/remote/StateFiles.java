@@ -1,7 +1,5 @@
 package dev.suil.ssh.internal.remote;
 
-import dev.suil.ssh.LogEntry;
-import java.util.Optional;
 import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.Machine;
 import dev.suil.internal.host.Section;
@@ -11,9 +9,11 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.HandlerRef;
 import dev.suil.resource.Sh;
 import dev.suil.ssh.Connection;
+import dev.suil.ssh.LogEntry;
 import dev.suil.ssh.TransportException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** Reads the apply log and the pending handlers from {@code /var/lib/suil} on a host. */
 public final class StateFiles {
@@ -28,12 +28,13 @@ public final class StateFiles {
     }
 
     /** The last entry of the apply log; empty if there is none, or it is damaged. */
-public static Optional<LogEntry> lastApply(Connection connection, Elevation elevation, Duration limit) throws TransportException {
-Section section = new Section(Messages.text("StateFiles.log"), StateFolder.reading("read_log '' | tail -n 1"));
-return lines(connection, elevation, section, limit).stream().findFirst().flatMap(LogEntry::parse);
-}
+    public static Optional<LogEntry> lastApply(Connection connection, Elevation elevation, Duration limit)
+            throws TransportException {
+        Section section = new Section(Messages.text("StateFiles.log"), StateFolder.reading("read_log '' | tail -n 1"));
+        return lines(connection, elevation, section, limit).stream().findFirst().flatMap(LogEntry::parse);
+    }
 
-public static List<HandlerRef> pendingHandlers(Connection connection, Elevation elevation, Duration limit)
+    public static List<HandlerRef> pendingHandlers(Connection connection, Elevation elevation, Duration limit)
             throws TransportException {
         return List.copyOf(Machine.handlers(read(connection, elevation, Machine.pendingHandlers(), limit)));
     }

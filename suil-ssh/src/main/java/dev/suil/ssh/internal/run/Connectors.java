@@ -77,14 +77,14 @@ final class Connectors implements Transport {
     }
 
     @Override
-public String address(Deployment deployment) throws TransportException {
-if (usesSsh(deployment)) {
-return ssh(deployment).address(deployment);
-}
-return own == null ? "local" : deployment.host();
-}
+    public String address(Deployment deployment) throws TransportException {
+        if (usesSsh(deployment)) {
+            return ssh(deployment).address(deployment);
+        }
+        return own == null ? "local" : deployment.host();
+    }
 
-@Override
+    @Override
     public void prepare(Deployment deployment) {
         if (usesSsh(deployment)) {
             client(deployment).prepare(deployment);

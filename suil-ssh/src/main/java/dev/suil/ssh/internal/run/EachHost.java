@@ -202,8 +202,7 @@ public final class EachHost {
         listener.on(new RunEvent.RunStarted(directory, settings.dryRun()));
         directory.nodes().forEach(node -> results.put(node.name(), NodeResult.NOT_REACHED));
         try (Transport transport = Connectors.of(settings)) {
-            NodeLinks links =
-                    new NodeLinks(transport, interruption, identities, settings, inputs::deployment);
+            NodeLinks links = new NodeLinks(transport, interruption, identities, settings, inputs::deployment);
             int parallel = settings.parallel() > 0 ? settings.parallel() : AT_ONCE;
             Fleet.each(directory.nodes(), parallel, Integer.MAX_VALUE, node -> {
                 if (!interruption.asked()) {

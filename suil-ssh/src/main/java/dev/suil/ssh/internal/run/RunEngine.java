@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.run;
 
-import java.util.stream.Stream;
 import dev.suil.CancelledException;
 import dev.suil.Directory;
 import dev.suil.Node;
@@ -38,6 +37,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a workspace's nodes, starting with all checks that need no connection. Use each instance only once. */
@@ -104,9 +104,11 @@ public final class RunEngine {
         }
         RunLog log = new RunLog(run, operator.holder(), started, directory);
         listener.on(new RunEvent.RunStarted(directory, settings.dryRun()));
-Stream.ofNullable(settings.plan()).flatMap(plan -> plan.nodes().stream()).filter(node -> node.message() != null)
-.map(node -> Messages.text("RunEngine.notInPlan", node.name(), node.message()))
-.forEach(text -> listener.on(new RunEvent.Notice(null, text, NoticeCode.NOT_IN_PLAN)));
+        Stream.ofNullable(settings.plan())
+                .flatMap(plan -> plan.nodes().stream())
+                .filter(node -> node.message() != null)
+                .map(node -> Messages.text("RunEngine.notInPlan", node.name(), node.message()))
+                .forEach(text -> listener.on(new RunEvent.Notice(null, text, NoticeCode.NOT_IN_PLAN)));
         try (transport) {
             RunContext context = new RunContext(
                     new RunSource(state, data.touching(directory), operator, checkout),

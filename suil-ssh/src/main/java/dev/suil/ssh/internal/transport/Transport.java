@@ -41,11 +41,11 @@ public interface Transport extends AutoCloseable {
     }
 
     /** The machine that {@code deployment} leads to, as a saved plan names it. */
-default String address(Deployment deployment) throws TransportException {
-return deployment.host();
-}
+    default String address(Deployment deployment) throws TransportException {
+        return deployment.host();
+    }
 
-/** A user on a port, after the user's ssh configuration was applied. */
+    /** A user on a port, after the user's ssh configuration was applied. */
     record SshLogin(String user, int port) {}
 
     @Override

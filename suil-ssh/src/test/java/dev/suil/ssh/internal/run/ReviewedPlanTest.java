@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.run;
 
-import dev.suil.ssh.NoticeCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +10,7 @@ import dev.suil.Run;
 import dev.suil.Shard;
 import dev.suil.SuilException;
 import dev.suil.data.Origin;
+import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.PlanRecorder;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
@@ -127,82 +127,86 @@ final class ReviewedPlanTest extends WorkspaceFixture {
 
         assertThat(plan.node("a").orElseThrow().message()).isEqualTo("a does not answer");
         assertThat(apply(plan).nodes()).containsOnlyKeys("b");
-assertThat(of(RunEvent.Notice.class)).filteredOn(notice -> notice.code() == NoticeCode.NOT_IN_PLAN)
-.singleElement().satisfies(notice -> assertThat(notice.message()).contains("leaves out 'a'", "a does not answer"));
-}
+        assertThat(of(RunEvent.Notice.class))
+                .filteredOn(notice -> notice.code() == NoticeCode.NOT_IN_PLAN)
+                .singleElement()
+                .satisfies(notice -> assertThat(notice.message()).contains("leaves out 'a'", "a does not answer"));
+    }
 
-@ParameterizedTest
-@ValueSource(booleans = {true, false})
-void otherMachineIsNotContacted(boolean upToDate) throws IOException {
-if (upToDate) { apply(plan()); }
-SavedPlan plan = plan(Run.node("a"));
-write("data/nodes/a.yaml", "role: web", "deployment: {ssh_host: other}");
-nodes.reset();
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void otherMachineIsNotContacted(boolean upToDate) throws IOException {
+        if (upToDate) {
+            apply(plan());
+        }
+        SavedPlan plan = plan(Run.node("a"));
+        write("data/nodes/a.yaml", "role: web", "deployment: {ssh_host: other}");
+        nodes.reset();
 
-assertThat(apply(plan).nodes()).containsEntry("a", NodeResult.FAILED);
-assertThat(ended("a").message()).contains("made for the machine at a, but the node is now at other");
-assertThat(nodes.connections).hasValue(0);
-}
+        assertThat(apply(plan).nodes()).containsEntry("a", NodeResult.FAILED);
+        assertThat(ended("a").message()).contains("made for the machine at a, but the node is now at other");
+        assertThat(nodes.connections).hasValue(0);
+    }
 
-@Test
-void failedPlanFinishesWhatIsLeft() throws IOException {
-SavedPlan plan = failedHalfway();
-Files.createFile(root.resolve("broken"));
-assertThat(apply(plan).ok()).as("a second failure").isFalse();
-Files.delete(root.resolve("broken"));
+    @Test
+    void failedPlanFinishesWhatIsLeft() throws IOException {
+        SavedPlan plan = failedHalfway();
+        Files.createFile(root.resolve("broken"));
+        assertThat(apply(plan).ok()).as("a second failure").isFalse();
+        Files.delete(root.resolve("broken"));
 
-assertThat(apply(plan).nodes().values()).containsOnly(NodeResult.CHANGED);
-assertThat(root.resolve("last")).hasContent("x");
-assertThat(apply(plan).nodes().values()).containsOnly(NodeResult.UNCHANGED);
+        assertThat(apply(plan).nodes().values()).containsOnly(NodeResult.CHANGED);
+        assertThat(root.resolve("last")).hasContent("x");
+        assertThat(apply(plan).nodes().values()).containsOnly(NodeResult.UNCHANGED);
 
-Files.delete(root.resolve("last"));
-assertThat(apply(plan).ok()).as("a finished plan repairs no drift").isFalse();
-}
+        Files.delete(root.resolve("last"));
+        assertThat(apply(plan).ok()).as("a finished plan repairs no drift").isFalse();
+    }
 
-@ParameterizedTest
-@ValueSource(strings = {"a", "last"})
-void failedPlanDoesNotOverwriteALaterEdit(String file) throws IOException {
-SavedPlan plan = failedHalfway();
-Files.writeString(root.resolve(file), "edited\n");
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "last"})
+    void failedPlanDoesNotOverwriteALaterEdit(String file) throws IOException {
+        SavedPlan plan = failedHalfway();
+        Files.writeString(root.resolve(file), "edited\n");
 
-apply(plan);
+        apply(plan);
 
-assertThat(ended("a").message()).contains("/" + file + " would be changed differently");
-assertThat(root.resolve(file)).hasContent("edited\n");
-}
+        assertThat(ended("a").message()).contains("/" + file + " would be changed differently");
+        assertThat(root.resolve(file)).hasContent("edited\n");
+    }
 
-@Test
-void failedPlanDoesNotRunAnEditedStep() throws IOException {
-SavedPlan plan = failedHalfway();
-module(mark, "  - {file: " + root + "/last, content: x}");
+    @Test
+    void failedPlanDoesNotRunAnEditedStep() throws IOException {
+        SavedPlan plan = failedHalfway();
+        module(mark, "  - {file: " + root + "/last, content: x}");
 
-apply(plan);
+        apply(plan);
 
-assertThat(ended("a").message()).contains("command mark would do something else");
-}
+        assertThat(ended("a").message()).contains("command mark would do something else");
+    }
 
-@Test
-void failedPlanIsRefusedAfterAnotherApply() throws IOException {
-SavedPlan plan = failedHalfway();
-Files.createFile(root.resolve("broken"));
-SuilRun.of(open(), Run.node("a"), settings).apply(events::add);
-Files.delete(root.resolve("broken"));
+    @Test
+    void failedPlanIsRefusedAfterAnotherApply() throws IOException {
+        SavedPlan plan = failedHalfway();
+        Files.createFile(root.resolve("broken"));
+        SuilRun.of(open(), Run.node("a"), settings).apply(events::add);
+        Files.delete(root.resolve("broken"));
 
-apply(plan);
+        apply(plan);
 
-assertThat(ended("a").message()).contains("/a is no longer needed");
-}
+        assertThat(ended("a").message()).contains("/a is no longer needed");
+    }
 
-/** Returns a plan of three steps, whose second has failed for a cause that is gone. */
-private SavedPlan failedHalfway() throws IOException {
-module("test ! -e " + root + "/broken && " + mark, "  - {file: " + root + "/last, content: x}");
-SavedPlan plan = plan(Run.node("a"));
-Files.createFile(root.resolve("broken"));
-assertThat(apply(plan).ok()).isFalse();
-assertThat(root.resolve("a")).exists();
-Files.delete(root.resolve("broken"));
-return plan;
-}
+    /** Returns a plan of three steps, whose second has failed for a cause that is gone. */
+    private SavedPlan failedHalfway() throws IOException {
+        module("test ! -e " + root + "/broken && " + mark, "  - {file: " + root + "/last, content: x}");
+        SavedPlan plan = plan(Run.node("a"));
+        Files.createFile(root.resolve("broken"));
+        assertThat(apply(plan).ok()).isFalse();
+        assertThat(root.resolve("a")).exists();
+        Files.delete(root.resolve("broken"));
+        return plan;
+    }
 
     @Test
     void phasesOfAProgramAreKept() throws IOException {

@@ -1,16 +1,12 @@
 package dev.suil.ssh.internal.node.plan;
 
-import dev.suil.ssh.internal.node.NodeSession;
-import dev.suil.ssh.NoticeCode;
-import java.util.Optional;
-import dev.suil.internal.state.memory.Probe;
-import dev.suil.ssh.TransportException;
 import dev.suil.Node;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.plan.node.Foresight;
 import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.plan.review.PlanDigests;
 import dev.suil.internal.plan.review.ScriptDigests;
+import dev.suil.internal.state.memory.Probe;
 import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.Wording;
@@ -19,16 +15,19 @@ import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
 import dev.suil.resource.Operation;
+import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.SavedPlan;
+import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.NodeFailure;
+import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.node.RunContext;
-import dev.suil.ssh.internal.node.SafeText;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +42,9 @@ final class PlanReview {
     private final NodeSession session;
     private final List<RunEvent> reported = new ArrayList<>();
 
-    PlanReview(NodeSession session, Node node) { this.session = session; this.context = session.context();
+    PlanReview(NodeSession session, Node node) {
+        this.session = session;
+        this.context = session.context();
         this.node = node;
     }
 
@@ -66,20 +67,28 @@ final class PlanReview {
         if (plan == null && !context.settings().dryRun()) {
             return;
         }
-        Map<String, String> current = hasWork ? PlanDigests.of(planned.plan(), planned.desired(), planned.facts()) : Map.of();
-        context().listener().on(new RunEvent.NodePlanned(node.name(), current, session.link().address())); if (plan == null || !hasWork) {
+        Map<String, String> current =
+                hasWork ? PlanDigests.of(planned.plan(), planned.desired(), planned.facts()) : Map.of();
+        context()
+                .listener()
+                .on(new RunEvent.NodePlanned(
+                        node.name(), current, session.link().address()));
+        if (plan == null || !hasWork) {
             return;
         }
         PlannedNode now = PlannedNode.of(node.name(), node.phase(), "", null, reported);
         Optional<PlannedNode> expected = plan.node(node.name())
-.map(saved -> saved.differences(now).isEmpty() ? saved : new PlanWording(plan).translate(saved, now));
-Optional<UnfinishedPlan> unfinished = expected.isEmpty() || expected.get().differences(now).isEmpty()
-? Optional.empty() : UnfinishedPlan.read(session, probe.memory().after());
-List<String> differences = expected
-.map(whole -> unfinished.map(part -> part.rest(whole, now, planned)).orElse(whole))
+                .map(saved -> saved.differences(now).isEmpty() ? saved : new PlanWording(plan).translate(saved, now));
+        Optional<UnfinishedPlan> unfinished =
+                expected.isEmpty() || expected.get().differences(now).isEmpty()
+                        ? Optional.empty()
+                        : UnfinishedPlan.read(session, probe.memory().after());
+        List<String> differences = expected.map(whole ->
+                        unfinished.map(part -> part.rest(whole, now, planned)).orElse(whole))
                 .map(reviewed -> reviewed.differences(
                         OlderPlan.is(plan)
-                                ? older(plan, planned, probe.pending()).asSaved(now, reviewed, risk -> isNew(risk, planned.due()))
+                                ? older(plan, planned, probe.pending())
+                                        .asSaved(now, reviewed, risk -> isNew(risk, planned.due()))
                                 : "0.3.0".equals(plan.suil()) ? OlderPlan.withRemovalsAsSaved(now, reviewed) : now))
                 .orElse(List.of(Messages.text("PlanReview.nodeNotInPlan")));
         if (!differences.isEmpty()) {
@@ -92,8 +101,10 @@ List<String> differences = expected
                             more > 0 ? Messages.text("PlanReview.more", more) : ""),
                     StoredFormat.VERSION.equals(plan.suil())
                             ? hint
-                            : Messages.text("PlanReview.otherVersionHint", hint)); }
-unfinished.ifPresent(part -> session.notice(NoticeCode.RETRY, Messages.text("PlanReview.resumes", part.time())));
+                            : Messages.text("PlanReview.otherVersionHint", hint));
+        }
+        unfinished.ifPresent(
+                part -> session.notice(NoticeCode.RETRY, Messages.text("PlanReview.resumes", part.time())));
     }
 
     private static OlderPlan older(SavedPlan plan, NodePlanner.Result planned, Set<HandlerRef> pending) {

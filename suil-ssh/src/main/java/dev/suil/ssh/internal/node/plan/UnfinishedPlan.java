@@ -1,112 +1,135 @@
 package dev.suil.ssh.internal.node.plan;
 
-import dev.suil.internal.plan.node.NodePlanner;
+import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.plan.Remarks;
-import java.util.HashSet;
-import dev.suil.plan.NodePlan;
-import java.util.stream.Stream;
-import java.util.ArrayList;
+import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.resource.Bytes;
-import java.util.HashMap;
-import java.util.List;
 import dev.suil.ssh.LogEntry;
-import java.util.Map;
+import dev.suil.ssh.PlannedNode;
+import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.NodeLink;
 import dev.suil.ssh.internal.node.NodeSession;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import java.util.regex.Pattern;
-import dev.suil.ssh.PlannedNode;
-import dev.suil.internal.json.RecordJson;
-import dev.suil.resource.Resource;
-import java.util.Set;
 import dev.suil.ssh.internal.remote.StateFiles;
-import dev.suil.ssh.TransportException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** A saved plan whose own failure was the last apply on a host. What is left of it needs no new review. */
 public final class UnfinishedPlan {
-/** The types whose steps change only their own target. */
-private static final Pattern PLAIN = Pattern.compile("(file|link) .*", Pattern.DOTALL);
+    /** The types whose steps change only their own target. */
+    private static final Pattern PLAIN = Pattern.compile("(file|link) .*", Pattern.DOTALL);
 
-private final LogEntry attempt;
+    private final LogEntry attempt;
 
-private UnfinishedPlan(LogEntry attempt) {
-this.attempt = attempt;
-}
+    private UnfinishedPlan(LogEntry attempt) {
+        this.attempt = attempt;
+    }
 
-/** What names the run's plan in the log of this host. Only a plan that binds its machine has such a name. */
-public static Optional<String> digest(NodeSession session) {
-return Optional.ofNullable(session.context().settings().plan())
-.flatMap(plan -> plan.node(session.name()))
-.filter(node -> node.address() != null)
-.map(node -> "sha256:" + Bytes.of(RecordJson.line(node)).sha256());
-}
+    /** What names the run's plan in the log of this host. Only a plan that binds its machine has such a name. */
+    public static Optional<String> digest(NodeSession session) {
+        return Optional.ofNullable(session.context().settings().plan())
+                .flatMap(plan -> plan.node(session.name()))
+                .filter(node -> node.address() != null)
+                .map(node -> "sha256:" + Bytes.of(RecordJson.line(node)).sha256());
+    }
 
-/** @param afterPending whether the phase's {@code after} command is still to run. The log does not record its failure */
-static Optional<UnfinishedPlan> read(NodeSession session, boolean afterPending) throws TransportException {
-Optional<String> digest = digest(session);
-if (digest.isEmpty()) {
-return Optional.empty();
-}
-NodeLink link = session.link();
-return StateFiles.lastApply(link.connection(), link.elevation(), session.context().settings().timeout())
-.filter(entry -> digest.get().equals(entry.plan()))
-.filter(entry -> afterPending || !Set.of("changed", "unchanged").contains(entry.result()))
-.map(UnfinishedPlan::new);
-}
+    /** @param afterPending whether the phase's {@code after} command is still to run. The log does not record its failure */
+    static Optional<UnfinishedPlan> read(NodeSession session, boolean afterPending) throws TransportException {
+        Optional<String> digest = digest(session);
+        if (digest.isEmpty()) {
+            return Optional.empty();
+        }
+        NodeLink link = session.link();
+        return StateFiles.lastApply(
+                        link.connection(),
+                        link.elevation(),
+                        session.context().settings().timeout())
+                .filter(entry -> digest.get().equals(entry.plan()))
+                .filter(entry -> afterPending || !Set.of("changed", "unchanged").contains(entry.result()))
+                .map(UnfinishedPlan::new);
+    }
 
-/**
- * Returns the steps of {@code reviewed} that are still needed, to compare them with {@code now}. Each keeps its
- * digest, so it must lead to the reviewed state. It may start from another state only if the plan can have caused that.
- * The same goes for a new risk, such as the loss of the default site that a package has brought.
- *
- * @param plan the plan that {@code now} shows
- */
-PlannedNode rest(PlannedNode reviewed, PlannedNode now, NodePlanner.Result plan) {
-Map<String, PlannedNode.Resource> needed = new HashMap<>();
-now.resources().forEach(step -> needed.put(step.resource(), step));
-List<PlannedNode.Resource> steps = new ArrayList<>();
-Set<String> affected = new HashSet<>();
-boolean sideEffects = false;
-for (PlannedNode.Resource step : reviewed.resources()) {
-PlannedNode.@Nullable Resource current = needed.get(step.resource());
-boolean plain = PLAIN.matcher(step.resource()).matches();
-if (current == null) {
-sideEffects |= !plain;
-continue;
-}
-if (sideEffects && !wasDone(step) && (plain || step.undecided())) {
-affected.add(step.resource());
-}
-PlannedNode.Resource shown = !plain || affected.contains(step.resource()) ? current : step;
-steps.add(new PlannedNode.Resource(step.module(), step.resource(), step.place(), shown.changes(), shown.operations(), current.undecided(), step.digest()));
-}
-return new PlannedNode(reviewed.name(), reviewed.phase(), reviewed.result(), reviewed.message(),
-reviewed.commands().stream().filter(command -> command.when().equals("after") || !now.resources().isEmpty() || !now.handlers().isEmpty()).toList(),
-steps,
-now.handlers().stream()
-.flatMap(handler -> reviewed.handlers().stream()
-.filter(old -> old.module().equals(handler.module()) && old.handler().equals(handler.handler())).limit(1))
-.toList(),
-Stream.concat(reviewed.risks().stream(), risks(plan, affected)).toList());
-}
+    /**
+     * Returns the steps of {@code reviewed} that are still needed, to compare them with {@code now}. Each keeps its
+     * digest, so it must lead to the reviewed state. It may start from another state only if the plan can have caused that.
+     * The same goes for a new risk, such as the loss of the default site that a package has brought.
+     *
+     * @param plan the plan that {@code now} shows
+     */
+    PlannedNode rest(PlannedNode reviewed, PlannedNode now, NodePlanner.Result plan) {
+        Map<String, PlannedNode.Resource> needed = new HashMap<>();
+        now.resources().forEach(step -> needed.put(step.resource(), step));
+        List<PlannedNode.Resource> steps = new ArrayList<>();
+        Set<String> affected = new HashSet<>();
+        boolean sideEffects = false;
+        for (PlannedNode.Resource step : reviewed.resources()) {
+            PlannedNode.@Nullable Resource current = needed.get(step.resource());
+            boolean plain = PLAIN.matcher(step.resource()).matches();
+            if (current == null) {
+                sideEffects |= !plain;
+                continue;
+            }
+            if (sideEffects && !wasDone(step) && (plain || step.undecided())) {
+                affected.add(step.resource());
+            }
+            PlannedNode.Resource shown = !plain || affected.contains(step.resource()) ? current : step;
+            steps.add(new PlannedNode.Resource(
+                    step.module(),
+                    step.resource(),
+                    step.place(),
+                    shown.changes(),
+                    shown.operations(),
+                    current.undecided(),
+                    step.digest()));
+        }
+        return new PlannedNode(
+                reviewed.name(),
+                reviewed.phase(),
+                reviewed.result(),
+                reviewed.message(),
+                reviewed.commands().stream()
+                        .filter(command -> command.when().equals("after")
+                                || !now.resources().isEmpty()
+                                || !now.handlers().isEmpty())
+                        .toList(),
+                steps,
+                now.handlers().stream()
+                        .flatMap(handler -> reviewed.handlers().stream()
+                                .filter(old -> old.module().equals(handler.module())
+                                        && old.handler().equals(handler.handler()))
+                                .limit(1))
+                        .toList(),
+                Stream.concat(reviewed.risks().stream(), risks(plan, affected)).toList());
+    }
 
-/** The risks of these steps, and those that their modules declare. */
-private static Stream<String> risks(NodePlanner.Result plan, Set<String> steps) {
-return plan.plan().modules().stream().flatMap(module -> module.resources().stream()
-.filter(step -> steps.contains(step.id().toString()))
-.flatMap(step -> Stream.concat(step.risks().stream(), plan.desired().stream()
-.filter(desired -> desired.module().equals(module.module()))
-.flatMap(desired -> Remarks.risks(desired, plan.facts()).stream())))
-.map(risk -> module.module() + ": " + risk));
-}
+    /** The risks of these steps, and those that their modules declare. */
+    private static Stream<String> risks(NodePlanner.Result plan, Set<String> steps) {
+        return plan.plan().modules().stream()
+                .flatMap(module -> module.resources().stream()
+                        .filter(step -> steps.contains(step.id().toString()))
+                        .flatMap(step -> Stream.concat(
+                                step.risks().stream(),
+                                plan.desired().stream()
+                                        .filter(desired -> desired.module().equals(module.module()))
+                                        .flatMap(desired -> Remarks.risks(desired, plan.facts()).stream())))
+                        .map(risk -> module.module() + ": " + risk));
+    }
 
-/** An apply that was cut off lists what it had planned. */
-private boolean wasDone(PlannedNode.Resource step) {
-return !attempt.result().equals("unknown") && attempt.changed().contains(step.module() + ": " + step.resource());
-}
+    /** An apply that was cut off lists what it had planned. */
+    private boolean wasDone(PlannedNode.Resource step) {
+        return !attempt.result().equals("unknown")
+                && attempt.changed().contains(step.module() + ": " + step.resource());
+    }
 
-/** When the failed apply started. */
-String time() {
-return attempt.time();
-}
+    /** When the failed apply started. */
+    String time() {
+        return attempt.time();
+    }
 }

@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.node.record;
 
-import dev.suil.ssh.internal.node.plan.UnfinishedPlan;
 import dev.suil.Node;
 import dev.suil.internal.json.RunJson;
 import dev.suil.internal.module.LoadedModule;
@@ -41,6 +40,7 @@ import dev.suil.ssh.internal.node.journal.Journal;
 import dev.suil.ssh.internal.node.journal.JournalEntry;
 import dev.suil.ssh.internal.node.once.NodeSteps;
 import dev.suil.ssh.internal.node.plan.CheckedPlan;
+import dev.suil.ssh.internal.node.plan.UnfinishedPlan;
 import dev.suil.ssh.internal.remote.ApplyChannel;
 import dev.suil.ssh.internal.remote.ApplyRefusedException;
 import java.time.temporal.ChronoUnit;
@@ -339,7 +339,8 @@ public final class HostRecorder {
                 result,
                 changed.size(),
                 session.safe().all(changed),
-                session.safe().all(handlers), UnfinishedPlan.digest(session).orElse(null));
+                session.safe().all(handlers),
+                UnfinishedPlan.digest(session).orElse(null));
     }
 
     /** The selection, without parts that may be long or secret: the list of nodes, and the values of {@code --set}. */

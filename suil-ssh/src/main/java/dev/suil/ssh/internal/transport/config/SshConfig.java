@@ -274,8 +274,8 @@ public record SshConfig(
         }
     }
 
-/** Such as {@code 192.0.2.1:22} or {@code [2001:db8::1]:22}. */
-String hostAndPort() {
-return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
-}
+    /** Such as {@code 192.0.2.1:22} or {@code [2001:db8::1]:22}. */
+    String hostAndPort() {
+        return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+    }
 }

@@ -13,9 +13,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -32,9 +32,9 @@ public final class SshConfigReader {
     private final @Nullable String program;
 
     private final Map<String, String> environment;
-private final Map<Asked, String> addresses = new ConcurrentHashMap<>();
+    private final Map<Asked, String> addresses = new ConcurrentHashMap<>();
 
-private record Asked(SshAddress address, @Nullable String file) {}
+    private record Asked(SshAddress address, @Nullable String file) {}
 
     /** Uses {@code ssh} from the {@code PATH} and this process's environment. */
     public SshConfigReader() {
@@ -55,9 +55,10 @@ private record Asked(SshAddress address, @Nullable String file) {}
     public SshConfig read(Deployment deployment, SshAddress address) throws TransportException {
         String file = deployment.configFile();
         try {
-            SshConfig config = read(address.host(), address.user(), address.port(), file == null ? null : SshConfig.path(file));
-addresses.put(new Asked(address, file), config.hostAndPort());
-return config;
+            SshConfig config =
+                    read(address.host(), address.user(), address.port(), file == null ? null : SshConfig.path(file));
+            addresses.put(new Asked(address, file), config.hostAndPort());
+            return config;
         } catch (IOException e) {
             throw new TransportException(
                     Kind.UNREACHABLE,
@@ -68,13 +69,13 @@ return config;
     }
 
     /** The address and port of a node, as its configuration was last read. */
-public String address(Deployment node) throws TransportException {
-SshAddress address = new SshAddress(node.user(), node.host(), node.port());
-@Nullable String known = addresses.get(new Asked(address, node.configFile()));
-return known != null ? known : read(node, address).hostAndPort();
-}
+    public String address(Deployment node) throws TransportException {
+        SshAddress address = new SshAddress(node.user(), node.host(), node.port());
+        @Nullable String known = addresses.get(new Asked(address, node.configFile()));
+        return known != null ? known : read(node, address).hostAndPort();
+    }
 
-/**
+    /**
      * Reads the configuration for a host.
      *
      * @param name the host as a user would pass it to {@code ssh}

@@ -254,7 +254,7 @@ final class Dialer {
         }
     }
 
-String address(Deployment deployment) throws TransportException {
-return configs.address(deployment);
-}
+    String address(Deployment deployment) throws TransportException {
+        return configs.address(deployment);
+    }
 }

@@ -75,11 +75,11 @@ public final class MinaConnector implements Transport {
     }
 
     @Override
-public String address(Deployment deployment) throws TransportException {
-return dialer.address(deployment);
-}
+    public String address(Deployment deployment) throws TransportException {
+        return dialer.address(deployment);
+    }
 
-private Connection open(
+    private Connection open(
             Deployment deployment, @Nullable SameHost same, Function<Deployment.Credential, String> reveal)
             throws TransportException {
         prepare(deployment);

@@ -88,11 +88,11 @@ public final class OpenSshConnector implements Transport {
     }
 
     @Override
-public String address(Deployment deployment) throws TransportException {
-return configs.address(deployment);
-}
+    public String address(Deployment deployment) throws TransportException {
+        return configs.address(deployment);
+    }
 
-private Hop node(Deployment deployment) throws TransportException {
+    private Hop node(Deployment deployment) throws TransportException {
         SshAddress address = new SshAddress(deployment.user(), deployment.host(), deployment.port());
         SshConfig config = configs.read(deployment, address);
         if (!config.fromClient()) {
