@@ -119,6 +119,21 @@ class RevisionTest {
     }
 
     @Test
+    void temporaryFilesAreNoChangeAndHideNoDeletion() throws IOException {
+        Path root = workspace(false);
+        OpenWorkspace opened = Suil.open(root);
+        assertThat(value(opened, "a")).isEqualTo("A");
+        write(root, "data/nodes/.DS_Store", "");
+        write(root, "modules/m/.module.yaml.swp", "");
+        assertThat(opened.check().problems()).isEmpty();
+
+        OpenWorkspace again = Suil.open(root);
+        Files.delete(root.resolve("data/roles/db.yaml"));
+        write(root, "data/roles/.DS_Store", "");
+        assertRefused(again, "b");
+    }
+
+    @Test
     void factsRecordsAndOtherNodesAreNoChange() throws IOException {
         Path root = workspace(false);
         OpenWorkspace opened = Suil.open(root);

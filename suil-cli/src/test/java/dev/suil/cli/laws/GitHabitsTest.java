@@ -8,7 +8,9 @@ import dev.suil.testing.Needs;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -152,7 +154,7 @@ final class GitHabitsTest {
     void applyBeforeCommitAndAnotherPersonDeletes() throws IOException {
         start(Pruning.YES).add("bob").apply().commit("Add").git("push -q");
 
-        goesAfterTheAdvice("bob", team().checkout().delete("bob").commit("Delete"));
+        goesAtOnce("bob", team().checkout().delete("bob").commit("Delete"));
     }
 
     @Test
@@ -204,14 +206,18 @@ final class GitHabitsTest {
     }
 
     @Test
-    void mainRepairsWhatAnOldBranchHasApplied() throws IOException {
+    void mainNeedsAPlanToGiveBackWhatABranchHasEnded() throws IOException {
         Checkout main = start(Pruning.YES).apply();
         Checkout old = team().checkout().delete("ann").commit("Delete");
         main.add("bob").commit("Add").apply();
         old.run("suil apply --all --confirm");
         old.run("suil apply --all --confirm");
 
-        main.run("suil apply --all --confirm").exits(0);
+        JsonRun refused = main.run("suil apply --all --confirm");
+        refused.exits(1);
+        assertThat(main.run(refused.advice("--out")).all("risk_planned"))
+                .anyMatch(risk -> risk.toString().contains("give back access"));
+        main.run(refused.advice("--plan")).exits(0);
 
         assertThat(team().admitted()).containsExactly("ann", "bob");
     }
@@ -243,6 +249,46 @@ final class GitHabitsTest {
         JsonRun apply = mine.delete("ann").commit("Delete").run("suil apply --all --confirm");
 
         assertThat(team().admitted()).as("%s", apply).containsExactly("eve");
+    }
+
+    @Test
+    void ownWorkGivesNoKeyBackButARevertDoes() throws IOException {
+        Checkout mine = start(Pruning.YES).apply().add("bob").apply().commit("Add");
+        mine.git("push -q");
+        Checkout other = team().checkout().editGreeting();
+        mine.delete("bob").apply().commit("Delete").git("push -q");
+
+        other.run("suil apply --all --confirm").exits(1);
+        other.commit("Greet").run("suil apply --all --confirm --module staff").exits(1);
+        assertThat(team().admitted()).containsExactly("ann");
+
+        other.git("pull -q --rebase");
+        other.git("revert --no-edit HEAD~");
+        other.apply();
+        assertThat(team().admitted()).containsExactly("ann", "bob");
+    }
+
+    @Test
+    void failedApplyRecordsTheEndToo() throws IOException {
+        Checkout outdated = start(Pruning.YES).apply().editGreeting();
+        Checkout mine = team().checkout().delete("ann");
+        Files.writeString(
+                mine.repository().folder().resolve("modules/staff/module.yaml"),
+                "  - {command: 'false', unless: 'false'}\n",
+                StandardOpenOption.APPEND);
+        mine.commit("Delete").run("suil apply --all --confirm").exits(1);
+
+        outdated.run("suil apply --all --confirm").exits(1);
+
+        assertThat(team().admitted()).isEmpty();
+    }
+
+    @Test
+    void renamedNode() throws IOException {
+        Checkout mine = start(Pruning.YES).apply();
+        mine.git("mv data/nodes/web-01.yaml data/nodes/web-02.yaml");
+
+        goesAfterTheAdvice("ann", mine.delete("ann").commit("Rename"));
     }
 
     private Team team() {

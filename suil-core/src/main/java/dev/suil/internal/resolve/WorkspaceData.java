@@ -138,7 +138,7 @@ public final class WorkspaceData {
     }
 
     /** The names of all node files, valid or not, sorted. Does not read the files. */
-    List<String> nodeNames() {
+    public List<String> nodeNames() {
         List<String> known = nodeNames;
         if (known == null) {
             known = PatternSearch.find(layers.files(), common.hierarchy().nodes(), "node");

@@ -26,7 +26,7 @@ public final class NewWorkspace {
 
     /** Patterns for keys, settings and records. The OS of each host stays in Git, so that a fresh clone knows it. */
     private static final List<String> IGNORED =
-            List.of(".env", "/key.txt", "/*.key", "/.runs/", "/facts/*/*", "!/facts/*/suil.yaml");
+            List.of(".env", "/key.txt", "/*.key", "/.runs/", "/facts/*/*", "!/facts/*/suil.yaml", ".DS_Store");
 
     private NewWorkspace() {}
 
@@ -39,7 +39,7 @@ public final class NewWorkspace {
         add(
                 workspace.resolve(ATTRIBUTES),
                 Messages.text("NewWorkspace.attributesHeader"),
-                List.of("* text=auto eol=lf"));
+                List.of("* text=auto eol=lf", "modules/*/files/** -text"));
         return List.of(CommonFile.FILE, IGNORE, ATTRIBUTES);
     }
 

@@ -4,6 +4,8 @@ import dev.suil.Run;
 import dev.suil.internal.check.LikelyMistakes;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.resolve.ResolvedNode;
+import dev.suil.internal.resolve.ResolvedRun;
+import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.resolve.lookup.Lookups.NodeLookup;
 import dev.suil.internal.state.prune.Circumstances;
 import dev.suil.internal.state.prune.Revisions;
@@ -41,6 +43,12 @@ final class NodeCircumstances implements Circumstances {
     @Override
     public String workspace() {
         return DeploymentReader.workspace(declared.node());
+    }
+
+    @Override
+    public boolean hasNode(String name) {
+        WorkspaceData data = ResolvedRun.of(scope.directory()).workspace();
+        return data == null || data.nodeNames().contains(name);
     }
 
     @Override

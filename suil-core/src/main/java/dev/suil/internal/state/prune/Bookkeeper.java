@@ -63,7 +63,8 @@ public final class Bookkeeper {
         }
         // The last reading can include what others wrote during the apply.
         Facts own = facts.with(written);
-        Map<String, Claims.Tracked> declared = new Claims(desired).tracked();
+        Claims claims = new Claims(desired);
+        Map<String, Claims.Tracked> declared = claims.tracked();
         Map<String, Optional<Holding>> outcome = leftovers.outcome();
         skipped.forEach(kept -> outcome.put(kept.key(), Optional.of(kept.undeclared())));
         Map<String, Holding> holdings = new LinkedHashMap<>();
@@ -86,8 +87,14 @@ public final class Bookkeeper {
         // Two workspaces on one host would otherwise reorder each other's things in every run.
         boolean shared = holdings.keySet().equals(before.keySet())
                 && !leftovers.foreign().isEmpty();
-        return applied(
-                ledger(shared ? before.keySet().stream().map(holdings::get).toList() : holdings.values(), desired));
+        return applied(ledger(
+                        shared ? before.keySet().stream().map(holdings::get).toList() : holdings.values(), desired)
+                .withAccess(new EndedAccess(stored, desired, claims, run).recorded(leftovers.stillOpen(), true)));
+    }
+
+    /** The stored ledger with the access that the apply is about to end, so that a failed or killed apply leaves that too. */
+    public Ledger started(Leftovers leftovers) {
+        return stored.withAccess(leftovers.endedAccess().recorded(leftovers.stillOpen(), false));
     }
 
     /** Returns {@code ledger} with this run's revision as the last one of its workspace. */
@@ -97,7 +104,7 @@ public final class Bookkeeper {
             latest.put(run.workspace(), run.checkout().applied(latest.getOrDefault(run.workspace(), "")));
             latest.remove(run.workspace(), "");
         }
-        return new Ledger(ledger.holdings(), ledger.handlers(), latest);
+        return new Ledger(ledger.holdings(), ledger.handlers(), latest, ledger.access());
     }
 
     /** The stored ledger without some things. */
@@ -107,7 +114,7 @@ public final class Bookkeeper {
                         .filter(holding -> !keys.contains(holding.key()))
                         .toList(),
                 List.of());
-        return new Ledger(rest.holdings(), rest.handlers(), stored.latest());
+        return new Ledger(rest.holdings(), rest.handlers(), stored.latest(), stored.access());
     }
 
     /** Takes this workspace off a thing that another one applied last. */

@@ -13,6 +13,9 @@ public interface Circumstances {
     /** The value of {@code deployment.workspace}; empty for none. */
     String workspace();
 
+    /** Whether the workspace has this node, also outside the run. */
+    boolean hasNode(String name);
+
     boolean prunes();
 
     /** Whether the run applies all modules. */

@@ -2,6 +2,7 @@ package dev.suil.internal.state.prune;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.RealPaths;
+import dev.suil.internal.types.removal.Removable;
 import dev.suil.resource.Facts;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,7 @@ record Doubts(Circumstances run, Set<String> modules) {
             return Optional.of(Messages.text("Leftovers.used"));
         } else if (holding.beginning() == Holding.Beginning.UNKNOWN) {
             return Optional.of(Messages.text("Leftovers.unknown"));
-        } else if (!holding.applied().node().equals(run.host().name())) {
+        } else if (isOfAnotherNode(holding, candidate.thing())) {
             return Optional.of(
                     Messages.text("Leftovers.otherNode", holding.applied().node()));
         } else if (run.overrules(holding.name())) {
@@ -35,12 +36,21 @@ record Doubts(Circumstances run, Set<String> modules) {
         return holding.doubt().equals(Holding.ONCE) ? Optional.of(Messages.text("Leftovers.once")) : Optional.empty();
     }
 
+    /** Of a node that has left the workspace, as by a new name, this one inherits what gives access and what the run names. */
+    boolean isOfAnotherNode(Holding holding, Removable thing) {
+        String node = holding.applied().node();
+        boolean inheritable = holding.removal().access() || thing.givesAccess() || run.overrules(holding.name());
+        return !node.equals(run.host().name()) && (!inheritable || run.hasNode(node));
+    }
+
     /** Why the thing may have left the data by accident, so that its removal waits. */
     Optional<String> of(Unclaimed candidate) {
         Holding holding = candidate.holding();
         Applied applied = holding.applied();
         if (run.overrules(holding.name())) {
             return Optional.empty();
+        } else if (!applied.node().equals(run.host().name())) {
+            return Optional.of(Messages.text("Leftovers.otherNode", applied.node()));
         } else if (!applied.workspace().equals(run.workspace()) && !candidate.revoked()) {
             return Optional.of(Messages.text("Leftovers.unnamed"));
         } else if (holding.doubt().equals(Holding.UNFINISHED)) {

@@ -1,58 +1,160 @@
 package dev.suil.internal.state.prune;
 
+import dev.suil.internal.plan.Desired;
+import dev.suil.internal.state.prune.AccessRecord.Span;
+import dev.suil.internal.types.removal.Removable;
+import dev.suil.plan.PlannedResource;
+import dev.suil.resource.FactException;
 import dev.suil.resource.Facts;
+import dev.suil.resource.PlanException;
+import dev.suil.resource.ResourceId;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
-/** Finds the access that pruning has ended, and that the data would give again. */
+/** Keeps the host's {@link AccessRecord}, and finds the ended access that a checkout would give back without knowing it. */
 public final class EndedAccess {
 
     private final Ledger ledger;
+    private final List<Desired> desired;
     private final Claims claims;
     private final Circumstances run;
+    private final AccessRecord stored;
 
-    EndedAccess(Ledger ledger, Claims claims, Circumstances run) {
+    EndedAccess(Ledger ledger, List<Desired> desired, Claims claims, Circumstances run) {
         this.ledger = ledger;
+        this.desired = desired;
         this.claims = claims;
         this.run = run;
+        // A workspace that gets a name keeps its record.
+        AccessRecord unnamed = ledger.access().get("");
+        this.stored = ledger.access()
+                .getOrDefault(
+                        run.workspace(),
+                        new AccessRecord(
+                                ledger.latest().getOrDefault(run.workspace(), ""),
+                                unnamed == null ? Map.of() : unnamed.grants()));
     }
 
-    /** The names of what an apply would open again. */
-    public List<String> reopened(Facts facts) {
-        return Stream.concat(closed(facts), removed(facts)).toList();
-    }
-
-    private Stream<String> closed(Facts facts) {
-        return ledger.holdings().stream()
-                .filter(holding -> claims.tracked().containsKey(holding.key()))
-                .filter(holding -> holding.beginning() == Holding.Beginning.CREATED)
-                .flatMap(holding -> Leftovers.known(
-                        Removables.of(holding.removal(), run.host()),
-                        thing -> thing.givesAccess() && thing.exists(facts) && !thing.givesAccess(facts)
-                                ? Stream.of(holding.name())
-                                : Stream.empty()));
-    }
-
-    /** The host forgets a removed key. But if the checkout is only an earlier state, a missing one cannot be new. */
-    private Stream<String> removed(Facts facts) {
-
-        Set<String> held = new HashSet<>();
+    /**
+     * The records of all workspaces after this run.
+     *
+     * @param staying the keys of the leftovers that still give access
+     * @param succeeded false before the first change: an end is stored at once, a return only when it is done
+     */
+    Map<String, AccessRecord> recorded(Set<String> staying, boolean succeeded) {
+        Revisions checkout = run.checkout();
+        if (!checkout.hasCommit()) {
+            return ledger.access();
+        }
+        Map<String, Span> spans = new TreeMap<>(stored.grants());
+        Set<String> lasting = new HashSet<>();
+        Set<String> named = new HashSet<>();
         for (Holding holding : ledger.holdings()) {
+            Applied applied = holding.applied();
+            if (applied.workspace().isEmpty() || applied.workspace().equals(run.workspace())) {
+                for (String grant : Grants.of(holding.key(), holding.removal(), run.host())) {
+                    spans.putIfAbsent(grant, new Span(applied.module(), applied.revisions(), List.of(), false));
+                    if (staying.contains(holding.key())) {
+                        lasting.add(grant);
+                    } else if (run.overrules(holding.name())) {
+                        named.add(grant);
+                    }
+                }
+            }
+        }
+        for (Claims.Tracked claim : claims.tracked().values()) {
+            String module = claim.module().module();
+            for (String grant : grants(claim)) {
+                lasting.add(grant);
+                Span span = spans.getOrDefault(grant, new Span(module, List.of(), List.of(), false));
+                if (claim.module().touched() && (succeeded || !spans.containsKey(grant))) {
+                    spans.put(
+                            grant, span.declared(module, ledger.latest().getOrDefault(run.workspace(), ""), checkout));
+                }
+            }
+        }
+        spans.replaceAll((grant, span) -> lasting.contains(grant) || !decides(span.module())
+                ? span
+                : span.dropped(named.contains(grant), checkout));
+        Map<String, AccessRecord> all = new TreeMap<>(ledger.access());
+        all.put(run.workspace(), new AccessRecord(stored.unrecorded(), spans));
+        return all;
+    }
 
-            held.add(holding.key());
+    /** Whether this run shows all that the checkout declares in the module. */
+    private boolean decides(String name) {
+        return !run.isOverridden()
+                && desired.stream()
+                        .filter(module -> module.module().equals(name))
+                        .findFirst()
+                        .map(module -> module.touched()
+                                && module.late().stream()
+                                        .allMatch(item -> item.problems().isEmpty()))
+                        .orElseGet(run::isWhole);
+    }
+
+    /** The names of what {@code changes} would give back although the checkout lacks its end, by the revision of that end. */
+    public Map<String, Set<String>> returning(List<PlannedResource> changes, Facts facts) {
+        Set<ResourceId> changed = changes.stream().map(PlannedResource::id).collect(Collectors.toSet());
+        Map<String, Set<String>> returning = new TreeMap<>();
+        for (Claims.Tracked claim : claims.tracked().values()) {
+            for (String grant : changed.contains(claim.item().id()) ? grants(claim) : List.<String>of()) {
+                Span span = stored.grants().get(grant);
+                if (span != null
+                        && !span.mayReturn(run.checkout())
+                        && !(grant.equals(claim.key())
+                                && is(claim, thing -> thing.exists(facts) && !isClosed(thing, facts)))) {
+                    returning
+                            .computeIfAbsent(span.ended().get(span.ended().size() - 1), end -> new TreeSet<>())
+                            .add(claim.name());
+                }
+            }
         }
-        if (!run.checkout().isOutdated(ledger.latest().getOrDefault(run.workspace(), ""), ledger.knownRevisions())) {
-            return Stream.empty();
-        }
+        return returning;
+    }
+
+    /**
+     * For a checkout that is behind the host: the names of what it would give back, and whose end no apply has recorded.
+     * Those are closed accounts, and whatever is missing if the checkout is only an earlier state of what a release applied.
+     */
+    public List<String> unrecorded(Facts facts) {
+        Map<String, Holding.Beginning> held = new HashMap<>();
+        ledger.holdings().forEach(holding -> held.put(holding.key(), holding.beginning()));
+        boolean outdated = run.checkout().isOutdated(stored.unrecorded(), ledger.knownRevisions());
         return claims.tracked().values().stream()
-                .filter(claim -> claim.module().touched() && !held.contains(claim.key()))
-                .flatMap(claim -> Leftovers.known(
-                        Removables.of(claim.removal(), run.host()),
-                        thing -> (claim.removal().access() || thing.givesAccess())
-                                        && (thing.note(facts).isEmpty() || !thing.exists(facts))
-                                ? Stream.of(claim.name())
-                                : Stream.empty()));
+                .filter(claim -> claim.module().touched()
+                        && !grants(claim).stream()
+                                .map(stored.grants()::get)
+                                .allMatch(span -> span != null && span.isRevoked()))
+                .filter(claim -> held.containsKey(claim.key())
+                        ? held.get(claim.key()) == Holding.Beginning.CREATED
+                                && is(claim, thing -> isClosed(thing, facts))
+                        : outdated && is(claim, thing -> thing.note(facts).isEmpty() || !thing.exists(facts)))
+                .map(Claims.Tracked::name)
+                .toList();
+    }
+
+    private static boolean isClosed(Removable thing, Facts facts) {
+        return thing.givesAccess() && thing.exists(facts) && !thing.givesAccess(facts);
+    }
+
+    /** False also if the facts do not tell. */
+    private boolean is(Claims.Tracked claim, Predicate<Removable> test) {
+        try {
+            return test.test(Removables.of(claim.removal(), run.host()));
+        } catch (PlanException | FactException e) {
+            return false;
+        }
+    }
+
+    private List<String> grants(Claims.Tracked claim) {
+        return Grants.of(claim.key(), claim.removal(), run.host());
     }
 }

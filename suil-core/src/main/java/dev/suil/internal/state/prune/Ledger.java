@@ -17,8 +17,13 @@ import java.util.stream.Stream;
  * @param holdings in the order in which they were declared
  * @param handlers the scripts of the modules' own handlers that they notify, by {@code module/handler}
  * @param latest the revision that each workspace applied last
+ * @param access by workspace
  */
-public record Ledger(List<Holding> holdings, Map<String, String> handlers, Map<String, String> latest) {
+public record Ledger(
+        List<Holding> holdings,
+        Map<String, String> handlers,
+        Map<String, String> latest,
+        Map<String, AccessRecord> access) {
 
     public static final Ledger EMPTY = new Ledger(List.of(), Map.of());
 
@@ -27,7 +32,11 @@ public record Ledger(List<Holding> holdings, Map<String, String> handlers, Map<S
             Set.of("http", "wait_for", "assert", "risk", "run_handlers", "upgrade", "restart", "nixos");
 
     public Ledger(List<Holding> holdings, Map<String, String> handlers) {
-        this(holdings, handlers, Map.of());
+        this(holdings, handlers, Map.of(), Map.of());
+    }
+
+    Ledger withAccess(Map<String, AccessRecord> now) {
+        return new Ledger(holdings, handlers, latest, now);
     }
 
     /**
@@ -111,7 +120,7 @@ public record Ledger(List<Holding> holdings, Map<String, String> handlers, Map<S
                                 .doubted(Holding.UNFINISHED));
             }
         }
-        return new Ledger(List.copyOf(all.values()), scripts, latest);
+        return new Ledger(List.copyOf(all.values()), scripts, latest, access);
     }
 
     /** The paths that this ledger tracks and {@code now} does not. A later file there is someone else's. */

@@ -42,6 +42,30 @@ public final class LedgerJson {
         stored.put("groups", groups);
         stored.put("handlers", new TreeMap<>(ledger.handlers()));
         put(stored, "latest", new TreeMap<>(ledger.latest()));
+        Map<String, Object> access = new TreeMap<>();
+        ledger.access().forEach((workspace, record) -> access.put(workspace, access(record)));
+        put(stored, "access", access);
+        return stored;
+    }
+
+    private static Map<String, Object> access(AccessRecord record) {
+        Map<AccessRecord.Span, List<String>> grouped = new LinkedHashMap<>();
+        record.grants()
+                .forEach((grant, span) ->
+                        grouped.computeIfAbsent(span, any -> new ArrayList<>()).add(grant));
+        List<Object> groups = new ArrayList<>();
+        grouped.forEach((span, grants) -> {
+            Map<String, Object> group = new LinkedHashMap<>();
+            put(group, "module", span.module());
+            put(group, "given", span.given());
+            put(group, "ended", span.ended());
+            put(group, "unaware", span.unaware());
+            put(group, "grants", grants);
+            groups.add(group);
+        });
+        Map<String, Object> stored = new LinkedHashMap<>();
+        put(stored, "unrecorded", record.unrecorded());
+        stored.put("groups", groups);
         return stored;
     }
 
@@ -134,7 +158,28 @@ public final class LedgerJson {
         return new Ledger(
                 holdings,
                 mapping(stored.get("handlers")),
-                stored.containsKey("latest") ? mapping(stored.get("latest")) : Map.of());
+                stored.containsKey("latest") ? mapping(stored.get("latest")) : Map.of(),
+                stored.containsKey("access") ? records(stored.get("access")) : Map.of());
+    }
+
+    private static Map<String, AccessRecord> records(@Nullable Object value) throws IOException {
+        Map<String, AccessRecord> records = new TreeMap<>();
+        Map<?, ?> workspaces = as(Map.class, value);
+        for (Map.Entry<?, ?> workspace : workspaces.entrySet()) {
+            Map<?, ?> record = as(Map.class, workspace.getValue());
+            Map<String, AccessRecord.Span> grants = new TreeMap<>();
+            for (Object item : as(List.class, record.get("groups"))) {
+                Map<?, ?> group = as(Map.class, item);
+                AccessRecord.Span span = new AccessRecord.Span(
+                        text(group, "module", ""),
+                        texts(group, "given"),
+                        texts(group, "ended"),
+                        Boolean.TRUE.equals(group.get("unaware")));
+                texts(group, "grants").forEach(grant -> grants.put(grant, span));
+            }
+            records.put(as(String.class, workspace.getKey()), new AccessRecord(text(record, "unrecorded", ""), grants));
+        }
+        return records;
     }
 
     private static Map<String, String> mapping(@Nullable Object value) throws IOException {

@@ -98,7 +98,7 @@ public final class Leftovers {
         boolean onlyAnId = holding.applied().node().isEmpty();
         if (cover == Claims.Cover.CLEARED || onlyAnId && claims.declares(holding.resource())) {
             cleared.add(holding.key());
-        } else if (!onlyAnId && !holding.applied().node().equals(run.host().name())) {
+        } else if (!onlyAnId && new Doubts(run, modules).isOfAnotherNode(holding, thing)) {
             // It is not even read, because it may hold a secret of that node.
             String why = Messages.text("Leftovers.otherNode", holding.applied().node());
             Inquiry nothing = new Inquiry(Removal.kept(why), false, List.of());
@@ -360,7 +360,16 @@ public final class Leftovers {
     }
 
     public EndedAccess endedAccess() {
-        return new EndedAccess(ledger, claims, run);
+        return new EndedAccess(ledger, desired, claims, run);
+    }
+
+    /** The keys of the leftovers that give access, and that this run does not remove. */
+    Set<String> stillOpen() {
+        return judged.stream()
+                .filter(one -> one.givesAccess() && !one.ends())
+                .map(one -> one.holding().key())
+                .filter(key -> !removals.containsKey(key))
+                .collect(Collectors.toSet());
     }
 
     /** @param now the run as it is after the changes so far */

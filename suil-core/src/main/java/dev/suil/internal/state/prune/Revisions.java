@@ -46,7 +46,31 @@ public interface Revisions {
         return latest;
     }
 
+    default boolean hasCommit() {
+        return false;
+    }
+
+    /** Adds this checkout to the marks of an event, unless it descends from one. A mark is a revision with its place in history. */
+    default List<String> marking(List<String> marks) {
+        return marks;
+    }
+
+    /** The first marks of something that the revision {@code latest} did not declare. */
+    default List<String> beginning(String latest) {
+        return List.of();
+    }
+
+    /** Whether this checkout has one of the marks: its commit, or its content in a commit that is later than {@code earlier}. */
+    default boolean includes(List<String> marks, List<String> earlier) {
+        return true;
+    }
+
+    /** False only if this checkout has its whole history, and none of the marks' commits or contents is in it. */
+    default boolean mayInclude(List<String> marks) {
+        return true;
+    }
+
     static String commit(String revision) {
-        return revision.replaceFirst(":.*", "");
+        return revision.split(":", 2)[0];
     }
 }

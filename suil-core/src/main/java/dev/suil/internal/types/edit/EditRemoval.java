@@ -16,6 +16,7 @@ import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.Removal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -36,9 +37,17 @@ public interface EditRemoval extends Removable {
                     Objects.requireNonNullElse(line.match(), ""),
                     line.search().first() ? "first" : "last");
         }
-        return edit instanceof BlockEdit block
-                ? Removal.of("block", path, block.marker())
-                : Removal.of("replace", path);
+        return edit instanceof BlockEdit block ? ofBlock(path, block) : Removal.of("replace", path);
+    }
+
+    /** In a file of keys or sudo rules, the marks of the lines follow the marker. */
+    private static Removal ofBlock(String path, BlockEdit block) {
+        List<String> arguments = new ArrayList<>(List.of(path, block.marker()));
+        Bytes content = block.content();
+        if (content != null && AccessFiles.grants(path)) {
+            arguments.addAll(AccessFiles.marks(path, content));
+        }
+        return new Removal("block", arguments, false, false);
     }
 
     /** Reads the kind and the arguments of {@link #stated}. */

@@ -2,6 +2,7 @@ package dev.suil.internal.types.file;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Bytes;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -70,6 +71,14 @@ public final class AccessFiles {
     /** The lines of a file. A line that ends in a backslash includes the next. */
     static List<String> rules(String content) {
         return List.of(content.split("(?<=(?<!\\\\)\n)"));
+    }
+
+    /** The marks of the lines that give access. */
+    public static List<String> marks(String path, Bytes content) {
+        return rules(new String(content.toArray(), StandardCharsets.UTF_8)).stream()
+                .filter(line -> isGrant(path, line))
+                .map(AccessFiles::mark)
+                .toList();
     }
 
     /** Identifies a line without storing it. */

@@ -73,9 +73,7 @@ public record FileRemoval(String path, Part part, String written, List<String> m
         if (content != null
                 && (path.contains("sudoers") || path.contains("authorized_") || path.contains("doas"))
                 && AccessFiles.grants(path)) {
-            AccessFiles.rules(text(content)).stream()
-                    .filter(line -> AccessFiles.isGrant(path, line))
-                    .forEach(line -> arguments.add(AccessFiles.mark(line)));
+            arguments.addAll(AccessFiles.marks(path, content));
         }
         return new Removal("file", arguments, false, false);
     }

@@ -82,6 +82,7 @@ public final class Revision {
                 // whoever needs the file reports it
             }
         }
+        later.noteShapes(FOLDERS, MANY);
     }
 
     private List<String> few(String folder) {
@@ -181,7 +182,7 @@ public final class Revision {
         earlier = baseline;
         baseline = later.baseline;
         if (!root.getFileSystem().isReadOnly()) {
-            files.refuseAfter(baseline);
+            files.refuseAfter(baseline).noteShapes(FOLDERS, MANY);
         }
         return true;
     }

@@ -63,6 +63,11 @@ final class LeftoversTest {
         }
 
         @Override
+        public boolean hasNode(String name) {
+            return true;
+        }
+
+        @Override
         public boolean prunes() {
             return true;
         }

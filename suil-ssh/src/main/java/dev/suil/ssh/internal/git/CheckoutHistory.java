@@ -4,6 +4,7 @@ import dev.suil.internal.workspace.revision.Revision;
 import dev.suil.resource.Bytes;
 import dev.suil.ssh.internal.git.GitProgram.GitException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -36,26 +37,55 @@ final class CheckoutHistory {
         this.git = new GitProgram(environment);
     }
 
+    /** @param content the digest of the workspace, as a commit of it has it or would have it; empty if that is unknown */
+    record State(WorkspaceCommit commit, String content) {}
+
     /** The commit of what {@code revision} has read, also if the checkout has moved on; empty if there is none yet. */
-    Optional<WorkspaceCommit> of(Revision revision) throws GitException {
-        Optional<WorkspaceCommit> now = head();
-        boolean sameCommit = revision.commit().isEmpty() || revision.commit().equals(now.map(WorkspaceCommit::id));
-        if (now.isEmpty() || sameCommit && revision.isCurrent()) {
-            return now;
+    Optional<State> of(Revision revision) throws GitException {
+        String now = git.run(workspace, "rev-list", "--max-count=1", "--ignore-missing", "HEAD", "--")
+                .strip();
+        String opened = revision.commit().orElse(now);
+        if (now.isEmpty()) {
+            return Optional.empty();
+        } else if (opened.equals(now) && revision.isCurrent()) {
+            LocalEdits edits = new LocalEdits(revision, git);
+            Map<String, CommitTree.Item> edited = edits.find(
+                    onInput("diff-index", "--relative", "--ignore-submodules=none", "-z", now),
+                    onInput("ls-files", "-v", "--cached", "--others", "-z"),
+                    now);
+            if (edited.isEmpty()) {
+                return clean(now);
+            }
+            CommitTree tree = tree(now);
+            return edited.entrySet().stream()
+                            .allMatch(
+                                    edit -> !edits.isInput(edit.getKey()) || tree.holds(edit.getKey(), edit.getValue()))
+                    ? clean(now)
+                    : Optional.of(new State(
+                            new WorkspaceCommit(now, true), digest(String.join(" ", tree.idsWith(edited, INPUT)))));
         }
         // A workspace that is opened at the end of a checkout has the new files, and Git still has the old commit.
-        String opened = revision.commit().orElse(now.get().id());
-        for (String commit : new LinkedHashSet<>(List.of(opened, now.get().id()))) {
-            if (new CommitTree(onInput("ls-tree", "-r", "-t", "-z", commit)).has(revision)) {
-                return Optional.of(new WorkspaceCommit(commit, false));
+        for (String commit : new LinkedHashSet<>(List.of(opened, now))) {
+            if (tree(commit).has(revision)) {
+                return clean(commit);
             }
         }
-        return Optional.of(new WorkspaceCommit(opened, true));
+        return Optional.of(new State(new WorkspaceCommit(opened, true), ""));
     }
 
-    private Optional<WorkspaceCommit> head() throws GitException {
-        return WorkspaceCommit.parse(
-                onInput("--no-optional-locks", "status", "--porcelain=v2", "--branch", "--no-ahead-behind"));
+    private Optional<State> clean(String commit) throws GitException {
+        return Optional.of(new State(
+                new WorkspaceCommit(commit, false), contents(List.of(commit)).get(0)));
+    }
+
+    private CommitTree tree(String commit) throws GitException {
+        return new CommitTree(onInput("ls-tree", "-r", "-t", "-z", commit));
+    }
+
+    boolean isShallow() throws GitException {
+        return git.run(workspace, "rev-parse", "--is-shallow-repository")
+                .strip()
+                .equals("true");
     }
 
     /** The commit and its ancestors. A shallow clone also knows the parents of its oldest commits. */
@@ -76,19 +106,15 @@ final class CheckoutHistory {
         return commits;
     }
 
-    /** The digest of the workspace as {@code commit} has it. */
-    String content(String commit) throws GitException {
-        return contents(List.of(commit)).iterator().next();
+    /** The digest of the workspace after each change up to {@code commit}, without the history of the commits {@code after}. */
+    List<String> earlierContents(String commit, List<String> after) throws GitException {
+        List<String> words = new ArrayList<>(
+                List.of("rev-list", "--full-history", "--ignore-missing", "--max-count=" + COMPARED, commit));
+        after.stream().filter(other -> other.matches("[0-9a-f]{40,64}")).forEach(other -> words.add("^" + other));
+        return contents(onInput(words.toArray(String[]::new)).lines().toList());
     }
 
-    /** The {@link #content} of the commit, and those that its ancestors had. */
-    Set<String> earlierContents(String commit) throws GitException {
-        return contents(onInput("rev-list", "--full-history", "--max-count=" + COMPARED, commit)
-                .lines()
-                .toList());
-    }
-
-    private Set<String> contents(List<String> commits) throws GitException {
+    private List<String> contents(List<String> commits) throws GitException {
         String asked = commits.stream()
                 .flatMap(commit -> INPUT.stream().map(path -> commit + ":./" + path + "\n"))
                 .collect(Collectors.joining());
@@ -96,7 +122,7 @@ final class CheckoutHistory {
                 .lines()
                 .map(line -> line.endsWith(" missing") ? "" : line)
                 .toList();
-        Set<String> digests = new HashSet<>();
+        List<String> digests = new ArrayList<>();
         for (int at = 0; at + INPUT.size() <= ids.size(); at += INPUT.size()) {
             digests.add(digest(String.join(" ", ids.subList(at, at + INPUT.size()))));
         }

@@ -5,6 +5,7 @@ import dev.suil.internal.workspace.revision.FileEntry;
 import dev.suil.internal.workspace.revision.FileTree;
 import dev.suil.internal.workspace.revision.Revision;
 import dev.suil.resource.Bytes;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -16,18 +17,25 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** The files of a workspace in one commit. */
 final class CommitTree {
 
-    private static final String EXECUTABLE = "100755";
-    private static final String LINK = "120000";
+    static final String FILE = "100644";
+    static final String EXECUTABLE = "100755";
+    private static final String FOLDER = "040000";
+    static final String LINK = "120000";
     private static final int SHA1_DIGITS = 40;
 
-    private record Item(String mode, String id) {}
+    record Item(String mode, String id) {
+        static final Item NONE = new Item("", "");
+    }
 
     private final Map<String, Item> items = new HashMap<>();
     private final Map<String, Set<String>> folders = new HashMap<>();
@@ -80,14 +88,54 @@ final class CommitTree {
                                         revision.folder().resolve(folder).resolve(name)));
     }
 
+    boolean holds(String path, Item item) {
+        return items.getOrDefault(path, Item.NONE).equals(item);
+    }
+
+    /** The ids that {@code paths} would have in a commit with these edits; an empty string for one that would be missing. */
+    List<String> idsWith(Map<String, Item> edits, List<String> paths) {
+        NavigableMap<String, Item> files = new TreeMap<>(items);
+        files.putAll(edits);
+        files.values().removeIf(item -> item.equals(Item.NONE) || item.mode().equals(FOLDER));
+        return paths.stream().map(path -> item(path, files).id()).toList();
+    }
+
+    /** Git sorts a folder as if its name ended in a slash, which is the order of the whole paths. */
+    private static Item item(String path, NavigableMap<String, Item> files) {
+        Map<String, Item> entries = new LinkedHashMap<>();
+        for (String below : files.subMap(path + "/", path + (char) ('/' + 1)).keySet()) {
+            entries.computeIfAbsent(
+                    below.substring(path.length() + 1).split("/", 2)[0], name -> item(path + "/" + name, files));
+        }
+        if (entries.isEmpty()) {
+            return files.getOrDefault(path, Item.NONE);
+        }
+        ByteArrayOutputStream tree = new ByteArrayOutputStream();
+        entries.forEach((name, entry) -> {
+            tree.writeBytes((entry.mode() + " " + name + "\0").getBytes(StandardCharsets.UTF_8));
+            tree.writeBytes(HexFormat.of().parseHex(entry.id()));
+        });
+        return new Item(
+                FOLDER.substring(1),
+                id(
+                        "tree",
+                        Bytes.of(tree.toByteArray()),
+                        entries.values().iterator().next().id()));
+    }
+
     private static boolean is(Item item, Bytes content) {
+        return id("blob", content, item.id()).equals(item.id());
+    }
+
+    /** The id of an object in the repository that has the id {@code sample}; empty if it cannot be read. */
+    static String id(String type, Bytes content, String sample) {
         try (InputStream in = content.open()) {
-            MessageDigest digest = MessageDigest.getInstance(item.id().length() == SHA1_DIGITS ? "SHA-1" : "SHA-256");
-            digest.update(("blob " + content.length() + "\0").getBytes(StandardCharsets.US_ASCII));
+            MessageDigest digest = MessageDigest.getInstance(sample.length() == SHA1_DIGITS ? "SHA-1" : "SHA-256");
+            digest.update((type + " " + content.length() + "\0").getBytes(StandardCharsets.US_ASCII));
             in.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
-            return HexFormat.of().formatHex(digest.digest()).equals(item.id());
+            return HexFormat.of().formatHex(digest.digest());
         } catch (IOException | NoSuchAlgorithmException e) {
-            return false;
+            return "";
         }
     }
 }

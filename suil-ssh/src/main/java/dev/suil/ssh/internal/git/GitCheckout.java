@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The checkout from which a run starts. All nodes of the run share it, so Git is asked each question once. A revision is
- * {@code COMMIT:CONTENT}, or {@code COMMIT::CHECKOUT} if there were uncommitted changes. Release 0.2.0 stored a commit alone.
+ * {@code COMMIT:CONTENT}, or {@code COMMIT:CONTENT::CHECKOUT} if there were uncommitted changes. Releases stored those
+ * without the content, and 0.2.0 a commit alone. A mark is {@code REVISION#N}: the history had that content for the Nth time.
+ * That tells a revert from the state that it restores.
  */
 public final class GitCheckout implements Revisions {
 
@@ -29,6 +32,9 @@ public final class GitCheckout implements Revisions {
 
     /** In the revision that was applied last, this precedes one that it replaced without having it. */
     private static final String INSTEAD = "~";
+
+    /** Ends the mark of something that only the uncommitted changes have, not the commit below them. */
+    private static final String BY_EDIT = "#edit";
 
     private final Revision revision;
     private final Path workspace;
@@ -40,7 +46,8 @@ public final class GitCheckout implements Revisions {
     private final Map<String, Boolean> older = new HashMap<>();
     private @Nullable Head head;
     private @Nullable Set<String> ancestors;
-    private @Nullable Set<String> contents;
+    private @Nullable Boolean shallow;
+    private final Map<List<String>, List<String>> contents = new HashMap<>();
 
     /**
      * @param commit null if the workspace has none, or Git has failed
@@ -78,13 +85,13 @@ public final class GitCheckout implements Revisions {
 
     private Head read() {
         try {
-            WorkspaceCommit commit = isInRepository() ? history.of(revision).orElse(null) : null;
-            return commit == null
-                    ? new Head(null, "", null)
-                    : new Head(
-                            commit,
-                            commit.id() + ":" + (commit.dirty() ? ":" + place : history.content(commit.id())),
-                            null);
+            CheckoutHistory.State state =
+                    isInRepository() ? history.of(revision).orElse(null) : null;
+            if (state == null) {
+                return new Head(null, "", null);
+            }
+            WorkspaceCommit commit = state.commit();
+            return new Head(commit, commit.id() + ":" + state.content() + (commit.dirty() ? "::" + place : ""), null);
         } catch (GitException e) {
             return new Head(null, "", e.getMessage());
         }
@@ -128,6 +135,10 @@ public final class GitCheckout implements Revisions {
         if (own.isEmpty()) {
             return head().error() == null ? List.of() : revisions;
         }
+        return with(own, revisions);
+    }
+
+    private static List<String> with(String own, List<String> revisions) {
         List<String> committed =
                 revisions.stream().filter(one -> !isUncommitted(one)).toList();
         // A commit says more than uncommitted changes do, which any branch of their checkout can claim.
@@ -190,6 +201,98 @@ public final class GitCheckout implements Revisions {
                 .orElse(own);
     }
 
+    @Override
+    public boolean hasCommit() {
+        return commit().isPresent();
+    }
+
+    @Override
+    public synchronized List<String> marking(List<String> marks) {
+        String own = head().revision();
+        try {
+            for (String mark : marks) {
+                if (!isUncommitted(mark) && descendsFrom(mark)) {
+                    return marks;
+                }
+            }
+            return with(own + "#" + (times(own) + (isUncommitted(own) ? 1 : 0)), marks);
+        } catch (GitException e) {
+            return with(own, marks);
+        }
+    }
+
+    @Override
+    public synchronized List<String> beginning(String latest) {
+        String mark = marking(List.of()).get(0);
+        try {
+            boolean byEdit =
+                    isUncommitted(mark) && contentsAfter(List.of()).indexOf(content(latest.split(INSTEAD, -1)[0])) == 0;
+            return List.of(byEdit ? mark + BY_EDIT : mark);
+        } catch (GitException e) {
+            return List.of(mark);
+        }
+    }
+
+    @Override
+    public synchronized boolean includes(List<String> marks, List<String> earlier) {
+        try {
+            for (String mark : marks) {
+                String[] parts = mark.split("#", 3);
+                int needed = parts.length > 1 && parts[1].matches("[0-9]{1,9}") ? Integer.parseInt(parts[1]) : 1;
+                if (hasCommit()
+                        && (isOwn(parts[0])
+                                || times(parts[0]) >= needed
+                                        && contentsAfter(earlier).contains(content(parts[0])))) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (GitException e) {
+            return false;
+        }
+    }
+
+    @Override
+    public synchronized boolean mayInclude(List<String> marks) {
+        try {
+            for (String mark : marks) {
+                if (descendsFrom(mark)
+                        && !(mark.endsWith(BY_EDIT) && head().revision().startsWith(Revisions.commit(mark)))) {
+                    return true;
+                }
+            }
+            if (shallow == null) {
+                shallow = history.isShallow();
+            }
+            return shallow || marks.isEmpty() || includes(marks, List.of());
+        } catch (GitException e) {
+            return true;
+        }
+    }
+
+    /** How often the history of this checkout had the content of the revision. */
+    private int times(String revision) throws GitException {
+        return Collections.frequency(contentsAfter(List.of()), content(revision));
+    }
+
+    private List<String> contentsAfter(List<String> revisions) throws GitException {
+        List<String> known = contents.get(revisions);
+        if (known == null) {
+            known = history.earlierContents(
+                    Revisions.commit(head().revision()),
+                    revisions.stream().map(Revisions::commit).toList());
+            contents.put(revisions, known);
+        }
+        return known;
+    }
+
+    /** Whether the revision is a commit in the history of this checkout, or its own uncommitted work. */
+    private boolean isOwn(String revision) throws GitException {
+        return isUncommitted(revision)
+                ? revision.endsWith("::" + place) && !isOlderThan(revision)
+                : descendsFrom(revision);
+    }
+
     private boolean has(String revision) throws GitException {
         WorkspaceCommit own = head().commit();
         String error = head().error();
@@ -197,15 +300,12 @@ public final class GitCheckout implements Revisions {
             throw new GitException(error);
         } else if (own == null) {
             return false;
-        } else if (isUncommitted(revision)) {
-            return revision.endsWith("::" + place) && !isOlderThan(revision);
-        } else if (descendsFrom(revision)) {
+        } else if (isOwn(revision)) {
             return true;
         }
-        if (contents == null) {
-            contents = history.earlierContents(own.id());
-        }
-        return contents.contains(content(revision));
+        return isUncommitted(revision)
+                ? descendsFrom(revision) && contentsAfter(List.of(revision)).contains(content(revision))
+                : times(revision) > 0;
     }
 
     private boolean descendsFrom(String revision) throws GitException {
@@ -219,7 +319,7 @@ public final class GitCheckout implements Revisions {
     }
 
     private static String content(String revision) {
-        return revision.substring(revision.indexOf(':') + 1);
+        return revision.substring(revision.indexOf(':') + 1).split(":", 2)[0];
     }
 
     /** Whether Git knows that the revision is newer. */

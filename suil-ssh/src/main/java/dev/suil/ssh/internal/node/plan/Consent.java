@@ -1,12 +1,15 @@
 package dev.suil.ssh.internal.node.plan;
 
 import dev.suil.internal.plan.node.NodePlanner;
+import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.plan.NodePlan;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunSettings;
+import dev.suil.ssh.SavedPlan;
+import dev.suil.ssh.internal.git.WorkspaceCommit;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.node.inspect.Inspection;
@@ -19,13 +22,33 @@ import java.util.stream.Stream;
 public record Consent(NodeSession session, Inspection found, NodePlanner.Result planned) {
 
     /** What the checkout lacks of the applies to the host; empty if it lacks nothing. */
-    Optional<String> behind() {
+    private Optional<String> behind() {
         String latest = found.probe().ledger().latest().get(DeploymentReader.workspace(found.node()));
         return Optional.ofNullable(latest)
                 .flatMap(last -> found.scope()
                         .checkout()
                         .behind(last, found.probe().ledger().knownRevisions()))
                 .or(planned.leftovers()::newerWork);
+    }
+
+    /** The risks of applying this checkout. A saved plan is refused unless it showed them. */
+    List<String> risks() {
+        SavedPlan saved = session.context().settings().plan();
+        boolean released = saved != null && !StoredFormat.VERSION.equals(saved.suil());
+        return Stream.concat(behind().stream(), released ? Stream.empty() : returning().stream())
+                .toList();
+    }
+
+    private List<String> returning() {
+        return planned
+                .leftovers()
+                .endedAccess()
+                .returning(planned.plan().resources(), planned.facts())
+                .entrySet()
+                .stream()
+                .map(end -> Messages.text(
+                        "Consent.returns", WorkspaceCommit.ofStored(end.getKey()), String.join(", ", end.getValue())))
+                .toList();
     }
 
     /** @throws NodeFailure if an apply lacks what its plan asks for. A dry run only says what that is */
@@ -35,8 +58,11 @@ public record Consent(NodeSession session, Inspection found, NodePlanner.Result 
             return;
         }
         List<String> reopened =
-                behind().isPresent() ? planned.leftovers().endedAccess().reopened(planned.facts()) : List.of();
-        if (!reopened.isEmpty()) {
+                behind().isPresent() ? planned.leftovers().endedAccess().unrecorded(planned.facts()) : List.of();
+        List<String> returning = returning();
+        if (!returning.isEmpty()) {
+            refuse(String.join("\n", returning), Messages.text("Consent.reopensHint", session.name()));
+        } else if (!reopened.isEmpty()) {
             refuse(
                     Messages.text("Consent.reopens", String.join(", ", reopened)),
                     Messages.text("Consent.reopensHint", session.name()));

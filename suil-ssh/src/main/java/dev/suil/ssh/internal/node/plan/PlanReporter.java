@@ -32,7 +32,6 @@ import dev.suil.ssh.internal.node.inspect.Inspection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -61,15 +60,11 @@ public final class PlanReporter {
     }
 
     /**
-     * @param behind what the checkout lacks of the host's last apply
+     * @param behind what the checkout lacks of the host's applies
      * @param changes whether the run has anything to send, so that the commands of the phase run
      */
     Reported report(
-            Inspection found,
-            NodePlanner.Result result,
-            Optional<String> behind,
-            boolean changes,
-            boolean afterPending) {
+            Inspection found, NodePlanner.Result result, List<String> behind, boolean changes, boolean afterPending) {
         Node node = found.node();
         NodePlan plan = result.plan();
         if (!context.appliesOlderPlan()) {
@@ -80,7 +75,7 @@ public final class PlanReporter {
         Map<String, List<ModulePlan>> plans =
                 plan.modules().stream().collect(Collectors.groupingBy(ModulePlan::module));
         List<String> risks = new ArrayList<>();
-        behind.ifPresent(risk -> {
+        behind.forEach(risk -> {
             risks.add(CHECKOUT + ": " + risk);
             context.listener().on(new RunEvent.RiskPlanned(node.name(), CHECKOUT, risk));
         });

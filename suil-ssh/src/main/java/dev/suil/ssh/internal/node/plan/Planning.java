@@ -53,7 +53,7 @@ public final class Planning {
         PlanReview review = new PlanReview(session, found.node());
         PlanReporter.Reported reported = new PlanReporter(
                         review.context(), session.safe(), found.probe().memory())
-                .report(found, planned, consent.behind(), !work.isEmpty(), afterPending);
+                .report(found, planned, consent.risks(), !work.isEmpty(), afterPending);
         Assertions assertions = new Assertions(session, found, planned);
         Assertions.Judgement judged;
         try {

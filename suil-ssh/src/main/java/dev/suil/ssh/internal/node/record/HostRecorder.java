@@ -131,7 +131,7 @@ public final class HostRecorder {
         }
     }
 
-    /** Call this before the first change, so that even a killed apply is recorded. The ledger gets no intentions. */
+    /** Call this before the first change, so that even a killed apply is recorded. The things in the ledger get no intentions. */
     public void started(ApplyChannel channel) throws TransportException, ApplyRefusedException {
         List<String> planned = plan.planned().due().modules().stream()
                 .flatMap(module -> module.resources().stream().map(resource -> module.module() + ": " + resource.id()))
@@ -150,8 +150,12 @@ public final class HostRecorder {
                         lookups,
                         memory.after(),
                         plan.asserts(),
-                        Optional.of(ledger)),
+                        Optional.of(withEndedAccess())),
                 channel);
+    }
+
+    private Ledger withEndedAccess() {
+        return plan.bookkeeper(plan.found().declared()).started(plan.planned().leftovers());
     }
 
     /**
@@ -171,7 +175,7 @@ public final class HostRecorder {
                 write(
                         memory.withAsserts(applied.asserts())
                                 .withLedger(plan.bookkeeper(applied.declared())
-                                        .applied(ledger.after(journal.effects(), List.of()))),
+                                        .applied(withEndedAccess().after(journal.effects(), List.of()))),
                         channel);
             }
             log(applied, journal, channel);

@@ -1,0 +1,207 @@
+package dev.suil.cli.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.suil.cli.SuilCommand;
+import dev.suil.cli.git.Repository;
+import dev.suil.cli.laws.JsonRun;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Sample;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Two clones commit, pull, revert, forget to pull and leave stray files. Real {@code ssh} and {@code sudo} judge: ended access
+ * returns only by a commit that knows of its end, or by a reviewed plan. An up-to-date clone is never held back.
+ */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.ACCESS)
+@Needs(
+        hosts = "web-01",
+        programs = {"git", "ssh"})
+final class RealNodesTwoClonesTest {
+    private static final String HOST = "web-01.example.com";
+    private static final String APPLY = "suil apply --all --confirm --prune";
+
+    /** Each person has one piece of access that comes and goes: the data with it, the data without it, and its proof. */
+    private enum Person {
+        ANN("{keys: [KEY]}", "{absent: yes}", "true"),
+        BOB("{keys: [KEY], sudo: yes}", "{keys: [KEY]}", "sudo -n true"),
+        CAT("{keys: [KEY, SPARE]}", "{keys: [SPARE]}", "true"),
+        DAN("{keys: [KEY], groups: [adm]}", "{keys: [KEY]}", "id -Gn | grep -qw adm"),
+        EVE("{keys: [KEY]}", "", "true");
+
+        private final String with;
+        private final String without;
+        private final String proof;
+
+        Person(String with, String without, String proof) {
+            this.with = with;
+            this.without = without;
+            this.proof = proof;
+        }
+
+        String login() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    private final RealNodes.Host host = RealNodes.of(HOST).host(HOST);
+    private final Random random = new Random(Sample.seed());
+    private final Set<Person> declared = new TreeSet<>(List.of(Person.values()));
+
+    @TempDir
+    Path scratch;
+
+    @Test
+    void endedAccessReturnsOnlyKnowingly() throws Exception {
+        List<Repository> clones = clones();
+        List<Person> people = new ArrayList<>(declared);
+        Collections.shuffle(people, random);
+        int reviewed = random.nextInt(people.size());
+        for (int round = 0; round < Sample.size(5, 5, 25); round++) {
+            Person person = people.get(round % people.size());
+            Collections.shuffle(clones, random);
+            clones.forEach(RealNodesTwoClonesTest::pull);
+            declared.remove(person);
+            publish(write(clones.get(0)));
+
+            Repository outdated = disturbed(clones.get(1));
+            JsonRun refused = run(outdated, APPLY);
+            assertThat(admitted()).as("%s", refused).isEqualTo(declared);
+            refused.exits(1);
+            if (round == reviewed) {
+                assertThat(run(outdated, refused.advice("--out")).all("risk_planned"))
+                        .anyMatch(risk -> risk.toString().contains("give back access"));
+                run(outdated, refused.advice("--plan")).exits(0);
+                assertThat(admitted()).contains(person);
+                converges(clones.get(0));
+            }
+
+            Collections.shuffle(clones, random);
+            clones.forEach(RealNodesTwoClonesTest::pull);
+            clones.get(0).git("revert", "--no-commit", "HEAD");
+            declared.add(person);
+            publish(clones.get(0));
+            if (random.nextBoolean()) {
+                // This takes the access away again, but without having seen its return.
+                run(commented(clones.get(1)), APPLY);
+                converges(clones.get(0));
+            }
+        }
+    }
+
+    private List<Repository> clones() throws Exception {
+        ExampleSite site = ExampleSite.copy(Path.of("src/test/resources/nodes/ready/empty"), scratch, host)
+                .web(host)
+                .file("data/common.yaml", "edition: 2\ndeployment: {workspace: team, prune: reviewed}\n")
+                .file("data/roles/web.yaml", "modules: [users]\n");
+        Repository first = write(Repository.in(site.folder()));
+        first.commit();
+        first.git("clone", "-q", "--bare", ".", "../origin.git");
+        List<Repository> clones = new ArrayList<>();
+        for (String name : List.of("a", "b")) {
+            first.git("clone", "-q", "../origin.git", "../" + name);
+            clones.add(new Repository(scratch.resolve(name)));
+        }
+        converges(clones.get(0));
+        return clones;
+    }
+
+    private Repository write(Repository clone) throws IOException {
+        StringBuilder data = new StringBuilder("users:\n  accounts:\n");
+        for (Person person : Person.values()) {
+            String account = declared.contains(person) ? person.with : person.without;
+            data.append(account.isEmpty() ? "" : "    " + person.login() + ": " + account + "\n");
+        }
+        return clone.file(
+                "data/modules/users.yaml",
+                data.toString()
+                        .replace(
+                                "SPARE",
+                                "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIMXrQTb4zjlL4NnbE3hLaXwq1mOvBkDq8Yy8mN6nWQ0B")
+                        .replace(
+                                "KEY",
+                                Files.readString(Path.of(host.identityFile() + ".pub"))
+                                        .strip()));
+    }
+
+    /** Applies the edits before or after their commit. */
+    private void publish(Repository clone) throws Exception {
+        boolean before = random.nextBoolean();
+        if (before) {
+            converges(clone);
+        }
+        clone.git("commit", "-qam", "Change access");
+        clone.git("push", "-q");
+        if (!before) {
+            converges(clone);
+        }
+    }
+
+    /** Drops the clone's own work, and keeps its stray files. */
+    private static void pull(Repository clone) {
+        clone.git("fetch", "-q");
+        clone.git("reset", "-q", "--hard", "origin/main");
+    }
+
+    private Repository disturbed(Repository clone) {
+        switch (random.nextInt(4)) {
+            case 0 -> clone.file("data/.DS_Store", "");
+            case 1 -> commented(clone);
+            case 2 -> commented(clone).git("commit", "-qam", "Comment");
+            default -> clone.git("fetch", "-q");
+        }
+        return clone;
+    }
+
+    private static Repository commented(Repository clone) {
+        return clone.file("data/roles/web.yaml", "# A comment\nmodules: [users]\n");
+    }
+
+    private void converges(Repository clone) throws Exception {
+        JsonRun apply = run(clone, APPLY);
+        apply.exits(0);
+        assertThat(admitted()).as("%s", apply).isEqualTo(declared);
+    }
+
+    private JsonRun run(Repository clone, String line) throws IOException {
+        return JsonRun.of(SuilCommand.in(clone.folder(), scratch), line);
+    }
+
+    private Set<Person> admitted() throws IOException, InterruptedException {
+        Set<Person> admitted = new TreeSet<>();
+        for (Person person : Person.values()) {
+            Process ssh = new ProcessBuilder(
+                            "ssh",
+                            "-nF/dev/null",
+                            "-oBatchMode=yes",
+                            "-oIdentitiesOnly=yes",
+                            "-oKexAlgorithms=curve25519-sha256",
+                            "-oUserKnownHostsFile=" + host.knownHosts(),
+                            "-i" + host.identityFile(),
+                            person.login() + "@" + host.address(),
+                            person.proof)
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            if (ssh.waitFor() == 0) {
+                admitted.add(person);
+            }
+        }
+        return admitted;
+    }
+}

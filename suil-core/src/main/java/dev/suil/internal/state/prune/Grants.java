@@ -1,0 +1,49 @@
+package dev.suil.internal.state.prune;
+
+import dev.suil.internal.types.file.FileRemoval;
+import dev.suil.internal.types.removal.Removable;
+import dev.suil.resource.NodeContext;
+import dev.suil.resource.Removal;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** Splits a thing into the pieces of access that can end on their own. Hosts store these ids, so they must not change. */
+final class Grants {
+
+    private Grants() {}
+
+    /** Just {@code key} for a thing that gives access as a whole; nothing for one that gives none. */
+    static List<String> of(String key, Removal removal, NodeContext host) {
+        Removable thing = Removables.of(removal, host);
+        if (!removal.access() && !thing.givesAccess()) {
+            return List.of();
+        } else if (thing instanceof FileRemoval file
+                && (!file.written().isEmpty() || file.part() == FileRemoval.Part.ATTRIBUTES)) {
+            return lines(file.path(), file.marks());
+        }
+        List<String> words = removal.arguments();
+        return switch (thing.givesAccess() ? removal.kind() : "") {
+            case "line" -> lines(words.get(0), words.subList(1, 2));
+            case "block" ->
+                Stream.concat(Stream.of(key), lines(words.get(0), words.subList(2, words.size())).stream())
+                        .toList();
+            case "postgresql privileges" ->
+                Stream.of("read", words.get(3))
+                        .distinct()
+                        .map(level -> key + ": " + level)
+                        .toList();
+            case "mariadb privileges" ->
+                Stream.of(words.get(2).split(",", -1))
+                        .map(privilege -> key + ": " + privilege.strip().toUpperCase(Locale.ROOT))
+                        .toList();
+            default -> List.of(key);
+        };
+    }
+
+    /** A sudo rule is the same in each of sudo's files. */
+    private static List<String> lines(String path, List<String> marks) {
+        String place = path.startsWith("/etc/sudoers") ? "/etc/sudoers" : path;
+        return marks.stream().map(mark -> "line " + mark + " " + place).toList();
+    }
+}
