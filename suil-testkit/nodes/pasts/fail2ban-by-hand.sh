@@ -5,6 +5,7 @@ cat >/etc/fail2ban/jail.local <<'END'
 [DEFAULT]
 backend = systemd
 banaction = nftables-multiport
+ignoreip = 192.0.2.7
 [pam-generic]
 enabled = true
 END

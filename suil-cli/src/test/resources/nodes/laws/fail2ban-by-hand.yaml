@@ -3,12 +3,14 @@ works:
   inside: for _ in $(seq 100); do ! fail2ban-client status sshd || exit 0; sleep 0.2; done; exit 1
 steps:
   - role: {modules: [fail2ban], fail2ban: {jails: {sshd: {maxretry: 3}}}}
-    plan: ["are removed: pam-generic"]
+    plan: ["[DEFAULT] backend ignoreip, [pam-generic] enabled"]
     exit: 1
     says: [the jail sshd has maxretry 50]
   - before: rm /etc/fail2ban/jail.d/patient.local
     # A client with a network of its own fails to log in, until the host refuses it.
     holds: |
+      fail2ban-client status pam-generic
+      fail2ban-client get sshd ignoreip | grep 192.0.2.7
       fail2ban-client unban --all
       if ip netns add client; then
         ip link del outside || :

@@ -1,13 +1,39 @@
 description: Blocks addresses after several failed logins
 supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04], others: warning}
+facts:
+  # The names of the kept settings. Their values can be secret, and stay on the host.
+  kept:
+    command: |
+      {{ takeover }}
+      { kept; cat $record 2>/dev/null; } | sed -n 's/^\([A-Za-z][^ \t=:]*\).*/\1/p' | sort -u
+    output: lines
+vars:
+  declared: >-
+    {{ ignore ? "DEFAULT/ignoreip" : "" }} {% for name in settings | keys %}DEFAULT/{{ name }} {% endfor %}
+    {% for jail in jails %}{% for name in jail.value | keys | merge(["enabled"]) %}{{ jail.key }}/{{ name }} {% endfor %}{% endfor %}
+  takeover: |
+    declared={{ declared | sh }}
+    {% include "kept.sh" %}
 resources:
   - package: [fail2ban, python3-systemd, nftables]
+  - risk: these settings of jail.local are not in the data, and move to /etc/fail2ban/jail.d/zz-kept.conf
+    command: |
+      {{ takeover }}
+      kept | awk -F '[ \t=:]' '/^\[/ { printf "%s%s", n++ ? "\n" : "", $1 } /^[A-Za-z]/ { printf " %s", $1 }'
   - risk: the settings of these jails in /etc/fail2ban/jail.local are removed
     command: |
-      [ -e /etc/fail2ban/jail.local ] || exit 0
+      {{ takeover }}
+      [ -e $main ] && is_taken_over || exit 0
       awk -F '[][]' -v kept={{ (" DEFAULT INCLUDES " ~ (jails | keys | join(" ")) ~ " ") | sh }} '
         /^\[/ { jail = $2 }
         /^enabled *[=:] *(true|yes|on|1)/ && !index(kept, " " jail " ") { print jail }' /etc/fail2ban/jail.local
+  - name: keep the host's own settings of fail2ban
+    when: facts.kept
+    command: |
+      {{ takeover }}
+      umask 077
+      kept >$record.new && mv $record.new $record
+    creates: /etc/fail2ban/jail.d/zz-kept.conf
   - file: /etc/fail2ban/jail.local
     template: jail.local
     validate: |

@@ -17,6 +17,17 @@ facts:
   private_folders: {command: "readlink -e /root; find /etc -maxdepth 1 -type d -name 'cron.*'", output: lines}
   modprobe: {path: /etc/modprobe.d}
   crontab: {path: /etc/crontab}
+  apport: {path: /usr/lib/systemd/system/apport.service}
+  pwquality:
+    command: |
+      {% include "kept.sh" %}
+      kept /etc/security/pwquality.conf {{ pwquality | keys | merge(drop) | join(" ") | sh }}
+    output: lines
+  faillock:
+    command: |
+      {% include "kept.sh" %}
+      kept /etc/security/faillock.conf {{ faillock | keys | merge(drop) | join(" ") | sh }}
+    output: lines
 vars:
   interfaces: /etc/sysctl.d/99-hardening-interfaces.conf
 resources:
@@ -33,6 +44,12 @@ resources:
         [ ! -e "/sys/module/$name/refcnt" ] || grep -qsw "$name" /proc/filesystems /etc/modprobe.d/hardening.conf ||
           echo "the kernel module $name is loaded, and cannot be loaded after a reboot"
       done
+  - risk: the host has its own rules for passwords
+    command: |
+      {% include "kept.sh" %}
+      dropped={{ drop | lines("{value}=-") | split | join(" ") | sh }}
+      report /etc/security/pwquality.conf "$dropped "{{ pwquality | without(["badwords"]) | lines("{key}={value}") | split | join(" ") | sh }}{{ "badwords" in pwquality ? "' badwords='" : "" }}
+      report /etc/security/faillock.conf "$dropped "{{ faillock | lines("{key}={value}") | split | join(" ") | sh }}
   # Lists hosts whose users can log in without a password.
   - file: /etc/hosts.equiv
     absent: yes
@@ -45,6 +62,10 @@ resources:
     absent: yes
 
   # ---- kernel
+  # Ubuntu's crash reporter switches core dumps on at each boot. Stopping it would write the kernel's settings too.
+  - service: apport
+    when: facts.apport and not core_dumps
+    enabled: no
   - each: sysctl
     when: key in facts.kernel
     sysctl: "{{ key }}"
@@ -126,9 +147,19 @@ resources:
   - package: '{{ os.family == "redhat" ? "libpwquality" : "libpam-pwquality" }}'
   - file: /etc/security/pwquality.conf
     content: |
+      {% if facts.pwquality %}
+      # Kept from the host's own file
+      {{ facts.pwquality | join("\n") }}
+
+      {% endif %}
       {{ pwquality | lines("{key} = {value}") }}
   - file: /etc/security/faillock.conf
     content: |
+      {% if facts.faillock %}
+      # Kept from the host's own file
+      {{ facts.faillock | join("\n") }}
+
+      {% endif %}
       {{ faillock | lines("{key} = {value}") }}
   - when: os.family != "redhat"
     resources:

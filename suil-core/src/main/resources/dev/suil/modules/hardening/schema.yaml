@@ -29,6 +29,11 @@ properties:
     description: Programs that lose the right to run as their owner or group.
     type: array
     items: {type: string, pattern: "^/"}
+  drop:
+    description: >-
+      Names in the host's own `pwquality.conf` and `faillock.conf` that are not [kept](../ready-modules.md#what-a-host-keeps).
+    type: array
+    items: {type: string}
 $defs:
   settings:
     type: object

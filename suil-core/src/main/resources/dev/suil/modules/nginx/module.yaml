@@ -1,6 +1,11 @@
 description: A web server for files, applications and redirects, with TLS
 supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04], others: warning}
+facts:
+  selinux: {path: /sys/fs/selinux/enforce}
 vars:
+  proxies: >-
+    {% for site in sites if not site.value.absent %}{{ site.value.proxy ? "yes" : "" }}
+    {%- for path in site.value.paths %}{{ path.value.proxy ? "yes" : "" }}{% endfor %}{% endfor %}
   encrypted: >-
     {% for site in sites %}{% if site.value.tls and not site.value.absent %}
     {{ [site.key] | merge(site.value.names) | join(" ") }}
@@ -18,7 +23,12 @@ vars:
   cut: >-
     {% import "macros" %}{{ comments(settings) | trim }}
     {%- for site in sites %}{{ comments(site.value.settings) | trim }}{% endfor %}
+  lost_limits: |
+    declared={{ settings.http | keys | merge(drop) | join(" ") | sh }}
+    {% include "lost-limits.sh" %}
 resources:
+  - risk: the apply will stop before it replaces nginx.conf
+    command: "{{ lost_limits }}"
   - risk: requests for unknown host names or for an IP address will get no answer. The default site stops working
     command: '{% include "default-site.sh" %}'
   - risk: nginx.conf is replaced. What it has now is lost, unless it is in the data too
@@ -46,6 +56,12 @@ resources:
     name: refuse ports that are in use
     only_if: test ! -x /usr/sbin/nginx && ss -Hltn {{ port_filter | sh }} | grep -q .
   - package: nginx
+  # The policy of SELinux lets nginx connect to no application.
+  - when: os.family == "redhat" and proxies and facts.selinux
+    resources:
+      - package: policycoreutils-python-utils
+      - selinux_boolean: httpd_can_network_connect
+        enabled: yes
   - directory: /etc/systemd/system/nginx.service.d
   - file: /etc/systemd/system/nginx.service.d/restart.conf
     content: |
@@ -99,6 +115,7 @@ resources:
     group: root
     mode: "0640"
     validate: |
+      ! sh -c {{ lost_limits | sh }} | grep . >&2 || exit 1
       new=%s
       {% include "test-conf.sh" %}
     notify: reload nginx

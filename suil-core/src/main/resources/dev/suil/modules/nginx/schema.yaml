@@ -124,6 +124,11 @@ properties:
       Other directives of nginx.conf, with the blocks `events` and `http` as mappings. A list gives one line for each
       item.
     $ref: "#/$defs/settings"
+  drop:
+    description: >-
+      Access rules of the host's own `nginx.conf` that [may be lost](../ready-modules.md#what-a-host-keeps), such as `deny`.
+    type: array
+    items: {type: string}
 $defs:
   path: {type: string, pattern: ^/}
   port: {type: integer, minimum: 1, maximum: 65535}

@@ -17,7 +17,15 @@ vars:
     {% include "use-cluster.sh" %}
     exec "$@"
   psql: "cd /; runuser -u postgres -- sh -c {{ client | sh }} sh psql -XqAtw"
+  lost_limits: |
+    file={{ cluster }}/pg_hba.conf declared=
+    {% for line in access | merge(drop) if (line | split | last) == "reject" %}
+    declared=$declared{{ (line ~ "\n") | sh }}
+    {% endfor %}
+    {% include "lost-limits.sh" %}
 resources:
+  - risk: the apply will stop before it replaces pg_hba.conf
+    command: "{{ lost_limits }}"
   - risk: the PostgreSQL server has settings of its own
     command: |
       version={{ major }} client={{ client | sh }} port={{ settings.port | default(5432) | sh }}
@@ -68,7 +76,9 @@ resources:
       - file: "{{ cluster }}/conf.d/settings.conf"
         template: settings.conf
         mode: "0644"
-        validate: /usr/lib/postgresql/{{ major }}/bin/postgres -C port -D {{ cluster }} --config-file=%s
+        validate: |
+          ! sh -c {{ lost_limits | sh }} | grep . >&2 || exit 1
+          /usr/lib/postgresql/{{ major }}/bin/postgres -C port -D {{ cluster }} --config-file=%s
       - file: "{{ cluster }}/pg_hba.conf"
         template: pg_hba.conf
         mode: "0640"

@@ -69,6 +69,11 @@ properties:
       version, as before an upgrade of the release, it keeps using that one, and warns until you have moved
       the data with `pg_upgradecluster`.
     type: integer
+  drop:
+    description: >-
+      Lines with `reject` in the host's own `pg_hba.conf` that [may be lost](../ready-modules.md#what-a-host-keeps).
+    type: array
+    items: {type: string}
 $defs:
   address: {type: string, pattern: "^[0-9a-fA-F.:]+(/[0-9]+)?$"}
   strings: {type: array, items: {type: string}}

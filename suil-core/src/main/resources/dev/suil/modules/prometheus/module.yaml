@@ -1,6 +1,12 @@
 description: Metrics from all hosts with node-exporter, kept for a month, and alerts for what goes wrong
 supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04], others: warning}
+vars:
+  lost_limits: |
+    file=/etc/default/prometheus setting=prometheus.options declared={{ options | keys | merge(["web.listen-address"]) | join(" ") | sh }}
+    {% include "lost-limits.sh" %}
 resources:
+  - risk: the apply will stop before it replaces the options of prometheus
+    command: "{{ lost_limits }}"
   - package: prometheus
   - owner: root
     group: prometheus
@@ -8,6 +14,9 @@ resources:
     resources:
       - file: /etc/default/prometheus
         template: defaults
+        validate: |
+          ! sh -c {{ lost_limits | sh }} | grep . >&2 || exit 1
+          test -f %s
         notify: restart prometheus
       - file: /etc/prometheus/alerts.yml
         template: alerts.yml

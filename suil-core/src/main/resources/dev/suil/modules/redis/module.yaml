@@ -4,7 +4,13 @@ vars:
   others: "{{ clients | without(['127.0.0.1', '::1']) }}"
   # Redis 6.0 cannot change bind while it runs, and has another syntax for bind and save.
   old: '{{ os.release == "22.04" }}'
+  lost_limits: |
+    declared={{ settings | keys | merge(drop) | join(" ") | sh }}"{{ password ? " requirepass" : "" }}"
+    {% include "config.sh" %}
+    {% include "lost-limits.sh" %}
 resources:
+  - risk: the apply will stop before it replaces redis.conf
+    command: "{{ lost_limits }}"
   - risk: redis.conf is replaced, and the server will lose these settings
     command: |
       port={{ settings.port | default(6379) | sh }} declared={{ settings | keys | join(" ") | sh }}
@@ -23,6 +29,7 @@ resources:
       - file: /etc/redis/limits.conf
         template: limits.conf
         validate: |
+          ! sh -c {{ lost_limits | sh }} | grep . >&2 || exit 1
           new=%s
           {% include "check.sh" %}
       - file: /etc/redis/redis.conf

@@ -38,6 +38,11 @@ properties:
       check addresses, so you need the module `firewall` to keep others out.
     type: array
     items: {$ref: "#/$defs/address"}
+  drop:
+    description: >-
+      Access rules of the host's own `redis.conf` that [may be lost](../ready-modules.md#what-a-host-keeps), such as `requirepass`.
+    type: array
+    items: {type: string}
 $defs:
   address: {type: string, pattern: "^[0-9a-fA-F.:]+(/[0-9]+)?$"}
   value: {type: [string, number, boolean]}

@@ -4,6 +4,7 @@ facts:
   # The user that suil's next run logs in with; nothing if it runs on this host itself
   login: {command: 'echo "${SUIL_LOGIN:-${SUDO_USER:-${SSH_CONNECTION:+$(id -un)}}}"'}
   selinux: {path: /sys/fs/selinux/enforce}
+  kept: {command: "{{ takeover }}\nfound | lines json", output: json}
 vars:
   unit: '{{ os.family == "redhat" ? "sshd" : "ssh" }}'
   # On the Red Hat family, the system's crypto policy chooses the algorithms, unless the data has others than these.
@@ -14,15 +15,54 @@ vars:
   unused_by_client: >-
     {% if os.family == "redhat" %}
     {% for one in algorithms %}{{ client[one.key] == one.value ? one.key : "" }} {% endfor %}{% endif %}
+  declared: |
+    Port
+    PermitRootLogin
+    X11Forwarding
+    {{ os.family == "redhat" ? "GSSAPIAuthentication" : "" }}
+    {{ users or groups ? "AllowUsers\nAllowGroups" : "" }}
+    {% for setting in settings | without(unused | split) %}
+    {% for value in setting.value is list ? setting.value : [setting.value] %}
+    {{ setting.key }} {{ (setting.key | lower) == "subsystem" ? value : "" }}
+    {% endfor %}
+    {% endfor %}
+    {% for block in match %}{% for name in block.value | keys %}
+    {{ name }}/{{ block.key }}
+    {% endfor %}{% endfor %}
+  takeover: |
+    declared={{ declared | sh }} drop={{ drop | join(" ") | sh }}
+    {% include "kept.sh" %}
+  sshd_config: '{% include "sshd_config" %}'
+  # A risk's command can hold no secret. So it gets only those values of the data that are switches, or have these names.
+  public: >-
+    port permitrootlogin allowusers allowgroups denyusers denygroups authenticationmethods authorizedkeysfile
+    authorizedkeyscommanduser authorizedprincipalscommanduser subsystem maxauthtries maxstartups logingracetime
+    clientaliveinterval kexalgorithms macs loglevel
+  hidden: '{{ declared | lower | replace("/", " ") | split | without(public | split) }}'
+  preview: |
+    {% for line in sshd_config | split("\n") if line | trim %}
+    {% set words = line | lower | split %}
+    {{ (words | first) in hidden and (words | last) not in ["yes", "no"] ? "#hidden " ~ (words | first) : line }}
+    {% endfor %}
+  comparison: |
+    new={{ preview | sh }}
+    {{ takeover }}
+    {% include "compare.sh" %}
 resources:
   - package: [openssh-server, '{{ os.family == "redhat" ? "openssh-clients" : "openssh-client" }}']
   - risk: these logins over SSH end
+    command: "{{ comparison }}\ncompare ended"
+  - risk: sshd_config is replaced, and keeps these lines that are not in the data
+    command: "{{ takeover }}\nis_taken_over || found | lines kept"
+  - risk: the data replaces these settings of sshd
     command: |
-      users={{ users | join(" ") | sh }} groups={{ groups | join(" ") | sh }}
-      root={{ settings.PermitRootLogin | default(facts.login == "root" ? "yes" : "no") | sh }}
-      passwords={{ settings.PasswordAuthentication ? "yes" : "" }}
-      other_keys={{ settings.AuthorizedKeysFile == ".ssh/authorized_keys" ? "" : "yes" }}
-      {% include "lost-logins.sh" %}
+      {{ comparison }}
+      compare changed
+      if is_taken_over; then found | lines replaced; else
+        found | lines replaced | grep -iE " under Match |^(match$(echo "$new" | sed -n '/acceptenv/d; s/^#hidden /|/p' | tr -d '\n'))[ =]"
+      fi
+  - risk: the apply will stop at sshd_config
+    command: "{{ comparison }}\ncompare blocked"
   - risk: suil does not log in on the new port of sshd
     command: |
       [ -z "${SUIL_LOGIN:-}" ] && [ -n "${SUDO_USER:-}${SSH_CONNECTION:-}" ] || exit 0
@@ -40,6 +80,13 @@ resources:
     mode: "0600"
     validate: |
       sshd -t -f %s || exit
+      new=$(cat %s)
+      {{ takeover }}
+      {% include "compare.sh" %}
+      ! compare blocked | grep . >&2 || exit 1
+      {% if not facts.kept %}
+      [ -z "$(found | lines kept)" ] || { echo 'suil could not read the lines to keep: apply again' >&2; exit 1; }
+      {% endif %}
       {% if facts.login and (users or groups) %}
       for name in {{ users | sh }}; do
         [ "$name" != {{ facts.login | sh }} ] || exit 0
@@ -51,6 +98,12 @@ resources:
       exit 1
       {% endif %}
     notify: "reload {{ unit }}"
+  - file: /etc/ssh/sshd_config.kept
+    when: facts.kept.record
+    content: |
+      # The lines that suil found in sshd_config, and keeps there. sshd does not read this file.
+      {{ facts.kept.before | merge(["Include /etc/ssh/sshd_config.d/*.conf"]) | merge(facts.kept.after) | merge(facts.kept.blocks) | join("\n") }}
+    mode: "0600"
   - file: /etc/ssh/ssh_config.d/00-client.conf
     content: |
       Host *
@@ -80,4 +133,10 @@ resources:
   - assert: no drop-in overrides the settings of sshd
     command: '{% include "drop-ins.sh" %}'
     message: remove the line, or move it to sshd.settings or sshd.match
+    optional: yes
+  - assert: sshd has the restrictions of its original sshd_config
+    command: |
+      {{ takeover }}
+      {% include "lost-limits.sh" %}
+    message: add the line to sshd.settings or sshd.match, or its keyword to sshd.drop
     optional: yes

@@ -3,7 +3,7 @@ additionalProperties: false
 properties:
   port: {description: The port of the server., type: integer, minimum: 1, maximum: 65535}
   users:
-    description: "The users who can log in. Default: everyone who has a key, unless you set `groups`."
+    description: "The users who can log in. Default: everyone who has a key, unless you set `groups` or the host had its own list."
     $ref: "#/$defs/strings"
   groups:
     description: "Groups whose members can log in. If you set `users` or `groups`, no other user can."
@@ -11,12 +11,16 @@ properties:
   settings:
     description: >-
       Settings of the server, as in sshd_config(5). A jump host needs `AllowTcpForwarding: yes`. Root can log in only if
-      suil does, unless you set `PermitRootLogin`.
+      suil does, unless you set `PermitRootLogin`. `X11Forwarding` is off unless you set it.
     $ref: "#/$defs/settings"
   match:
     description: "Settings for some users, groups or addresses, such as `Group sftp`."
     type: object
     additionalProperties: {$ref: "#/$defs/settings"}
+  drop:
+    description: >-
+      Keywords of the host's own `sshd_config` that are not [kept](../ready-modules.md#what-a-host-keeps), such as `DenyGroups`.
+    $ref: "#/$defs/strings"
   client: {description: "Settings of the client, as in ssh_config(5).", $ref: "#/$defs/settings"}
 $defs:
   strings: {type: array, items: {type: string}}

@@ -1,5 +1,6 @@
 chrony:
   servers: []
+  drop: []
   settings:
     driftfile: /var/lib/chrony/chrony.drift
     ntsdumpdir: /var/lib/chrony

@@ -1,4 +1,5 @@
 hardening:
+  drop: []
   sysctl:
     # Files in folders that all users can write to
     fs.protected_hardlinks: 1

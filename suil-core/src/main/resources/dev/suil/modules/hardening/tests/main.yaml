@@ -53,3 +53,9 @@ the Red Hat family:
     sysctl:
       kernel/core_pattern: {value: core, writable: yes}
     outputs: {mount: "- - yes\n"}
+
+apport does not start at the next boot:
+  facts: {apport: {type: file}}
+  state:
+    from: applied
+    service.systemd: {apport.service: {enabled: enabled}}

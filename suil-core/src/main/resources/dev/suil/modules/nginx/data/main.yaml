@@ -1,4 +1,5 @@
 nginx:
+  drop: []
   ports: {http: 80, https: 443}
   acme: {directory: letsencrypt}
 

@@ -49,3 +49,9 @@ paths with their own application and passwords:
           /api/: {proxy: 127.0.0.1:9000, settings: {proxy_set_header: X-Api 1}}
           /admin/: {users: {ann: only for this test}, realm: Staff only}
           /admin/health: {public: yes}
+
+the Red Hat family has another user, and SELinux must allow the proxy:
+  os: redhat/9
+  config:
+    sites: {www.example.com: {proxy: "http://127.0.0.1:8080"}}
+  facts: {selinux: {type: file}}

@@ -1,4 +1,5 @@
 postgresql:
+  drop: []
   users: {}
   databases: {}
   settings:

@@ -1,4 +1,5 @@
 redis:
+  drop: []
   persistence: snapshots
   settings:
     port: 6379

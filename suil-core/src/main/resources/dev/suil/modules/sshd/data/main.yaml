@@ -2,6 +2,7 @@ sshd:
   port: 22
   users: []
   groups: []
+  drop: []
   settings:
     # Keys only
     AuthenticationMethods: publickey

@@ -4,6 +4,8 @@ set -- /etc/ssh/sshd_config.d/*.conf
 [ -e "$1" ] || exit 0
 awk '
   FNR == 1 { block = "" }
+  /^(# Kept from|$)/ || FNR == 1 { kept = /^# Kept from/ }
+  kept { next }
   { sub(/^[ \t]+/, ""); line = $0; sub(/[ \t]*=[ \t]*/, " "); key = tolower($1); $1 = "" }
   key ~ /^(#|$)/ { next }
   key == "match" { block = " under " line; next }

@@ -39,6 +39,9 @@ eval "options=\${$variable:-}"
   }
   BEGIN {
     while ((getline line <"/etc/ssh/sshd_config") > 0 && (n = words(line, word)) >= 0 && word[1] != "match") {
+      # Kept lines are not data: the drop-ins count beside them as before.
+      if (line ~ /^(# Kept from|$)/) kept = line != ""
+      if (kept) continue
       if (n > 1 && !(word[1] in declared)) declared[word[1]] = word[2]
       for (i = 2; i <= n; i++) listed[word[1], word[i]]
       if (word[1] == "port") ports[word[2]]

@@ -1,0 +1,54 @@
+# Finds the time sources and access rules of the host's own configuration that the data does not speak of.
+# shellcheck shell=sh
+# shellcheck disable=SC2154 # set earlier: the file $main, the $declared keywords, the default $pool, and $servers if the data has some
+sources='server|pool|peer|refclock' folders='sourcedir|confdir|include'
+limits='(cmd)?deny|bind[a-z]*|(cmd)?port|[a-z]*ratelimit|authselectmode'
+
+# The module's file has no comment of its own unless it keeps lines.
+is_taken_over() {
+  [ -e "$main.kept" ] || grep -qs '^# Kept from' "$main" || {
+    grep -qsE '^(server|pool) .* iburst$' "$main" && case $(awk '{ printf "%s ", $1 }' "$main") in
+      *'driftfile ntsdumpdir makestep rtcsync '*) grep -qs chrony /var/lib/suil/state.json ;;
+      server*ntsdumpdir* | pool*ntsdumpdir*) grep -qsxF "$main" /var/lib/suil/originals.list ;;
+      *) false ;;
+    esac
+  }
+}
+
+# Replaces the lines that name other files by their content.
+inline() {
+  while read -r key rest || [ -n "$key" ]; do
+    case $key in
+      confdir) for folder in $rest; do awk 1 "$folder"/*.conf; done | inline ;;
+      sourcedir) for folder in $rest; do awk 1 "$folder"/*.sources; done ;;
+      include) for file in $rest; do awk 1 "$file"; done | inline ;;
+      *) printf '%s %s\n' "$key" "$rest" ;;
+    esac
+  done 2>/dev/null
+}
+
+# The record counts, so that a later change by hand is undone.
+found() {
+  if [ -e "$main.kept" ]; then cat "$main.kept"
+  elif is_taken_over; then sed -n '/^# Kept from/,/^$/p' "$main"
+  elif [ -e "$main" ]; then
+    awk 1 "$main"
+    ! grep -qE "^[[:space:]]*($folders)" "$main" || inline <"$main" | grep -qiE "^($sources) " || echo "pool $pool iburst"
+  else
+    # chrony replaces systemd-timesyncd.
+    grep -hs NTP /etc/systemd/timesyncd.conf /etc/systemd/timesyncd.conf.d/*.conf |
+      awk 'sub(/^ *NTP *=/, "") { if (!NF) all = ""; for (i = 1; i <= NF; i++) all = all "server " $i " iburst\n" } END { printf "%s", all }'
+  fi
+}
+
+# Filters a configuration. $1 is json or text.
+lines() {
+  if [ -n "$servers" ]; then inline; else cat; fi | awk -v show="$1" -v declared=" $declared " -v servers="$servers" \
+    -v record="$([ ! -e "$main.kept" ] || echo 1)" -v sources="^($sources|$folders)\$" \
+    -v access="^($limits|(cmd)?allow|local|broadcast|keyfile|acquisitionport|ntpsigndsocket|nosystemcert|nts[a-z]*)\$" '
+    { sub(/\r$/, ""); $1 = $1; key = tolower($1) }
+    index(tolower(declared), " " key " ") || (key ~ sources ? servers != "" : key !~ access) { next }
+    show == "text" { print }
+    { gsub(/[\\"]/, "\\\\&"); json = json (json == "" ? "" : ",") "\"" $0 "\""; record = 1; if (key ~ sources) source = 1 }
+    END { if (show == "json") printf "{\"record\":%s,\"source\":%s,\"lines\":[%s]}\n", record ? "true" : "false", source ? "true" : "false", json }'
+}

@@ -1,0 +1,2 @@
+nginx:
+  settings: {user: nginx}
