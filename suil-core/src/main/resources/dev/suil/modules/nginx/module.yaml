@@ -1,8 +1,7 @@
 description: A web server for files, applications and redirects, with TLS
 supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04], others: warning}
-facts:
-  selinux: {path: /sys/fs/selinux/enforce}
 vars:
+  account: '{{ os.family == "redhat" and settings.user == "www-data" ? "nginx" : settings.user }}'
   proxies: >-
     {% for site in sites if not site.value.absent %}{{ site.value.proxy ? "yes" : "" }}
     {%- for path in site.value.paths %}{{ path.value.proxy ? "yes" : "" }}{% endfor %}{% endfor %}
@@ -57,11 +56,9 @@ resources:
     only_if: test ! -x /usr/sbin/nginx && ss -Hltn {{ port_filter | sh }} | grep -q .
   - package: nginx
   # The policy of SELinux lets nginx connect to no application.
-  - when: os.family == "redhat" and proxies and facts.selinux
-    resources:
-      - package: policycoreutils-python-utils
-      - selinux_boolean: httpd_can_network_connect
-        enabled: yes
+  - selinux_boolean: httpd_can_network_connect
+    when: os.family == "redhat" and proxies
+    enabled: yes
   - directory: /etc/systemd/system/nginx.service.d
   - file: /etc/systemd/system/nginx.service.d/restart.conf
     content: |
@@ -74,7 +71,7 @@ resources:
     when: item.owner and not item.absent
     directory: "{{ item.root }}"
     owner: "{{ item.owner }}"
-    group: "{{ settings.user | split | last }}"
+    group: "{{ account | split | last }}"
     mode: "2755"
 
   - file: /etc/nginx/dh4096.pem
@@ -135,7 +132,7 @@ resources:
         file: "/etc/nginx/passwords/{{ outer.key }}{{ key | replace('/', '+') }}"
         template: passwords
         owner: root
-        group: "{{ settings.user | split | last }}"
+        group: "{{ account | split | last }}"
         mode: "0640"
   - service: nginx
     running: yes

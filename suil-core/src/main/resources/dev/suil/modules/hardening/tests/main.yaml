@@ -23,7 +23,7 @@ a virtual machine:
 an applied host stays as it is:
   config: *example
   facts: *machine
-  state:
+  state: &applied
     from: applied
     file:
       /etc/login.defs: {content: "UMASK 027\n"}
@@ -55,7 +55,8 @@ the Red Hat family:
     outputs: {mount: "- - yes\n"}
 
 apport does not start at the next boot:
-  facts: {apport: {type: file}}
+  config: *example
+  facts: {<<: *machine, apport: {type: file}}
   state:
-    from: applied
-    service.systemd: {apport.service: {enabled: enabled}}
+    <<: *applied
+    service.systemd: {apport.service: {file: enabled}}

@@ -50,8 +50,7 @@ paths with their own application and passwords:
           /admin/: {users: {ann: only for this test}, realm: Staff only}
           /admin/health: {public: yes}
 
-the Red Hat family has another user, and SELinux must allow the proxy:
+the Red Hat family has another user:
   os: redhat/9
   config:
     sites: {www.example.com: {proxy: "http://127.0.0.1:8080"}}
-  facts: {selinux: {type: file}}

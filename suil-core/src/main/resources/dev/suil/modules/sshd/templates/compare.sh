@@ -4,7 +4,7 @@
 # shellcheck shell=sh
 # shellcheck disable=SC2154 # set earlier: $main, $new, $declared, $drop
 compare() {
-  ! is_taken_over && sshd -T >/dev/null 2>&1 || return 0
+  ! is_taken_over && [ -e "$main" ] || return 0
   {
     { echo "$main"; ls "$main".d/*.conf; sshd -T -dd 2>&1 | tr -d '\r' | sed -n 's/^debug2: .* including //p'; } 2>/dev/null |
       while read -r file; do grep -iE '^[[:space:]]*Match[[:space:]=]' "$file"; done
@@ -126,7 +126,7 @@ compare() {
     END {
       with_new = "printenv new | sshd -T -f /dev/stdin"
       ask("plain", "sshd -T -f /dev/null"); ask(old = "old", "sshd -T"); ask(new = "new", with_new)
-      if (is[new, "port"] == "") exit
+      if (is[old, "port"] == "" || is[new, "port"] == "") { say("ended", "unknown, because sshd -T fails"); exit }
       settings("")
       for (i = split(is[old, "port"], word, " "); i; i--) if (word[i] != 22 && !has(is[new, "port"], word[i])) say("ended", "port " word[i])
       for (p = 1; p <= place_count; p++) for (u = 1; u <= user_count; u++) {

@@ -1,2 +1,0 @@
-nginx:
-  settings: {user: nginx}
