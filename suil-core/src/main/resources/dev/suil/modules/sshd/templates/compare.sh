@@ -81,7 +81,7 @@ compare() {
         say("ended", user " (" (way[i] != "password" ? "keys in " way[i] : before == " password" ? "has only a password" : "with a password") ")")
       }
       if (is[new, "authorizedkeysfile"] == ".ssh/authorized_keys" && is[old, "authorizedkeysfile"] !~ /(^| )(%h\/)?\.ssh\/authorized_keys( |$)/ &&
-          after ~ /\// && !has(before, home[user] "/.ssh/authorized_keys")) block("AuthorizedKeysFile", "the keys in the home of " user " would log in")
+          after ~ /\// && !has(before, home[user] "/.ssh/authorized_keys")) block("AuthorizedKeysFile", "keys in ~/.ssh/authorized_keys would log in")
     }
     function settings(where,   i, key, was, will) {
       for (i = 1; i <= key_count; i++) {
@@ -92,7 +92,7 @@ compare() {
           block("AuthenticationMethods", "a key alone would log in" where)
         if (key == "subsystem" && was ~ /sftp.* -[RPp]/ && will !~ / -/) block("Subsystem", "SFTP would lose its limits")
         if (!includes && !has(tolower(declared " listenaddress " drop), key) && key !~ /algorithms$/)
-          say("blocked", "sshd would start to read /etc/ssh/sshd_config.d, which changes " key ": remove it there, or set sshd.drop: [" key "] to accept that")
+          say("blocked", "sshd would start to read /etc/ssh/sshd_config.d, which changes " key ": remove it there, or move it to sshd.settings")
         # These values come with the package.
         if (key ~ /^(x11forwarding|gssapiauthentication|acceptenv|usepam|printmotd)$/ || key == "subsystem" && was ~ /^sftp [^ ]*$/) continue
         if (was != is["plain", key] || was != is["old", key] || will == "yes" && key ~ /^(permit|gateway|hostbased)/)
