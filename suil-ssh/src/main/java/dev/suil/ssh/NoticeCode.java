@@ -51,7 +51,9 @@ public enum NoticeCode {
     /** A saved plan leaves out a node, because its dry run failed there. */
     NOT_IN_PLAN(Severity.WARNING),
     /** The records in the workspace cannot be updated. */
-    NOT_RECORDED(Severity.WARNING);
+    NOT_RECORDED(Severity.WARNING),
+    /** The {@code ssh} program logs in, because the built-in client cannot. */
+    OPENSSH_FALLBACK(Severity.INFO);
 
     /** Every format of a plan shows the warnings. */
     public enum Severity {

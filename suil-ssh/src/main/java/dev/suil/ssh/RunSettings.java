@@ -46,6 +46,7 @@ public final class RunSettings {
     private boolean nixTests = true;
     private @Nullable Connector connector;
     private SshCredentials ssh = SshCredentials.ofUser();
+private boolean openSshFallback;
 
     private RunSettings() {}
 
@@ -78,6 +79,7 @@ public final class RunSettings {
         copy.nixTests = nixTests;
         copy.connector = connector;
         copy.ssh = ssh;
+copy.openSshFallback = openSshFallback;
         change.accept(copy);
         return copy;
     }
@@ -205,6 +207,19 @@ public final class RunSettings {
     /** Logs in with these keys, and trusts these hosts. */
     public RunSettings withSsh(SshCredentials credentials) {
         return with(copy -> copy.ssh = Objects.requireNonNull(credentials, "credentials"));
+    }
+
+    /**
+     * Logs in with the {@code ssh} program if a node sets no {@code connector}, and the built-in client lacks an
+     * algorithm or cannot use the key. ssh may then ask for a passphrase on the terminal. This is off by default.
+     */
+    public RunSettings withOpenSshFallback(boolean on) {
+        return with(copy -> copy.openSshFallback = on);
+    }
+
+    /** Whether the {@code ssh} program logs in if the built-in client cannot. */
+    public boolean openSshFallback() {
+        return openSshFallback;
     }
 
     /** The keys and known hosts for SSH. */

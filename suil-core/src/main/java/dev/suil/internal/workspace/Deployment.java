@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public record Deployment(
         String node,
         Connector connector,
+boolean connectorSet,
         String host,
         boolean hostSet,
         @Nullable Integer port,

@@ -137,7 +137,7 @@ final class TestSettings {
     Deployment build() {
         return new Deployment(
                 "node",
-                Deployment.Connector.SSH,
+                Deployment.Connector.SSH, false,
                 host,
                 true,
                 port,

@@ -1,5 +1,9 @@
 package dev.suil.ssh.internal.run;
 
+import dev.suil.ssh.NoticeCode;
+import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.RunListener;
+import dev.suil.ssh.internal.transport.openssh.OpenSshFallback;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.Connection;
@@ -27,18 +31,20 @@ final class Connectors implements Transport {
 
     private final SshCredentials credentials;
     private final Transport ssh;
+private final @Nullable OpenSshFallback fallback;
     private final Transport local = new LocalConnector();
     private @Nullable Transport openSsh;
     private boolean closed;
 
-    private Connectors(@Nullable Connector own, SshCredentials credentials) {
-        this.own = own;
-        this.credentials = credentials;
+    private Connectors(RunSettings settings, RunListener listener) {
+this.own = settings.connector();
+this.credentials = settings.ssh();
+this.fallback = settings.openSshFallback() ? new OpenSshFallback(System.getenv(), true, text -> listener.on(new RunEvent.Notice(null, text, NoticeCode.OPENSSH_FALLBACK))) : null;
         this.ssh = new MinaConnector(credentials);
     }
 
-    static Transport of(RunSettings settings) {
-        return new Connectors(settings.connector(), settings.ssh());
+    static Transport of(RunSettings settings, RunListener listener) {
+        return new Connectors(settings, listener);
     }
 
     @Override
@@ -48,7 +54,7 @@ final class Connectors implements Transport {
             return own.connect(deployment.node(), deployment.host());
         }
         return switch (deployment.connector()) {
-            case SSH, OPENSSH -> ssh(deployment).connect(deployment, reveal);
+            case SSH, OPENSSH -> logIn(deployment, client -> client.connect(deployment, reveal));
             case LOCAL -> local.connect(deployment, reveal);
             case NONE ->
                 throw new TransportException(
@@ -62,13 +68,13 @@ final class Connectors implements Transport {
     @Override
     public Connection connect(Deployment deployment, SameHost same, Function<Deployment.Credential, String> reveal)
             throws TransportException {
-        return usesSsh(deployment) ? ssh(deployment).connect(deployment, same, reveal) : connect(deployment, reveal);
+        return usesSsh(deployment) ? logIn(deployment, client -> client.connect(deployment, same, reveal)) : connect(deployment, reveal);
     }
 
     @Override
     public Connection connectAnew(Deployment deployment, Function<Deployment.Credential, String> reveal)
             throws TransportException {
-        return usesSsh(deployment) ? ssh(deployment).connectAnew(deployment, reveal) : connect(deployment, reveal);
+        return usesSsh(deployment) ? logIn(deployment, client -> client.connectAnew(deployment, reveal)) : connect(deployment, reveal);
     }
 
     @Override
@@ -95,12 +101,19 @@ final class Connectors implements Transport {
         return own == null && deployment.connector().isSsh();
     }
 
+private Connection logIn(Deployment deployment, OpenSshFallback.Call call) throws TransportException {
+return fallback == null || deployment.connectorSet() || !suitsProgram(deployment) ? call.with(ssh(deployment)) : fallback.connect(ssh, deployment, call);
+}
+
     /** The ssh program takes keys only from files and the agent, and would use the user's own without a word. */
-    private Transport ssh(Deployment deployment) throws TransportException {
-        boolean ofUser = credentials.isOfUser()
+    private boolean suitsProgram(Deployment deployment) {
+return credentials.isOfUser()
                 && credentials.keys().isEmpty()
-                && credentials.knownHosts().isEmpty();
-        if (deployment.connector() == Deployment.Connector.OPENSSH && (!ofUser || deployment.secretKey() != null)) {
+                && credentials.knownHosts().isEmpty() && deployment.secretKey() == null;
+}
+
+private Transport ssh(Deployment deployment) throws TransportException {
+        if (deployment.connector() == Deployment.Connector.OPENSSH && !suitsProgram(deployment)) {
             throw new TransportException(
                     TransportException.Kind.KEY,
                     Messages.text("Connectors.keysInMemory", deployment.node()),
@@ -128,7 +141,8 @@ final class Connectors implements Transport {
         if (openSsh != null) {
             openSsh.close();
         }
-        ssh.close();
+if (fallback != null) { fallback.close(); }
+ssh.close();
         local.close();
     }
 }

@@ -93,7 +93,7 @@ public final class RunEngine {
     private RunResult checkedAndRun(List<Preparer> preparers) {
         Identities identities = inputs.identities(settings);
         CheckedData data = new CheckedData(inputs, run, settings, identities, factsOnly);
-        Transport transport = Connectors.of(settings);
+        Transport transport = Connectors.of(settings, listener);
         Directory directory;
         try {
             directory = interruption.compute(() -> data.beforeConnecting(resolved ->

@@ -189,7 +189,7 @@ final class StubInputs implements RunInputs {
     public Deployment deployment(Node node) {
         return new Deployment(
                 node.name(),
-                Deployment.Connector.LOCAL,
+                Deployment.Connector.LOCAL, true,
                 node.name(),
                 false,
                 null,

@@ -1,5 +1,8 @@
 package dev.suil.ssh.internal.transport.mina;
 
+import org.apache.sshd.agent.SshAgentConstants;
+import java.util.Base64;
+import java.util.ArrayList;
 import dev.suil.internal.support.text.Messages;
 import java.io.EOFException;
 import java.io.IOException;
@@ -61,6 +64,19 @@ final class Agent extends AbstractAgentProxy {
             socket.close();
             throw e;
         }
+    }
+
+    /** The agent's public keys in Base64, also those of types that MINA cannot read. */
+    List<String> publicKeys() throws IOException {
+        Buffer answer = request(prepare(createBuffer(SshAgentConstants.SSH2_AGENTC_REQUEST_IDENTITIES)));
+        List<String> keys = new ArrayList<>();
+        if (answer.getUByte() == SshAgentConstants.SSH2_AGENT_IDENTITIES_ANSWER) {
+            for (int left = answer.getInt(); left > 0; left--) {
+                keys.add(Base64.getEncoder().encodeToString(answer.getBytes()));
+                answer.getBytes(); // the comment
+            }
+        }
+        return keys;
     }
 
     @Override

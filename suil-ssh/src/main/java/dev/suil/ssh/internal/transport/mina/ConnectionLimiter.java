@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.transport.mina;
 
+import dev.suil.ssh.internal.transport.ClientLimit;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
 import java.util.concurrent.ThreadLocalRandom;
@@ -45,7 +46,7 @@ public final class ConnectionLimiter {
             try {
                 return queued(attempt);
             } catch (TransportException e) {
-                reached = e.kind() != Kind.UNREACHABLE;
+                reached = e.kind() != Kind.UNREACHABLE || e.getCause() instanceof ClientLimit;
                 failure = e;
             } finally {
                 end(reached);
@@ -69,7 +70,7 @@ public final class ConnectionLimiter {
             try (login) {
                 return attempt.open();
             } catch (TransportException e) {
-                if (left == 0 || e.kind() != Kind.UNREACHABLE || !login.wasDelayed()) {
+                if (left == 0 || e.kind() != Kind.UNREACHABLE || e.getCause() instanceof ClientLimit || !login.wasDelayed()) {
                     throw e;
                 }
             }

@@ -1,5 +1,8 @@
 package dev.suil.ssh.internal.transport.mina;
 
+import java.nio.file.Path;
+import dev.suil.ssh.internal.transport.ClientLimit;
+import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.SshCredentials;
@@ -84,21 +87,20 @@ final class Dialer {
                 configs.read(deployment, new SshAddress(deployment.user(), name, deployment.port())),
                 false,
                 same instanceof SameHost.AsIn in ? target(in.ordinary(), null) : null,
-                same instanceof SameHost.AsOn on && on.accepted() instanceof MinaConnection open
-                        ? open.hostKey()
-                        : null);
+                HostKey.seen(same));
     }
 
     private ClientSession open(Target target, List<SshAddress> jumps, Login login, int depth)
             throws TransportException {
         SshAddress.checkJumps(depth);
         target.requireSupport();
+List<Path> locked = LockedKeys.check(target);
         Proxy proxy = jumps.isEmpty() ? command(target) : jump(target, jumps, login, depth);
         try {
             // a ProxyCommand accepts one connection only, so there is no second attempt
             ClientSession session = proxy instanceof ProxyCommand
-                    ? session(target, proxy, login)
-                    : limiter(target.config()).connect(() -> session(target, proxy, login));
+                    ? session(target, proxy, login, locked)
+                    : limiter(target.config()).connect(() -> session(target, proxy, login, locked));
             if (proxy != null) {
                 session.addCloseFutureListener(closed -> proxy.close());
             }
@@ -140,10 +142,11 @@ final class Dialer {
         return new ProxyJump(label, open(host, before, login, depth + 1));
     }
 
-    private ClientSession session(Target target, @Nullable Proxy proxy, Login login) throws TransportException {
+    private ClientSession session(Target target, @Nullable Proxy proxy, Login login, List<Path> locked) throws TransportException {
         // start the client before reading any key, because MINA supports JDK keys only after startup
         SshClient started = client.get();
         try (OfferedKeys keys = new OfferedKeys(target, login.passphrase(), login.key())) {
+keys.openOneOf(locked);
             LazyPassword password = login.password();
             boolean withPassword = password.isSet() && !target.jump();
             Attempt attempt = new Attempt(target, new HostKeyCheck(target), keys, withPassword);
@@ -165,7 +168,7 @@ final class Dialer {
             try {
                 return connect(started, attempt, proxy.forward(config.host(), config.port()), null);
             } catch (TransportException e) {
-                throw e.kind() == Kind.UNREACHABLE ? proxy.explain(attempt.target, e) : e;
+                throw e.kind() == Kind.UNREACHABLE && !(e.getCause() instanceof ClientLimit) ? proxy.explain(attempt.target, e) : e;
             } catch (IOException e) {
                 throw Failures.connect(attempt.target, config.host(), e);
             }
@@ -181,7 +184,7 @@ final class Dialer {
                         new InetSocketAddress(address, config.port()),
                         binds ? SourceAddress.of(attempt.target, address) : null);
             } catch (TransportException e) {
-                if (e.kind() != Kind.UNREACHABLE) {
+                if (e.kind() != Kind.UNREACHABLE || e.getCause() instanceof ClientLimit) {
                     throw e;
                 }
                 failure = e;

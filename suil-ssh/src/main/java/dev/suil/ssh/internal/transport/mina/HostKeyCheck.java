@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.transport.mina;
 
+import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
@@ -71,7 +72,7 @@ final class HostKeyCheck {
             return Algorithms.hostKeys(List.of(pin.substring(0, pin.indexOf(' '))), false, revocable);
         }
         List<String> types = known.keyTypes();
-        PublicKeyEntry seen = target.seen();
+        HostKey seen = target.seen();
         if (ordinary != null) {
             types = Stream.of(ordinary.known, known, ordinary.known.onAnyPort(), known.onAnyPort())
                     .map(KnownHosts::keyTypes)
@@ -79,7 +80,7 @@ final class HostKeyCheck {
                     .findFirst()
                     .orElse(types);
         } else if (types.isEmpty()) {
-            types = seen == null ? known.onAnyPort().keyTypes() : List.of(seen.getKeyType());
+            types = seen == null ? known.onAnyPort().keyTypes() : List.of(seen.type());
         }
         boolean certified = known.hasAuthority() || (ordinary != null && ordinary.known.hasAuthority());
         return Algorithms.hostKeys(types, pin == null && certified, revocable);
@@ -225,11 +226,11 @@ final class HostKeyCheck {
     }
 
     private void acceptNew(PublicKeyEntry key) throws TransportException {
-        PublicKeyEntry seen = target.seen();
-        if (seen != null && !seen.equals(key)) {
+        HostKey seen = target.seen();
+        if (seen != null && !seen.equals(describe(key))) {
             throw new TransportException(
                     Kind.HOST_KEY_CHANGED,
-                    Messages.text("HostKeyCheck.otherHost", target.label(), describe(key), describe(seen)),
+                    Messages.text("HostKeyCheck.otherHost", target.label(), describe(key), seen),
                     Messages.text("Failures.addressHint"),
                     null);
         }
@@ -285,8 +286,8 @@ final class HostKeyCheck {
         return entry(shown instanceof OpenSshCertificate certificate ? certificate.getCertPubKey() : shown);
     }
 
-    private static String describe(PublicKeyEntry key) {
-        return key.getKeyType() + " " + KnownHosts.fingerprint(key);
+    static HostKey describe(PublicKeyEntry key) {
+        return new HostKey(key.getKeyType(), KnownHosts.fingerprint(key));
     }
 
     private static PublicKeyEntry entry(PublicKey key) {

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.transport.mina;
 
+import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.Exec;
@@ -12,7 +13,7 @@ import org.apache.sshd.common.channel.exception.SshChannelOpenException;
 import org.apache.sshd.common.config.keys.PublicKeyEntry;
 
 /** An authenticated session with a node. */
-final class MinaConnection implements Connection {
+final class MinaConnection implements Connection, HostKey.Shown {
 
     private static final Duration OPEN = Duration.ofSeconds(60);
     /** How long to retry a command that the host refuses. */
@@ -26,9 +27,9 @@ final class MinaConnection implements Connection {
         this.session = session;
     }
 
-    /** The key that the host has shown. */
-    PublicKeyEntry hostKey() {
-        return HostKeyCheck.plain(session.getServerKey());
+    @Override
+public HostKey hostKey() {
+        return HostKeyCheck.describe(HostKeyCheck.plain(session.getServerKey()));
     }
 
     @Override

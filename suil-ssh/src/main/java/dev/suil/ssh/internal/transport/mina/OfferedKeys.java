@@ -51,13 +51,14 @@ final class OfferedKeys implements AutoCloseable {
     private final @Nullable Agent agent;
     /** The agent's keys, by fingerprint. */
     private final Map<String, KeyAgentIdentity> agentKeys = new LinkedHashMap<>();
-    /** The key named by {@code ssh_key}; null if it is not set, or if the agent has the key. */
-    private final @Nullable KeyPair named;
+    /** The keys that were read before connecting. */
+    private final Map<Path, KeyPair> opened = new LinkedHashMap<>();
     /** The keys from memory, by their name in messages. */
     private final Map<String, KeyPair> given = new LinkedHashMap<>();
 
     private final List<String> tried = new CopyOnWriteArrayList<>();
     private final List<String> skipped = new CopyOnWriteArrayList<>();
+private volatile boolean agentRefused;
 
     /**
      * Connects to the agent and reads the key named by {@code ssh_key}.
@@ -80,11 +81,34 @@ final class OfferedKeys implements AutoCloseable {
         this.agent = connectToAgent();
         Path key = target.key();
         try {
-            this.named = key == null || inAgent(key).isPresent() ? null : PrivateKeys.read(key, passphrase);
+            if (key != null && inAgent(key).isEmpty()) {
+openOneOf(List.of(key));
+}
         } catch (TransportException e) {
             close();
             throw e;
         }
+    }
+
+    /** Throws if there are files, and none of them can be read. */
+    void openOneOf(List<Path> files) throws TransportException {
+        TransportException failure = null;
+        for (Path file : files) {
+            try {
+                opened.put(file, PrivateKeys.read(file, passphrase));
+                return;
+            } catch (TransportException e) {
+                failure = e;
+            }
+        }
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    /** Whether the agent did not sign with a key that the host accepts, as after {@code ssh-add -h}. */
+    boolean agentRefused() {
+        return agentRefused;
     }
 
     /** Authenticates with the keys of the session's {@link Attempt}. */
@@ -198,7 +222,7 @@ final class OfferedKeys implements AutoCloseable {
             public PublicKeyIdentity next() {
                 Offer offer = offers.next();
                 tried.add(offer.label());
-                return new Signer(offer.identity(), offer.shown(), allowed);
+                return new Signer(offer.identity(), offer.shown(), allowed, () -> agentRefused = true);
             }
         };
     }
@@ -232,8 +256,8 @@ final class OfferedKeys implements AutoCloseable {
     }
 
     private Optional<KeyPair> read(Path file) {
-        if (named != null && file.equals(target.key())) {
-            return Optional.of(named);
+        if (opened.containsKey(file)) {
+return Optional.of(opened.get(file));
         }
         if (!Files.exists(file)) {
             return Optional.empty();
@@ -248,7 +272,7 @@ final class OfferedKeys implements AutoCloseable {
 
     private static Stream<Offer> certified(Offer plain, Path file) {
         PublicKey key = plain.identity().getKeyIdentity().getPublic();
-        return publicKey(file)
+        return KeyHeader.of(file).flatMap(OfferedKeys::publicKey)
                 .filter(found -> found instanceof OpenSshCertificate certificate
                         && KeyUtils.compareKeys(certificate.getCertPubKey(), key))
                 .map(found ->
@@ -261,7 +285,7 @@ final class OfferedKeys implements AutoCloseable {
      *
      * @param shown the public key, or a certificate for hosts that trust its authority instead of the key
      */
-    private record Signer(PublicKeyIdentity key, PublicKey shown, List<NamedFactory<Signature>> algorithms)
+    private record Signer(PublicKeyIdentity key, PublicKey shown, List<NamedFactory<Signature>> algorithms, Runnable agentRefuses)
             implements PublicKeyIdentity, SignatureFactoriesHolder {
 
         @Override
@@ -279,7 +303,12 @@ final class OfferedKeys implements AutoCloseable {
             // an agent can hold the certificate itself
             boolean whole = key.getKeyIdentity().getPublic() instanceof OpenSshCertificate;
             String own = whole ? algorithm : algorithm.replace(Algorithms.CERTIFIED, "");
-            return Map.entry(algorithm, key.sign(session, own, data).getValue());
+            try {
+return Map.entry(algorithm, key.sign(session, own, data).getValue());
+} catch (IOException e) {
+if (key instanceof KeyAgentIdentity) { agentRefuses.run(); }
+throw e;
+}
         }
     }
 
@@ -294,7 +323,7 @@ final class OfferedKeys implements AutoCloseable {
         if (agentKeys.isEmpty()) {
             return Optional.empty();
         }
-        return Stream.of(file, beside(file, ".pub"))
+        return KeyHeader.withPublicKey(file)
                 .flatMap(candidate -> publicKey(candidate).stream())
                 .flatMap(key -> Stream.ofNullable(agentKeys.get(fingerprint(key))))
                 .findFirst();
@@ -304,13 +333,11 @@ final class OfferedKeys implements AutoCloseable {
         return file.resolveSibling(file.getFileName() + suffix);
     }
 
-    /** The public key or certificate in a file; empty if the file contains anything else. */
-    private static Optional<PublicKey> publicKey(Path file) {
-        try {
-            String line = KeyFiles.read(file).strip();
-            if (line.startsWith("-----") || line.indexOf('\n') >= 0) {
-                return Optional.empty();
-            }
+    /** The public key or certificate; empty if MINA cannot read it. */
+private static Optional<PublicKey> publicKey(KeyHeader header) {
+if (header.publicKey().isEmpty()) { return Optional.empty(); }
+try {
+String line = header.type() + " " + header.publicKey();
             return Optional.ofNullable(PublicKeyEntry.parsePublicKeyEntry(line).resolvePublicKey(null, null, null));
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
             return Optional.empty();
@@ -323,11 +350,11 @@ final class OfferedKeys implements AutoCloseable {
             return null;
         }
         try {
-            Agent opened = new Agent(socket);
-            for (Map.Entry<PublicKey, String> key : opened.getIdentities()) {
-                agentKeys.put(fingerprint(key.getKey()), new KeyAgentIdentity(opened, key.getKey(), key.getValue()));
+            Agent connected = new Agent(socket);
+            for (Map.Entry<PublicKey, String> key : connected.getIdentities()) {
+                agentKeys.put(fingerprint(key.getKey()), new KeyAgentIdentity(connected, key.getKey(), key.getValue()));
             }
-            return opened;
+            return connected;
         } catch (IOException | RuntimeException e) {
             skipped.add(Messages.text("OfferedKeys.agentSilent", socket, e.getMessage()));
             return null;

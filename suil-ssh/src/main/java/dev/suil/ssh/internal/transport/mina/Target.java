@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.transport.mina;
 
+import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.TransportException;
@@ -27,9 +28,9 @@ record Target(
         SshConfig config,
         boolean jump,
         @Nullable Target ordinary,
-        @Nullable PublicKeyEntry seen) {
+        @Nullable HostKey seen) {
 
-    private static final List<String> DEFAULT_KEYS = List.of("id_rsa", "id_ecdsa", "id_ed25519");
+    private static final List<String> DEFAULT_KEYS = List.of("id_rsa", "id_ecdsa", "id_ed25519", "id_ecdsa_sk", "id_ed25519_sk", "id_dsa", "id_xmss");
 
     /** The {@code known_hosts} files. A new key is added to the first one. */
     List<Path> knownHosts() {

@@ -16,14 +16,31 @@ import org.jspecify.annotations.Nullable;
  *
  * @param label the host's name in messages
  * @param config ssh's configuration for this host, with the user and port of the data
+ * @param fallback whether ssh stands in for the built-in client, and must keep its rules
  */
-record Hop(String label, SshAddress address, Deployment deployment, SshConfig config, boolean jump) {
+record Hop(String label, SshAddress address, Deployment deployment, SshConfig config, boolean jump, boolean fallback) {
 
     /** The file named by {@code ssh_key}; null if it is not set. */
     @Nullable
     Path key() {
         String key = deployment.key();
         return key == null ? null : SshConfig.path(key).toAbsolutePath();
+    }
+
+    /** Whether ssh may get in by a way that suil cannot check, such as Kerberos or the keychain of macOS. */
+    boolean mayNeedNoPassphrase() {
+        String shared = jump && !fallback ? config.text("controlpath") : null;
+        return (shared != null && Files.exists(Path.of(shared)))
+                || config.text("pkcs11provider") != null
+                || config.isOn("hostbasedauthentication")
+                || (config.isOn("gssapiauthentication") && hasKerberos())
+                || System.getProperty("os.name").startsWith("Mac");
+    }
+
+    /** Debian turns {@code GSSAPIAuthentication} on for everyone. */
+    private boolean hasKerberos() {
+        return Files.exists(Path.of("/etc/krb5.conf"))
+                || config.tokens().environment().keySet().stream().anyMatch(name -> name.startsWith("KRB5"));
     }
 
     boolean forwardsAgent() {
@@ -39,6 +56,10 @@ record Hop(String label, SshAddress address, Deployment deployment, SshConfig co
                 "PermitLocalCommand=no",
                 "RemoteCommand=none",
                 "FingerprintHash=sha256"));
+        if (fallback && config.isOn("gssapikeyexchange")) {
+            // this exchange checks no host key
+            options.add("GSSAPIKeyExchange=no");
+        }
         if (!deployment.keepalive().isZero()) {
             options.add("ServerAliveInterval=" + seconds(deployment.keepalive()));
             options.add("ServerAliveCountMax=" + MuxConnection.DEAD_AFTER);

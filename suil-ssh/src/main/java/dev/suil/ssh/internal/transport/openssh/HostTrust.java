@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.transport.openssh;
 
+import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Deployment;
@@ -29,14 +30,14 @@ final class HostTrust {
     private final List<KnownHostsFiles.Entry> borrowed;
 
     /** The key that the host has shown to the bootstrap login, if this login knows no key yet; otherwise null. */
-    private final SshLog.@Nullable Key seen;
+    private final @Nullable HostKey seen;
 
     /**
      * @param ordinary the node with its ordinary settings, if these are its bootstrap settings; otherwise null
      * @param seen the key that the host has shown on another connection; null for none
      * @param folder for the files that ssh reads
      */
-    HostTrust(Hop hop, @Nullable Hop ordinary, SshLog.@Nullable Key seen, Path folder) throws IOException {
+    HostTrust(Hop hop, @Nullable Hop ordinary, @Nullable HostKey seen, Path folder) throws IOException {
         this.hop = hop;
         this.folder = folder;
         String own = hop.jump() ? null : hop.deployment().hostKey();
@@ -62,7 +63,9 @@ final class HostTrust {
         }
         Deployment deployment = hop.deployment();
         List<String> options = new ArrayList<>();
-        if (deployment.acceptUnknownHosts()) {
+        if (hop.fallback()) {
+            options.addAll(builtInRules());
+        } else if (deployment.acceptUnknownHosts()) {
             options.add("StrictHostKeyChecking=accept-new");
         } else if (hop.config().values("stricthostkeychecking").contains("ask")) {
             options.add("StrictHostKeyChecking=yes");
@@ -78,6 +81,34 @@ final class HostTrust {
             }
         }
         return options;
+    }
+
+    /** Overrides each option with which ssh would accept or save other keys than the built-in client. */
+    private List<String> builtInRules() {
+        boolean acceptsNew = hop.deployment().acceptUnknownHosts() && canSave();
+        List<String> options = new ArrayList<>(List.of(
+                "StrictHostKeyChecking=" + (acceptsNew ? "accept-new" : "yes"),
+                "UpdateHostKeys=no",
+                "VerifyHostKeyDNS=no",
+                "NoHostAuthenticationForLocalhost=no"));
+        if (hop.config().isOff("stricthostkeychecking")) {
+            options.add("CheckHostIP=no");
+        }
+        return options;
+    }
+
+    /** ssh would log in even if it cannot save a new key, and so accept any key each time. */
+    private boolean canSave() {
+        List<Path> files = hop.config().knownHosts(hop.deployment());
+        if (files.isEmpty()) {
+            return false;
+        }
+        try {
+            KnownHostsFiles.create(files.get(0));
+            return Files.isWritable(files.get(0));
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     private List<String> only(String fingerprint, String type) throws IOException {

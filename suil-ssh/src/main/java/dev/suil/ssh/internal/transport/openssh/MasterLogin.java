@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.transport.openssh;
 
+import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Deployment;
@@ -71,7 +72,7 @@ final class MasterLogin implements AutoCloseable {
      * @param keyOnly whether a key is known to be enough, so that the user is not asked for a password
      */
     MuxConnection run(
-            @Nullable Hop ordinary, SshLog.@Nullable Key seen, boolean keyOnly, Function<Credential, String> reveal)
+            @Nullable Hop ordinary, @Nullable HostKey seen, boolean keyOnly, Function<Credential, String> reveal)
             throws IOException, TransportException {
         for (Hop hop : route) {
             trusts.add(new HostTrust(hop, hop.jump() ? null : ordinary, hop.jump() ? null : seen, folder));
@@ -152,6 +153,8 @@ final class MasterLogin implements AutoCloseable {
     private List<String> sharing(Hop hop) {
         if (!hop.jump()) {
             return List.of("ControlMaster=yes", "ControlPath=" + folder.resolve("s"), "ControlPersist=30");
+        } else if (hop.fallback()) {
+            return List.of("ControlMaster=no", "ControlPath=none");
         }
         // a master that does not persist would end with this node, and take the connections of other nodes with it
         return hop.config().isOff("controlpersist") ? List.of("ControlMaster=no") : List.of();

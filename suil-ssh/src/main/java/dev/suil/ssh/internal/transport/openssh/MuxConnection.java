@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.transport.openssh;
 
+import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.Exec;
@@ -18,7 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** A connection to a node that an {@code ssh} master holds: one that suil started, or one that the user shares. */
-final class MuxConnection implements Connection {
+final class MuxConnection implements Connection, HostKey.Shown {
 
     private static final Duration OPEN = Duration.ofSeconds(60);
     /** How long to retry a command that the host refuses. Finished sessions count against its limit for a moment. */
@@ -37,14 +38,14 @@ final class MuxConnection implements Connection {
     /** A second socket, on which suil ends its own master; null if the master is the user's. */
     private final @Nullable ControlSocket owner;
 
-    private final SshLog.@Nullable Key hostKey;
+    private final @Nullable HostKey hostKey;
     private final Map<Integer, MuxExec> channels = new ConcurrentHashMap<>();
     private final AtomicInteger numbers = new AtomicInteger();
     private final AtomicInteger unanswered = new AtomicInteger();
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile boolean open = true;
 
-    private MuxConnection(Hop node, Path path, @Nullable ControlSocket owner, SshLog.@Nullable Key hostKey)
+    private MuxConnection(Hop node, Path path, @Nullable ControlSocket owner, @Nullable HostKey hostKey)
             throws IOException {
         this.node = node;
         this.owner = owner;
@@ -54,7 +55,7 @@ final class MuxConnection implements Connection {
     }
 
     /** Takes over a master that suil has just started. */
-    static MuxConnection own(Hop node, Path path, SshLog.@Nullable Key hostKey) throws IOException {
+    static MuxConnection own(Hop node, Path path, @Nullable HostKey hostKey) throws IOException {
         ControlSocket owner = new ControlSocket(path);
         try {
             MuxConnection connection = new MuxConnection(node, path, owner, hostKey);
@@ -94,8 +95,8 @@ final class MuxConnection implements Connection {
         thread.start();
     }
 
-    /** The key that the host has shown; null on a shared connection. */
-    SshLog.@Nullable Key hostKey() {
+    @Override
+public @Nullable HostKey hostKey() {
         return hostKey;
     }
 

@@ -1,5 +1,8 @@
 package dev.suil.ssh.internal.transport.openssh;
 
+import dev.suil.ssh.internal.transport.mina.LockedKeys;
+import dev.suil.ssh.internal.transport.ClientLimit;
+import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.internal.workspace.Deployment.Credential;
@@ -34,6 +37,7 @@ public final class OpenSshConnector implements Transport {
 
     private final Map<String, String> environment;
     private final UserTerminal user;
+private final boolean fallback;
     private final SshConfigReader configs;
     private final Map<String, ConnectionLimiter> limiters = new ConcurrentHashMap<>();
     private final Set<MasterLogin> logins = ConcurrentHashMap.newKeySet();
@@ -53,6 +57,12 @@ public final class OpenSshConnector implements Transport {
      * @param terminal whether ssh may ask questions on the terminal, if there is one
      */
     public OpenSshConnector(Map<String, String> environment, boolean terminal) {
+this(environment, terminal, false);
+}
+
+/** @param fallback whether to keep the built-in client's rules for host keys, and to use no shared connection */
+OpenSshConnector(Map<String, String> environment, boolean terminal, boolean fallback) {
+this.fallback = fallback;
         this.environment = Map.copyOf(environment);
         this.user = UserTerminal.of(environment, terminal);
         this.configs = new SshConfigReader("ssh", environment);
@@ -63,7 +73,7 @@ public final class OpenSshConnector implements Transport {
     public Connection connect(Deployment deployment, Function<Credential, String> reveal) throws TransportException {
         Hop node = node(deployment);
         String socket = node.config().text("controlpath");
-        Optional<MuxConnection> shared = socket == null || deployment.hostKey() != null
+        Optional<MuxConnection> shared = fallback || socket == null || deployment.hostKey() != null
                 ? Optional.empty()
                 : MuxConnection.shared(node, Path.of(socket));
         return shared.isPresent() ? keep(shared.get()) : logIn(node, null, reveal);
@@ -92,8 +102,17 @@ public final class OpenSshConnector implements Transport {
         return configs.address(deployment);
     }
 
+    /** Whether ssh is installed, and can ask the user if it has to. */
+    boolean canOvercome(ClientLimit limit, Deployment deployment) throws TransportException {
+        return (!limit.needsUser() || user.isPresent()) && configs.read(deployment, sshAddress(deployment)).fromClient();
+    }
+
+    private static SshAddress sshAddress(Deployment deployment) {
+        return new SshAddress(deployment.user(), deployment.host(), deployment.port());
+    }
+
     private Hop node(Deployment deployment) throws TransportException {
-        SshAddress address = new SshAddress(deployment.user(), deployment.host(), deployment.port());
+        SshAddress address = sshAddress(deployment);
         SshConfig config = configs.read(deployment, address);
         if (!config.fromClient()) {
             throw new TransportException(
@@ -102,7 +121,7 @@ public final class OpenSshConnector implements Transport {
                     Messages.text("OpenSshConnector.noProgramHint"),
                     null);
         }
-        return new Hop(deployment.node(), address, deployment, config, false);
+        return new Hop(deployment.node(), address, deployment, config, false, fallback);
     }
 
     /** The jump hosts in the order in which they are reached, and then the node. */
@@ -118,7 +137,7 @@ public final class OpenSshConnector implements Transport {
             SshAddress last = jumps.get(jumps.size() - 1);
             SshConfig config = configs.read(deployment, last);
             String label = Messages.text("Dialer.jumpHost", last.host(), deployment.node());
-            route.add(0, new Hop(label, last, deployment, config, true));
+            route.add(0, new Hop(label, last, deployment, config, true, fallback));
             jumps = jumps.size() > 1 ? jumps.subList(0, jumps.size() - 1) : SshAddress.jumps(config.proxyJump());
         }
         return route;
@@ -128,9 +147,9 @@ public final class OpenSshConnector implements Transport {
             throws TransportException {
         requireKey(node);
         List<Hop> route = route(node);
+if (!user.isPresent()) { requireUnlocked(route); }
         Hop ordinary = same instanceof SameHost.AsIn in ? node(in.ordinary()) : null;
-        SshLog.Key seen =
-                same instanceof SameHost.AsOn on && on.accepted() instanceof MuxConnection open ? open.hostKey() : null;
+        HostKey seen = HostKey.seen(same);
         SshConfig first = route.get(0).config();
         ConnectionLimiter limiter =
                 limiters.computeIfAbsent(first.host() + " " + first.port(), address -> new ConnectionLimiter());
@@ -143,6 +162,14 @@ public final class OpenSshConnector implements Transport {
                     throw e;
                 }
             }
+        }
+    }
+
+    /** Starts at the node, because a shared connection to a jump host needs none of the hosts before it. */
+    private static void requireUnlocked(List<Hop> route) throws TransportException {
+        for (int i = route.size() - 1; i >= 0 && !route.get(i).mayNeedNoPassphrase(); i--) {
+            Hop hop = route.get(i);
+            LockedKeys.checkForSsh(hop.label(), hop.deployment(), hop.config(), hop.jump());
         }
     }
 
@@ -161,7 +188,7 @@ public final class OpenSshConnector implements Transport {
     }
 
     private MuxConnection attempt(
-            List<Hop> route, @Nullable Hop ordinary, SshLog.@Nullable Key seen, Function<Credential, String> reveal)
+            List<Hop> route, @Nullable Hop ordinary, @Nullable HostKey seen, Function<Credential, String> reveal)
             throws TransportException {
         Hop node = route.get(route.size() - 1);
         String who =

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.transport.openssh;
 
+import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
@@ -30,14 +31,6 @@ final class SshLog {
 
     private final List<String> lines;
 
-    /** A host key, without its certificate. */
-    record Key(String type, String fingerprint) {
-        @Override
-        public String toString() {
-            return type + " " + fingerprint;
-        }
-    }
-
     /** Reads a log, which is empty if ssh has not written one. */
     SshLog(Path file) throws IOException {
         try (InputStream in = Files.exists(file) ? Files.newInputStream(file) : InputStream.nullInputStream()) {
@@ -49,11 +42,11 @@ final class SshLog {
 
     /** The key that the host has shown; null if ssh did not get that far. */
     @Nullable
-    Key hostKey() {
+    HostKey hostKey() {
         return lines.stream()
                 .map(HOST_KEY::matcher)
                 .filter(Matcher::matches)
-                .map(found -> new Key(found.group(1).replace("-cert-v01@openssh.com", ""), found.group(2)))
+                .map(found -> new HostKey(found.group(1).replace("-cert-v01@openssh.com", ""), found.group(2)))
                 .findFirst()
                 .orElse(null);
     }

@@ -1,0 +1,67 @@
+package dev.suil.ssh.internal.transport.openssh;
+
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.workspace.Deployment;
+import dev.suil.ssh.Connection;
+import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.transport.ClientLimit;
+import dev.suil.ssh.internal.transport.Transport;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+
+/** Logs in with {@code ssh} if the built-in client has met a {@link ClientLimit}. One instance serves a whole run. */
+public final class OpenSshFallback implements AutoCloseable {
+
+    private final OpenSshConnector openSsh;
+    private final Consumer<String> notice;
+    private boolean reported;
+
+    /** The logins that skip the built-in client, because a host may count each failed attempt. */
+    private final Set<Deployment> switched = ConcurrentHashMap.newKeySet();
+
+    /** A login that either client can make. */
+    @FunctionalInterface
+    public interface Call {
+        Connection with(Transport client) throws TransportException;
+    }
+
+    /**
+     * @param terminal whether ssh may ask questions on the terminal, if there is one
+     * @param notice gets one message, before ssh first logs in
+     */
+    public OpenSshFallback(Map<String, String> environment, boolean terminal, Consumer<String> notice) {
+        this.openSsh = new OpenSshConnector(environment, terminal, true);
+        this.notice = notice;
+    }
+
+    public Connection connect(Transport builtIn, Deployment deployment, Call call) throws TransportException {
+        if (!switched.contains(deployment)) {
+            try {
+                return call.with(builtIn);
+            } catch (TransportException e) {
+                if (!(e.getCause() instanceof ClientLimit limit) || !openSsh.canOvercome(limit, deployment)) {
+                    throw e;
+                }
+                switched.add(deployment);
+                report(deployment, limit);
+            }
+        }
+        return call.with(openSsh);
+    }
+
+    /** Other nodes wait here, so that no question of ssh comes before the notice. */
+    private synchronized void report(Deployment deployment, ClientLimit limit) {
+        if (!reported) {
+reported = true;
+            notice.accept(Messages.text("OpenSshFallback.notice", deployment.node(), limit.getMessage()));
+        }
+    }
+
+    @Override
+    public void close() {
+        openSsh.close();
+    }
+}

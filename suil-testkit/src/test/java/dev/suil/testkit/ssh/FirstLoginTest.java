@@ -1,0 +1,212 @@
+package dev.suil.testkit.ssh;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.suil.internal.workspace.Deployment;
+import dev.suil.ssh.Connection;
+import dev.suil.ssh.TransportException;
+import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.SameHost;
+import dev.suil.ssh.internal.transport.Transport;
+import dev.suil.ssh.internal.transport.mina.MinaConnector;
+import dev.suil.ssh.internal.transport.openssh.OpenSshFallback;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Locked keys, keys in an agent, and the fallback to {@code ssh}, on a real sshd. */
+@Timeout(120)
+@Tag(Tier.SUBJECT)
+@Tag(Subject.CONNECTIONS)
+@Needs(linux = true, programs = "sshd")
+class FirstLoginTest {
+
+    private static final String POST_QUANTUM = "KexAlgorithms sntrup761x25519-sha512@openssh.com";
+    private static final String LAX = "StrictHostKeyChecking no\nNoHostAuthenticationForLocalhost yes\n";
+    private static final String JUMP = "Host web\n  ProxyJump bastion\n";
+
+    private final Transport builtIn = new MinaConnector();
+    private final List<String> notices = new ArrayList<>();
+    private OpenSshFallback fallback = new OpenSshFallback(Map.of(), false, notices::add);
+
+    @TempDir
+    Path folder = Path.of("");
+
+    private SshSite site = new SshSite(folder);
+
+    @BeforeEach
+    void start() {
+        site = new SshSite(folder);
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        builtIn.close();
+        fallback.close();
+        site.stop();
+    }
+
+    @Test
+    void lockedKeysMakeNoConnection() throws Exception {
+        OpenSshServer web = site.server("web");
+        OpenSshServer bastion = site.server("bastion");
+        lock(web.key());
+        assertThat(refused(site.to("web").keyPassword("other"))).hasMessageContaining("is wrong");
+        Path pem = folder.resolve("pem");
+        OpenSshServer.keygen(pem, "ecdsa", "right", "-m", "PEM");
+        site.configure(site.agent() + "\n" + JUMP + "IdentityFile " + pem);
+
+        assertThat(refused(site.to("web"))).hasMessageContainingAll("did not connect", pem + " is encrypted");
+        assertThat(refused(site.to("web").key(web.key())).hint()).contains("ssh-add " + web.key());
+        try (Transport openSsh = OpenSshConnectorTest.unattended()) {
+            assertThat(assertThrows(TransportException.class, () -> openSsh.connect(site.to("web").build(), FirstLoginTest::plain)))
+                    .hasMessageContaining("did not connect");
+        }
+        assertThat(log(web) + log(bastion)).doesNotContain("preauth", "Accepted");
+        logsIn(site.to("web").keyPassword("right"));
+        assertThat(notices).isEmpty();
+    }
+
+    @Test
+    void sshAsksForThePassphrase() throws Exception {
+        lock(site.server("web").key());
+        Path program = Files.writeString(folder.resolve("askpass"), "#!/bin/sh\necho right\n");
+        site.run("chmod", "+x", program);
+        fallback = new OpenSshFallback(Map.of("SSH_ASKPASS", program.toString(), "SSH_ASKPASS_REQUIRE", "force"), false, notices::add);
+        logsIn(site.to("web"));
+        assertThat(notices).singleElement().asString().contains("openssh", "passphrase");
+    }
+
+    @Test
+    void keyInTheAgentIsFoundByEitherOfItsFiles() throws Exception {
+        Path key = site.server("web").key();
+        String agent = site.agent() + "\nIdentitiesOnly yes\n";
+        site.run("ssh-add", key);
+        lock(key);
+        Path publicKey = Files.move(Path.of(key + ".pub"), folder.resolve("only.pub"));
+        Path privateKey = Files.move(key, folder.resolve("private"));
+        for (Path file : List.of(privateKey, publicKey)) {
+            site.configure(agent + "IdentityFile " + file);
+            assertThat(site.sshLogsIn("web")).isTrue();
+            logsIn(site.to("web"));
+            logsIn(site.to("web").key(file));
+        }
+        site.run("ssh-add", "-D");
+        assertThat(refused(site.to("web"))).hasMessageContainingAll("did not connect", "no ssh agent");
+        assertThat(notices).isEmpty();
+    }
+
+    @Test
+    void keyThatTheAgentLimitsToOneHostGoesToSsh() throws Exception {
+        OpenSshServer web = site.server("web");
+        site.configure(site.agent());
+        Path known = Files.writeString(folder.resolve("known"), "web " + Files.readString(web.folder().resolve("host_ed25519.pub")));
+        site.run("ssh-add", "-H", known, "-h", "web", web.key());
+        Files.delete(web.key());
+        logsIn(site.to("web"));
+        assertThat(notices).singleElement().asString().contains("refuses to sign");
+    }
+
+    @Test
+    void missingAlgorithmIsTriedOnceAndReportedOnce() throws Exception {
+        OpenSshServer web = site.server("web", POST_QUANTUM);
+        site.server("group", "KexAlgorithms diffie-hellman-group-exchange-sha256");
+        site.server("plain");
+        site.configure("Host plain\n" + POST_QUANTUM);
+        for (String name : List.of("web", "web", "group", "plain")) {
+            logsIn(site.to(name).retries(3));
+        }
+        assertThat(log(web).lines().filter(line -> line.contains("Unable to negotiate"))).hasSizeLessThan(2);
+        assertThat(notices).hasSize(1);
+    }
+
+    @Test
+    void refusedLoginAndChangedHostKeyAreFinal() throws Exception {
+        OpenSshServer web = site.server("web");
+        SshSite.rejectKeys(web);
+        assertThat(refused(site.to("web")).kind()).isEqualTo(Kind.AUTHENTICATION);
+        web.changeHostKeys();
+        assertThat(refused(site.to("web")).kind()).isEqualTo(Kind.HOST_KEY_CHANGED);
+        assertThat(notices).isEmpty();
+    }
+
+    @Test
+    void configurationCannotWeakenTheHostKeyCheck() throws Exception {
+        OpenSshServer web = site.server("web", POST_QUANTUM, "HostKeyAlgorithms ssh-ed25519");
+        site.configure(LAX);
+        List<String> known = Files.readAllLines(web.knownHosts());
+        web.changeHostKeys();
+        assertThat(site.sshLogsIn("web")).isTrue();
+        for (String ofOneType : known) {
+            Files.write(web.knownHosts(), List.of(ofOneType));
+            assertThat(refused(site.to("web").acceptUnknown()).kind()).isEqualTo(Kind.HOST_KEY_CHANGED);
+        }
+        Files.delete(web.knownHosts());
+        assertThat(refused(site.to("web")).kind()).isEqualTo(Kind.HOST_KEY_UNKNOWN);
+        logsIn(site.to("web").acceptUnknown());
+        logsIn(site.to("web"));
+        site.configure(LAX + "UserKnownHostsFile " + web.key().resolve("below-a-file"));
+        assertThat(refused(site.to("web").acceptUnknown()).kind()).isEqualTo(Kind.HOST_KEY_UNKNOWN);
+    }
+
+    @Test
+    void sharedConnectionsAreNotUsed() throws Exception {
+        site.server("web");
+        OpenSshServer bastion = site.server("bastion", POST_QUANTUM);
+        site.configure(LAX + JUMP + "Host bastion\n" + site.controlPath());
+        site.share("bastion");
+        logsIn(site.to("web"));
+        Files.delete(bastion.knownHosts());
+        assertThat(refused(site.to("web")).kind()).isEqualTo(Kind.HOST_KEY_UNKNOWN);
+        assertThat(refused(site.to("bastion")).kind()).isEqualTo(Kind.HOST_KEY_UNKNOWN);
+    }
+
+    @Test
+    void eachClientAcceptsTheHostKeyThatTheOtherHasSeen() throws Exception {
+        OpenSshServer web = site.server("web");
+        Deployment to = site.to("web").build();
+        SameHost first = new SameHost.AsOn(builtIn.connect(to, FirstLoginTest::plain));
+        Files.delete(web.knownHosts());
+        site.configure(POST_QUANTUM);
+        SameHost second = new SameHost.AsOn(fallback.connect(builtIn, to, client -> client.connect(to, first, FirstLoginTest::plain)));
+        Files.delete(web.knownHosts());
+        site.configure("");
+        builtIn.connect(to, second, FirstLoginTest::plain).close();
+        assertThat(web.knownHosts()).content().contains("ssh-ed25519");
+    }
+
+    private void lock(Path key) throws Exception {
+        site.run("ssh-keygen", "-q", "-p", "-a", "1", "-P", "", "-N", "right", "-f", key);
+    }
+
+    private void logsIn(TestSettings settings) throws TransportException {
+        Deployment to = settings.build();
+        try (Connection connection = fallback.connect(builtIn, to, client -> client.connect(to, FirstLoginTest::plain))) {
+            assertThat(connection.isOpen()).isTrue();
+        }
+    }
+
+    private TransportException refused(TestSettings settings) {
+        return assertThrows(TransportException.class, () -> logsIn(settings));
+    }
+
+    private static String plain(Deployment.Credential credential) {
+        return String.valueOf(credential.plain());
+    }
+
+    private static String log(OpenSshServer server) throws Exception {
+        return Files.readString(server.folder().resolve("log"));
+    }
+}
