@@ -46,7 +46,7 @@ public final class RunSettings {
     private boolean nixTests = true;
     private @Nullable Connector connector;
     private SshCredentials ssh = SshCredentials.ofUser();
-private boolean openSshFallback;
+    private boolean openSshFallback;
 
     private RunSettings() {}
 
@@ -79,7 +79,7 @@ private boolean openSshFallback;
         copy.nixTests = nixTests;
         copy.connector = connector;
         copy.ssh = ssh;
-copy.openSshFallback = openSshFallback;
+        copy.openSshFallback = openSshFallback;
         change.accept(copy);
         return copy;
     }

@@ -70,7 +70,8 @@ final class HostCommands {
         RunSettings defaults = RunSettings.defaults();
         int timeout = number(invocation, TIMEOUT);
         return defaults.withTimeout(timeout == 0 ? defaults.timeout() : Duration.ofSeconds(timeout))
-                .withOpenSshFallback(true).withAgeKeys(settings.ageKeys())
+                .withOpenSshFallback(true)
+                .withAgeKeys(settings.ageKeys())
                 .withSudoPassword(settings.get("SUIL_SUDO_PASSWORD").orElse(null))
                 .withNixWorkers(settings.nixWorkers())
                 .withParallel(number(invocation, PARALLEL));

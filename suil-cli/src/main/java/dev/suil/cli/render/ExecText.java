@@ -1,5 +1,6 @@
 package dev.suil.cli.render;
 
+import dev.suil.ssh.NoticeCode;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
@@ -37,7 +38,9 @@ public final class ExecText implements RunListener {
             out.flush();
         } else if (event instanceof RunEvent.NodeEnded e) {
             ended(e);
-        } else if (event instanceof RunEvent.RunEnded e) {
+        } else if (event instanceof RunEvent.Notice e && e.code() == NoticeCode.OPENSSH_FALLBACK) {
+report(e.message());
+} else if (event instanceof RunEvent.RunEnded e) {
             summary(e);
         }
     }

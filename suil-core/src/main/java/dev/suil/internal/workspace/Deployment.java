@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public record Deployment(
         String node,
         Connector connector,
-boolean connectorSet,
+        boolean connectorSet,
         String host,
         boolean hostSet,
         @Nullable Integer port,

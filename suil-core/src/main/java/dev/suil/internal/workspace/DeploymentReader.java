@@ -192,7 +192,8 @@ public final class DeploymentReader {
         String host = reader.text(DeploymentKey.SSH_HOST);
         return new Deployment(
                 node,
-              connector(deployment), reader.text(DeploymentKey.CONNECTOR) != null,
+                connector(deployment),
+                reader.text(DeploymentKey.CONNECTOR) != null,
                 host == null ? node : host,
                 host != null,
                 reader.port(),

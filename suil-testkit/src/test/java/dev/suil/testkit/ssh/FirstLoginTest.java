@@ -71,7 +71,9 @@ class FirstLoginTest {
         assertThat(refused(site.to("web"))).hasMessageContainingAll("did not connect", pem + " is encrypted");
         assertThat(refused(site.to("web").key(web.key())).hint()).contains("ssh-add " + web.key());
         try (Transport openSsh = OpenSshConnectorTest.unattended()) {
-            assertThat(assertThrows(TransportException.class, () -> openSsh.connect(site.to("web").build(), FirstLoginTest::plain)))
+            assertThat(assertThrows(
+                            TransportException.class,
+                            () -> openSsh.connect(site.to("web").build(), FirstLoginTest::plain)))
                     .hasMessageContaining("did not connect");
         }
         assertThat(log(web) + log(bastion)).doesNotContain("preauth", "Accepted");
@@ -84,7 +86,8 @@ class FirstLoginTest {
         lock(site.server("web").key());
         Path program = Files.writeString(folder.resolve("askpass"), "#!/bin/sh\necho right\n");
         site.run("chmod", "+x", program);
-        fallback = new OpenSshFallback(Map.of("SSH_ASKPASS", program.toString(), "SSH_ASKPASS_REQUIRE", "force"), false, notices::add);
+        fallback = new OpenSshFallback(
+                Map.of("SSH_ASKPASS", program.toString(), "SSH_ASKPASS_REQUIRE", "force"), false, notices::add);
         logsIn(site.to("web"));
         assertThat(notices).singleElement().asString().contains("openssh", "passphrase");
     }
@@ -112,7 +115,8 @@ class FirstLoginTest {
     void keyThatTheAgentLimitsToOneHostGoesToSsh() throws Exception {
         OpenSshServer web = site.server("web");
         site.configure(site.agent());
-        Path known = Files.writeString(folder.resolve("known"), "web " + Files.readString(web.folder().resolve("host_ed25519.pub")));
+        Path known = Files.writeString(
+                folder.resolve("known"), "web " + Files.readString(web.folder().resolve("host_ed25519.pub")));
         site.run("ssh-add", "-H", known, "-h", "web", web.key());
         Files.delete(web.key());
         logsIn(site.to("web"));
@@ -128,7 +132,8 @@ class FirstLoginTest {
         for (String name : List.of("web", "web", "group", "plain")) {
             logsIn(site.to(name).retries(3));
         }
-        assertThat(log(web).lines().filter(line -> line.contains("Unable to negotiate"))).hasSizeLessThan(2);
+        assertThat(log(web).lines().filter(line -> line.contains("Unable to negotiate")))
+                .hasSizeLessThan(2);
         assertThat(notices).hasSize(1);
     }
 
@@ -180,11 +185,38 @@ class FirstLoginTest {
         SameHost first = new SameHost.AsOn(builtIn.connect(to, FirstLoginTest::plain));
         Files.delete(web.knownHosts());
         site.configure(POST_QUANTUM);
-        SameHost second = new SameHost.AsOn(fallback.connect(builtIn, to, client -> client.connect(to, first, FirstLoginTest::plain)));
+        SameHost second = new SameHost.AsOn(
+                fallback.connect(builtIn, to, client -> client.connect(to, first, FirstLoginTest::plain)));
         Files.delete(web.knownHosts());
         site.configure("");
         builtIn.connect(to, second, FirstLoginTest::plain).close();
         assertThat(web.knownHosts()).content().contains("ssh-ed25519");
+    }
+
+    @Test
+    void bootstrapLoginMustAgreeWithTheOrdinaryOne() throws Exception {
+        OpenSshServer web = site.server("web", POST_QUANTUM);
+        String right =
+                Files.readString(web.folder().resolve("host_ed25519.pub")).strip();
+        String wrong = Files.readString(web.folder().resolve("id.pub")).strip();
+        bootstrap(site.to("web"), site.to("web").port(1));
+        bootstrap(site.to("web").pin(right), site.to("web").pin(right));
+        Files.writeString(web.knownHosts(), "* " + wrong);
+        for (TestSettings ordinary : List.of(
+                site.to("web"), site.to("web").pin(wrong), site.to("web").pin("SHA256:x"))) {
+            assertThat(assertThrows(
+                                    TransportException.class,
+                                    () -> bootstrap(site.to("web").pin(right), ordinary))
+                            .kind())
+                    .isEqualTo(Kind.HOST_KEY_CHANGED);
+        }
+    }
+
+    private void bootstrap(TestSettings fresh, TestSettings ordinary) throws TransportException {
+        Deployment to = fresh.build();
+        SameHost same = new SameHost.AsIn(ordinary.build());
+        fallback.connect(builtIn, to, client -> client.connect(to, same, FirstLoginTest::plain))
+                .close();
     }
 
     private void lock(Path key) throws Exception {
@@ -193,7 +225,8 @@ class FirstLoginTest {
 
     private void logsIn(TestSettings settings) throws TransportException {
         Deployment to = settings.build();
-        try (Connection connection = fallback.connect(builtIn, to, client -> client.connect(to, FirstLoginTest::plain))) {
+        try (Connection connection =
+                fallback.connect(builtIn, to, client -> client.connect(to, FirstLoginTest::plain))) {
             assertThat(connection.isOpen()).isTrue();
         }
     }

@@ -137,7 +137,8 @@ final class TestSettings {
     Deployment build() {
         return new Deployment(
                 "node",
-                Deployment.Connector.SSH, false,
+                Deployment.Connector.SSH,
+                false,
                 host,
                 true,
                 port,

@@ -1,13 +1,12 @@
 package dev.suil.ssh.internal.run;
 
-import dev.suil.ssh.NoticeCode;
-import dev.suil.ssh.RunEvent;
-import dev.suil.ssh.RunListener;
-import dev.suil.ssh.internal.transport.openssh.OpenSshFallback;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.Connector;
+import dev.suil.ssh.NoticeCode;
+import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.TransportException;
@@ -16,6 +15,7 @@ import dev.suil.ssh.internal.transport.Transport;
 import dev.suil.ssh.internal.transport.local.LocalConnector;
 import dev.suil.ssh.internal.transport.mina.MinaConnector;
 import dev.suil.ssh.internal.transport.openssh.OpenSshConnector;
+import dev.suil.ssh.internal.transport.openssh.OpenSshFallback;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -31,15 +31,20 @@ final class Connectors implements Transport {
 
     private final SshCredentials credentials;
     private final Transport ssh;
-private final @Nullable OpenSshFallback fallback;
+    private final @Nullable OpenSshFallback fallback;
     private final Transport local = new LocalConnector();
     private @Nullable Transport openSsh;
     private boolean closed;
 
     private Connectors(RunSettings settings, RunListener listener) {
-this.own = settings.connector();
-this.credentials = settings.ssh();
-this.fallback = settings.openSshFallback() ? new OpenSshFallback(System.getenv(), true, text -> listener.on(new RunEvent.Notice(null, text, NoticeCode.OPENSSH_FALLBACK))) : null;
+        this.own = settings.connector();
+        this.credentials = settings.ssh();
+        this.fallback = settings.openSshFallback()
+                ? new OpenSshFallback(
+                        System.getenv(),
+                        true,
+                        text -> listener.on(new RunEvent.Notice(null, text, NoticeCode.OPENSSH_FALLBACK)))
+                : null;
         this.ssh = new MinaConnector(credentials);
     }
 
@@ -68,13 +73,17 @@ this.fallback = settings.openSshFallback() ? new OpenSshFallback(System.getenv()
     @Override
     public Connection connect(Deployment deployment, SameHost same, Function<Deployment.Credential, String> reveal)
             throws TransportException {
-        return usesSsh(deployment) ? logIn(deployment, client -> client.connect(deployment, same, reveal)) : connect(deployment, reveal);
+        return usesSsh(deployment)
+                ? logIn(deployment, client -> client.connect(deployment, same, reveal))
+                : connect(deployment, reveal);
     }
 
     @Override
     public Connection connectAnew(Deployment deployment, Function<Deployment.Credential, String> reveal)
             throws TransportException {
-        return usesSsh(deployment) ? logIn(deployment, client -> client.connectAnew(deployment, reveal)) : connect(deployment, reveal);
+        return usesSsh(deployment)
+                ? logIn(deployment, client -> client.connectAnew(deployment, reveal))
+                : connect(deployment, reveal);
     }
 
     @Override
@@ -101,18 +110,21 @@ this.fallback = settings.openSshFallback() ? new OpenSshFallback(System.getenv()
         return own == null && deployment.connector().isSsh();
     }
 
-private Connection logIn(Deployment deployment, OpenSshFallback.Call call) throws TransportException {
-return fallback == null || deployment.connectorSet() || !suitsProgram(deployment) ? call.with(ssh(deployment)) : fallback.connect(ssh, deployment, call);
-}
+    private Connection logIn(Deployment deployment, OpenSshFallback.Call call) throws TransportException {
+        return fallback == null || deployment.connectorSet() || !suitsProgram(deployment)
+                ? call.with(ssh(deployment))
+                : fallback.connect(ssh, deployment, call);
+    }
 
     /** The ssh program takes keys only from files and the agent, and would use the user's own without a word. */
     private boolean suitsProgram(Deployment deployment) {
-return credentials.isOfUser()
+        return credentials.isOfUser()
                 && credentials.keys().isEmpty()
-                && credentials.knownHosts().isEmpty() && deployment.secretKey() == null;
-}
+                && credentials.knownHosts().isEmpty()
+                && deployment.secretKey() == null;
+    }
 
-private Transport ssh(Deployment deployment) throws TransportException {
+    private Transport ssh(Deployment deployment) throws TransportException {
         if (deployment.connector() == Deployment.Connector.OPENSSH && !suitsProgram(deployment)) {
             throw new TransportException(
                     TransportException.Kind.KEY,
@@ -141,8 +153,10 @@ private Transport ssh(Deployment deployment) throws TransportException {
         if (openSsh != null) {
             openSsh.close();
         }
-if (fallback != null) { fallback.close(); }
-ssh.close();
+        if (fallback != null) {
+            fallback.close();
+        }
+        ssh.close();
         local.close();
     }
 }

@@ -9,7 +9,8 @@ public record HostKey(String type, String fingerprint) {
     public interface Shown {
 
         /** The key that the host has shown; null on a shared connection. */
-        @Nullable HostKey hostKey();
+        @Nullable
+        HostKey hostKey();
     }
 
     /** The key of the connection that {@code same} names; null if it names none. */

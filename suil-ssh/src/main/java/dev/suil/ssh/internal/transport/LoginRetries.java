@@ -27,7 +27,9 @@ public final class LoginRetries {
             return Optional.of(Penalties.FAILED_LOGIN);
         }
         // retrying cannot fix a wrong key, and may lock the account
-        if (failure.kind() != TransportException.Kind.UNREACHABLE || failure.getCause() instanceof ClientLimit || retries >= deployment.connectRetries()) {
+        if (failure.kind() != TransportException.Kind.UNREACHABLE
+                || failure.getCause() instanceof ClientLimit
+                || retries >= deployment.connectRetries()) {
             return Optional.empty();
         }
         Duration delay = deployment.retryDelay(retries++);

@@ -189,7 +189,8 @@ final class StubInputs implements RunInputs {
     public Deployment deployment(Node node) {
         return new Deployment(
                 node.name(),
-                Deployment.Connector.LOCAL, true,
+                Deployment.Connector.LOCAL,
+                true,
                 node.name(),
                 false,
                 null,

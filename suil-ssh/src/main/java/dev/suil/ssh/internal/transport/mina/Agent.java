@@ -1,8 +1,5 @@
 package dev.suil.ssh.internal.transport.mina;
 
-import org.apache.sshd.agent.SshAgentConstants;
-import java.util.Base64;
-import java.util.ArrayList;
 import dev.suil.internal.support.text.Messages;
 import java.io.EOFException;
 import java.io.IOException;
@@ -11,8 +8,11 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import org.apache.sshd.agent.SshAgent;
+import org.apache.sshd.agent.SshAgentConstants;
 import org.apache.sshd.agent.SshAgentFactory;
 import org.apache.sshd.agent.SshAgentServer;
 import org.apache.sshd.agent.common.AbstractAgentProxy;

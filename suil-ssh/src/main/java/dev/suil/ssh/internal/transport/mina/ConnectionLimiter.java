@@ -1,8 +1,8 @@
 package dev.suil.ssh.internal.transport.mina;
 
-import dev.suil.ssh.internal.transport.ClientLimit;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.ClientLimit;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 
@@ -70,7 +70,10 @@ public final class ConnectionLimiter {
             try (login) {
                 return attempt.open();
             } catch (TransportException e) {
-                if (left == 0 || e.kind() != Kind.UNREACHABLE || e.getCause() instanceof ClientLimit || !login.wasDelayed()) {
+                if (left == 0
+                        || e.kind() != Kind.UNREACHABLE
+                        || e.getCause() instanceof ClientLimit
+                        || !login.wasDelayed()) {
                     throw e;
                 }
             }

@@ -1,14 +1,13 @@
 package dev.suil.ssh.internal.transport.mina;
 
-import java.nio.file.Path;
-import dev.suil.ssh.internal.transport.ClientLimit;
-import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.transport.Banner;
+import dev.suil.ssh.internal.transport.ClientLimit;
+import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.ssh.internal.transport.SameHost;
 import dev.suil.ssh.internal.transport.config.SshAddress;
 import dev.suil.ssh.internal.transport.config.SshConfig;
@@ -18,6 +17,7 @@ import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -94,7 +94,7 @@ final class Dialer {
             throws TransportException {
         SshAddress.checkJumps(depth);
         target.requireSupport();
-List<Path> locked = LockedKeys.check(target);
+        List<Path> locked = LockedKeys.check(target);
         Proxy proxy = jumps.isEmpty() ? command(target) : jump(target, jumps, login, depth);
         try {
             // a ProxyCommand accepts one connection only, so there is no second attempt
@@ -142,11 +142,12 @@ List<Path> locked = LockedKeys.check(target);
         return new ProxyJump(label, open(host, before, login, depth + 1));
     }
 
-    private ClientSession session(Target target, @Nullable Proxy proxy, Login login, List<Path> locked) throws TransportException {
+    private ClientSession session(Target target, @Nullable Proxy proxy, Login login, List<Path> locked)
+            throws TransportException {
         // start the client before reading any key, because MINA supports JDK keys only after startup
         SshClient started = client.get();
         try (OfferedKeys keys = new OfferedKeys(target, login.passphrase(), login.key())) {
-keys.openOneOf(locked);
+            keys.openOneOf(locked);
             LazyPassword password = login.password();
             boolean withPassword = password.isSet() && !target.jump();
             Attempt attempt = new Attempt(target, new HostKeyCheck(target), keys, withPassword);
@@ -168,7 +169,9 @@ keys.openOneOf(locked);
             try {
                 return connect(started, attempt, proxy.forward(config.host(), config.port()), null);
             } catch (TransportException e) {
-                throw e.kind() == Kind.UNREACHABLE && !(e.getCause() instanceof ClientLimit) ? proxy.explain(attempt.target, e) : e;
+                throw e.kind() == Kind.UNREACHABLE && !(e.getCause() instanceof ClientLimit)
+                        ? proxy.explain(attempt.target, e)
+                        : e;
             } catch (IOException e) {
                 throw Failures.connect(attempt.target, config.host(), e);
             }

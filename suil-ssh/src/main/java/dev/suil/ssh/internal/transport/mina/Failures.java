@@ -1,9 +1,9 @@
 package dev.suil.ssh.internal.transport.mina;
 
-import dev.suil.ssh.internal.transport.ClientLimit;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.ClientLimit;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
@@ -80,7 +80,11 @@ public final class Failures {
         }
         String why = String.valueOf(root(trouble).getMessage());
         return unreachable(
-                Messages.text("Failures.negotiationFailed", who, why), algorithmsHint(attempt, why), why.contains("Unable to negotiate") ? new ClientLimit(Messages.text("Failures.lacksAlgorithm"), false, trouble) : trouble);
+                Messages.text("Failures.negotiationFailed", who, why),
+                algorithmsHint(attempt, why),
+                why.contains("Unable to negotiate")
+                        ? new ClientLimit(Messages.text("Failures.lacksAlgorithm"), false, trouble)
+                        : trouble);
     }
 
     /** @param why MINA's message, which ends with the host's algorithms of the kind that failed */
@@ -113,7 +117,8 @@ public final class Failures {
     static TransportException noAlgorithm(Target target, String option) {
         return unreachable(
                 Messages.text("Failures.noAlgorithm", target.label(), option),
-Messages.text("Failures.openSshHint"), new ClientLimit(Messages.text("Failures.lacksAlgorithm"), false, null));
+                Messages.text("Failures.openSshHint"),
+                new ClientLimit(Messages.text("Failures.lacksAlgorithm"), false, null));
     }
 
     /** Explains why no authentication method was accepted, or why the session ended during authentication. */
@@ -127,10 +132,14 @@ Messages.text("Failures.openSshHint"), new ClientLimit(Messages.text("Failures.l
                     Messages.text("Failures.sshdLogHint"),
                     cause);
         }
-if (attempt.keys.agentRefused() && !passwordSet) {
-String reason = Messages.text("Failures.agentRefuses", who);
-return new TransportException(Kind.AUTHENTICATION, reason, Messages.text("Failures.orOpenSsh", Messages.text("Failures.agentRefusesHint")), new ClientLimit(reason, false, cause));
-}
+        if (attempt.keys.agentRefused() && !passwordSet) {
+            String reason = Messages.text("Failures.agentRefuses", who);
+            return new TransportException(
+                    Kind.AUTHENTICATION,
+                    reason,
+                    Messages.text("Failures.orOpenSsh", Messages.text("Failures.agentRefusesHint")),
+                    new ClientLimit(reason, false, cause));
+        }
         List<String> tried = new ArrayList<>(attempt.keys.tried());
         if (passwordSet) {
             tried.add(Messages.text("Failures.password"));

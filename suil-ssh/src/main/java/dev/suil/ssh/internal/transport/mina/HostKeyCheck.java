@@ -1,9 +1,9 @@
 package dev.suil.ssh.internal.transport.mina;
 
-import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.ssh.internal.transport.config.SshConfig;
 import java.io.IOException;
 import java.net.InetAddress;

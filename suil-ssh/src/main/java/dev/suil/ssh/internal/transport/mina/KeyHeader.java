@@ -34,7 +34,8 @@ record KeyHeader(Path file, boolean isPrivate, boolean encrypted, String type, S
         int begin = text.indexOf(BEGIN);
         if (begin >= 0) {
             String body = text.substring(begin + BEGIN.length(), text.indexOf("-----END", begin));
-            ByteBuffer data = ByteBuffer.wrap(Base64.getMimeDecoder().decode(body)).position(MAGIC);
+            ByteBuffer data =
+                    ByteBuffer.wrap(Base64.getMimeDecoder().decode(body)).position(MAGIC);
             boolean encrypted = !text(field(data)).equals("none");
             // skips the key derivation, its options and the number of keys
             field(data);
@@ -42,7 +43,8 @@ record KeyHeader(Path file, boolean isPrivate, boolean encrypted, String type, S
             data.getInt();
             ByteBuffer key = field(data);
             String type = text(field(key.duplicate()));
-            return Optional.of(new KeyHeader(file, true, encrypted, type, text(Base64.getEncoder().encode(key))));
+            return Optional.of(new KeyHeader(
+                    file, true, encrypted, type, text(Base64.getEncoder().encode(key))));
         } else if (text.contains("PRIVATE KEY-----")) {
             boolean encrypted = text.contains("BEGIN ENCRYPTED") || text.contains("Proc-Type: 4,ENCRYPTED");
             return Optional.of(new KeyHeader(file, true, encrypted, "", ""));

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.transport.mina;
 
+import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.ssh.internal.transport.config.SshConfig;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,6 +42,37 @@ public final class KnownHostsFiles {
                         exact ? known.name() : line.name(config.host()),
                         (line.isMarked(null) ? "" : "@" + line.entry().getMarker() + " ") + "* " + line.key()))
                 .toList();
+    }
+
+    /**
+     * Whether the files revoke this key, or have only other keys for the host.
+     *
+     * @param anyPort whether the lines for other ports count, if there are none for this one
+     */
+    public static boolean contradict(List<Path> files, SshConfig config, boolean anyPort, HostKey shown)
+            throws IOException {
+        SshClasses.load();
+        KnownHosts known = KnownHosts.read(files, config.host(), config.port(), config.hostKeyAlias());
+        KnownHosts chosen = anyPort && known.keyTypes().isEmpty() ? known.onAnyPort() : known;
+        return known.onAnyPort().lines().stream()
+                .filter(line -> HostKeyCheck.describe(line.key()).equals(shown))
+                .findFirst()
+                .map(line -> chosen.judge(line.key(), null))
+                .map(verdict -> verdict instanceof KnownHosts.Changed || verdict instanceof KnownHosts.Revoked)
+                .orElseGet(() -> !chosen.keyTypes().isEmpty() && !chosen.hasAuthority());
+    }
+
+    /** @param pin the value of {@code ssh_host_key} */
+    public static boolean isPinned(String pin, HostKey shown) {
+        SshClasses.load();
+        try {
+            return pin.equals(shown.fingerprint())
+                    || (!pin.isBlank()
+                            && HostKeyCheck.describe(PublicKeyEntry.parsePublicKeyEntry(pin))
+                                    .equals(shown));
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
     }
 
     /** The host's name in the files. */

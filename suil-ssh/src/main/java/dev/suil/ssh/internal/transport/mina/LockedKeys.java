@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.transport.mina;
 
-import java.util.Comparator;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.SshCredentials;
@@ -10,6 +9,7 @@ import dev.suil.ssh.internal.transport.ClientLimit;
 import dev.suil.ssh.internal.transport.config.SshConfig;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -47,7 +47,10 @@ public final class LockedKeys {
             return List.of();
         }
         List<KeyHeader> keys = onlyKeys(target);
-        List<Path> files = keys.stream().filter(key -> opens(key, passphrase)).map(KeyHeader::file).toList();
+        List<Path> files = keys.stream()
+                .filter(key -> opens(key, passphrase))
+                .map(KeyHeader::file)
+                .toList();
         if (files.isEmpty() && !keys.isEmpty()) {
             throw failure(target, keys.get(0));
         }
@@ -68,16 +71,20 @@ public final class LockedKeys {
                 || !target.config().allows("preferredauthentications", "publickey")) {
             return List.of();
         }
-        List<Path> files = Stream.concat(Stream.ofNullable(target.key()), target.identityFiles().stream()).toList();
+        List<Path> files = Stream.concat(Stream.ofNullable(target.key()), target.identityFiles().stream())
+                .toList();
         List<KeyHeader> keys = files.stream()
                 .flatMap(file -> KeyHeader.of(file).stream())
-                .sorted(Comparator.comparing((KeyHeader key) -> !key.isPrivate()).thenComparing(KeyHeader::encrypted))
+                .sorted(Comparator.comparing((KeyHeader key) -> !key.isPrivate())
+                        .thenComparing(KeyHeader::encrypted))
                 .toList();
         if (keys.isEmpty() || keys.stream().anyMatch(key -> opens(key, false))) {
             return List.of();
         }
         List<String> agent = agentKeys(target);
-        boolean ready = target.config().identitiesOnly() ? files.stream().anyMatch(file -> isIn(agent, file)) : !agent.isEmpty();
+        boolean ready = target.config().identitiesOnly()
+                ? files.stream().anyMatch(file -> isIn(agent, file))
+                : !agent.isEmpty();
         return ready ? List.of() : keys;
     }
 
@@ -120,6 +127,8 @@ public final class LockedKeys {
                 Kind.KEY,
                 Messages.text("LockedKeys.notConnected", target.label(), reason),
                 hint,
-                key.isPrivate() ? new ClientLimit(locked ? Messages.text("LockedKeys.asks", key.file()) : reason, locked, null) : null);
+                key.isPrivate()
+                        ? new ClientLimit(locked ? Messages.text("LockedKeys.asks", key.file()) : reason, locked, null)
+                        : null);
     }
 }

@@ -1,16 +1,15 @@
 package dev.suil.ssh.internal.transport.mina;
 
-import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.Exec;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.HostKey;
 import java.io.IOException;
 import java.time.Duration;
 import org.apache.sshd.client.session.ClientSession;
 import org.apache.sshd.common.channel.exception.SshChannelOpenException;
-import org.apache.sshd.common.config.keys.PublicKeyEntry;
 
 /** An authenticated session with a node. */
 final class MinaConnection implements Connection, HostKey.Shown {
@@ -28,7 +27,7 @@ final class MinaConnection implements Connection, HostKey.Shown {
     }
 
     @Override
-public HostKey hostKey() {
+    public HostKey hostKey() {
         return HostKeyCheck.describe(HostKeyCheck.plain(session.getServerKey()));
     }
 

@@ -58,7 +58,7 @@ final class OfferedKeys implements AutoCloseable {
 
     private final List<String> tried = new CopyOnWriteArrayList<>();
     private final List<String> skipped = new CopyOnWriteArrayList<>();
-private volatile boolean agentRefused;
+    private volatile boolean agentRefused;
 
     /**
      * Connects to the agent and reads the key named by {@code ssh_key}.
@@ -82,8 +82,8 @@ private volatile boolean agentRefused;
         Path key = target.key();
         try {
             if (key != null && inAgent(key).isEmpty()) {
-openOneOf(List.of(key));
-}
+                openOneOf(List.of(key));
+            }
         } catch (TransportException e) {
             close();
             throw e;
@@ -257,7 +257,7 @@ openOneOf(List.of(key));
 
     private Optional<KeyPair> read(Path file) {
         if (opened.containsKey(file)) {
-return Optional.of(opened.get(file));
+            return Optional.of(opened.get(file));
         }
         if (!Files.exists(file)) {
             return Optional.empty();
@@ -272,7 +272,8 @@ return Optional.of(opened.get(file));
 
     private static Stream<Offer> certified(Offer plain, Path file) {
         PublicKey key = plain.identity().getKeyIdentity().getPublic();
-        return KeyHeader.of(file).flatMap(OfferedKeys::publicKey)
+        return KeyHeader.of(file)
+                .flatMap(OfferedKeys::publicKey)
                 .filter(found -> found instanceof OpenSshCertificate certificate
                         && KeyUtils.compareKeys(certificate.getCertPubKey(), key))
                 .map(found ->
@@ -285,7 +286,8 @@ return Optional.of(opened.get(file));
      *
      * @param shown the public key, or a certificate for hosts that trust its authority instead of the key
      */
-    private record Signer(PublicKeyIdentity key, PublicKey shown, List<NamedFactory<Signature>> algorithms, Runnable agentRefuses)
+    private record Signer(
+            PublicKeyIdentity key, PublicKey shown, List<NamedFactory<Signature>> algorithms, Runnable agentRefuses)
             implements PublicKeyIdentity, SignatureFactoriesHolder {
 
         @Override
@@ -304,11 +306,13 @@ return Optional.of(opened.get(file));
             boolean whole = key.getKeyIdentity().getPublic() instanceof OpenSshCertificate;
             String own = whole ? algorithm : algorithm.replace(Algorithms.CERTIFIED, "");
             try {
-return Map.entry(algorithm, key.sign(session, own, data).getValue());
-} catch (IOException e) {
-if (key instanceof KeyAgentIdentity) { agentRefuses.run(); }
-throw e;
-}
+                return Map.entry(algorithm, key.sign(session, own, data).getValue());
+            } catch (IOException e) {
+                if (key instanceof KeyAgentIdentity) {
+                    agentRefuses.run();
+                }
+                throw e;
+            }
         }
     }
 
@@ -334,10 +338,12 @@ throw e;
     }
 
     /** The public key or certificate; empty if MINA cannot read it. */
-private static Optional<PublicKey> publicKey(KeyHeader header) {
-if (header.publicKey().isEmpty()) { return Optional.empty(); }
-try {
-String line = header.type() + " " + header.publicKey();
+    private static Optional<PublicKey> publicKey(KeyHeader header) {
+        if (header.publicKey().isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            String line = header.type() + " " + header.publicKey();
             return Optional.ofNullable(PublicKeyEntry.parsePublicKeyEntry(line).resolvePublicKey(null, null, null));
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
             return Optional.empty();

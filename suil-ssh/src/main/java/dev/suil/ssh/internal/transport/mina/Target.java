@@ -1,14 +1,13 @@
 package dev.suil.ssh.internal.transport.mina;
 
-import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.ssh.internal.transport.config.ConfigFile;
 import dev.suil.ssh.internal.transport.config.SshConfig;
 import java.nio.file.Path;
 import java.util.List;
-import org.apache.sshd.common.config.keys.PublicKeyEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +29,8 @@ record Target(
         @Nullable Target ordinary,
         @Nullable HostKey seen) {
 
-    private static final List<String> DEFAULT_KEYS = List.of("id_rsa", "id_ecdsa", "id_ed25519", "id_ecdsa_sk", "id_ed25519_sk", "id_dsa", "id_xmss");
+    private static final List<String> DEFAULT_KEYS =
+            List.of("id_rsa", "id_ecdsa", "id_ed25519", "id_ecdsa_sk", "id_ed25519_sk", "id_dsa", "id_xmss");
 
     /** The {@code known_hosts} files. A new key is added to the first one. */
     List<Path> knownHosts() {

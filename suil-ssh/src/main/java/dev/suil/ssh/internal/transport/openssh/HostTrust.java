@@ -1,11 +1,11 @@
 package dev.suil.ssh.internal.transport.openssh;
 
-import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.ssh.internal.transport.mina.KnownHostsFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class HostTrust {
 
     private final Hop hop;
+    private final @Nullable Hop ordinary;
     private final Path folder;
     private final @Nullable String pin;
 
@@ -39,6 +40,7 @@ final class HostTrust {
      */
     HostTrust(Hop hop, @Nullable Hop ordinary, @Nullable HostKey seen, Path folder) throws IOException {
         this.hop = hop;
+        this.ordinary = ordinary;
         this.folder = folder;
         String own = hop.jump() ? null : hop.deployment().hostKey();
         this.pin = own != null || ordinary == null ? own : ordinary.deployment().hostKey();
@@ -146,6 +148,31 @@ final class HostTrust {
 
     private Path shown() {
         return folder.resolve("shown");
+    }
+
+    /**
+     * Call this before the first command. If a host has two logins, ssh checks the keys of only one. The built-in
+     * client requires that both agree, and so does the fallback.
+     */
+    void checkBothLogins(@Nullable HostKey shown) throws IOException, TransportException {
+        if (!hop.fallback() || (ordinary == null && seen == null)) {
+            return;
+        }
+        if (shown == null
+                || contradicts(hop, false, shown)
+                || (ordinary != null && contradicts(ordinary, true, shown))) {
+            throw changed(
+                    Messages.text("HostTrust.loginsDisagree", hop.label(), shown == null ? "?" : shown),
+                    Messages.text("HostTrust.loginsDisagreeHint"));
+        }
+    }
+
+    private static boolean contradicts(Hop login, boolean anyPort, HostKey shown) throws IOException {
+        String pinned = login.deployment().hostKey();
+        return pinned != null
+                ? !KnownHostsFiles.isPinned(pinned, shown)
+                : KnownHostsFiles.contradict(
+                        login.config().knownHosts(login.deployment()), login.config(), anyPort, shown);
     }
 
     /** Call this after the login. Saves the key that was known only from the bootstrap login. */

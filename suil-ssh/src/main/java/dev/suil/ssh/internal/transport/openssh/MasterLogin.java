@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.transport.openssh;
 
-import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Deployment;
@@ -11,6 +10,7 @@ import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.transport.Banner;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
+import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.ssh.internal.transport.config.SshConfig;
 import dev.suil.ssh.internal.transport.mina.Failures;
 import java.io.File;
@@ -99,9 +99,10 @@ final class MasterLogin implements AutoCloseable {
         keySufficed = log.keySufficed();
         MuxConnection connection = MuxConnection.own(node, folder.resolve("s"), log.hostKey());
         try {
+            trusts.get(last).checkBothLogins(log.hostKey());
             trusts.get(last).accepted();
             return connection;
-        } catch (TransportException e) {
+        } catch (IOException | TransportException e) {
             connection.close();
             throw e;
         }

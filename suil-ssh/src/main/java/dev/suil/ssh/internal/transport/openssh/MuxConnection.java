@@ -1,11 +1,11 @@
 package dev.suil.ssh.internal.transport.openssh;
 
-import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.Exec;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.HostKey;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -96,7 +96,7 @@ final class MuxConnection implements Connection, HostKey.Shown {
     }
 
     @Override
-public @Nullable HostKey hostKey() {
+    public @Nullable HostKey hostKey() {
         return hostKey;
     }
 

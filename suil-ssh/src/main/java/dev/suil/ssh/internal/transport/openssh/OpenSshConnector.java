@@ -1,14 +1,13 @@
 package dev.suil.ssh.internal.transport.openssh;
 
-import dev.suil.ssh.internal.transport.mina.LockedKeys;
-import dev.suil.ssh.internal.transport.ClientLimit;
-import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.internal.workspace.Deployment.Credential;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.ClientLimit;
+import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.ssh.internal.transport.LoginRetries;
 import dev.suil.ssh.internal.transport.SameHost;
 import dev.suil.ssh.internal.transport.Transport;
@@ -16,6 +15,7 @@ import dev.suil.ssh.internal.transport.config.SshAddress;
 import dev.suil.ssh.internal.transport.config.SshConfig;
 import dev.suil.ssh.internal.transport.config.SshConfigReader;
 import dev.suil.ssh.internal.transport.mina.ConnectionLimiter;
+import dev.suil.ssh.internal.transport.mina.LockedKeys;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -37,7 +37,7 @@ public final class OpenSshConnector implements Transport {
 
     private final Map<String, String> environment;
     private final UserTerminal user;
-private final boolean fallback;
+    private final boolean fallback;
     private final SshConfigReader configs;
     private final Map<String, ConnectionLimiter> limiters = new ConcurrentHashMap<>();
     private final Set<MasterLogin> logins = ConcurrentHashMap.newKeySet();
@@ -57,12 +57,12 @@ private final boolean fallback;
      * @param terminal whether ssh may ask questions on the terminal, if there is one
      */
     public OpenSshConnector(Map<String, String> environment, boolean terminal) {
-this(environment, terminal, false);
-}
+        this(environment, terminal, false);
+    }
 
-/** @param fallback whether to keep the built-in client's rules for host keys, and to use no shared connection */
-OpenSshConnector(Map<String, String> environment, boolean terminal, boolean fallback) {
-this.fallback = fallback;
+    /** @param fallback whether to keep the built-in client's rules for host keys, and to use no shared connection */
+    OpenSshConnector(Map<String, String> environment, boolean terminal, boolean fallback) {
+        this.fallback = fallback;
         this.environment = Map.copyOf(environment);
         this.user = UserTerminal.of(environment, terminal);
         this.configs = new SshConfigReader("ssh", environment);
@@ -104,7 +104,8 @@ this.fallback = fallback;
 
     /** Whether ssh is installed, and can ask the user if it has to. */
     boolean canOvercome(ClientLimit limit, Deployment deployment) throws TransportException {
-        return (!limit.needsUser() || user.isPresent()) && configs.read(deployment, sshAddress(deployment)).fromClient();
+        return (!limit.needsUser() || user.isPresent())
+                && configs.read(deployment, sshAddress(deployment)).fromClient();
     }
 
     private static SshAddress sshAddress(Deployment deployment) {
@@ -147,7 +148,9 @@ this.fallback = fallback;
             throws TransportException {
         requireKey(node);
         List<Hop> route = route(node);
-if (!user.isPresent()) { requireUnlocked(route); }
+        if (!user.isPresent()) {
+            requireUnlocked(route);
+        }
         Hop ordinary = same instanceof SameHost.AsIn in ? node(in.ordinary()) : null;
         HostKey seen = HostKey.seen(same);
         SshConfig first = route.get(0).config();

@@ -9,7 +9,6 @@ import dev.suil.ssh.internal.transport.Transport;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /** Logs in with {@code ssh} if the built-in client has met a {@link ClientLimit}. One instance serves a whole run. */
@@ -55,7 +54,7 @@ public final class OpenSshFallback implements AutoCloseable {
     /** Other nodes wait here, so that no question of ssh comes before the notice. */
     private synchronized void report(Deployment deployment, ClientLimit limit) {
         if (!reported) {
-reported = true;
+            reported = true;
             notice.accept(Messages.text("OpenSshFallback.notice", deployment.node(), limit.getMessage()));
         }
     }

@@ -1,9 +1,9 @@
 package dev.suil.ssh.internal.transport.openssh;
 
-import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.ssh.internal.transport.mina.Failures;
 import java.io.File;
 import java.io.IOException;
