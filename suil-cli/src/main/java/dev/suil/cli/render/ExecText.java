@@ -1,7 +1,7 @@
 package dev.suil.cli.render;
 
-import dev.suil.ssh.NoticeCode;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunListener;
@@ -39,8 +39,8 @@ public final class ExecText implements RunListener {
         } else if (event instanceof RunEvent.NodeEnded e) {
             ended(e);
         } else if (event instanceof RunEvent.Notice e && e.code() == NoticeCode.OPENSSH_FALLBACK) {
-report(e.message());
-} else if (event instanceof RunEvent.RunEnded e) {
+            report(e.message());
+        } else if (event instanceof RunEvent.RunEnded e) {
             summary(e);
         }
     }

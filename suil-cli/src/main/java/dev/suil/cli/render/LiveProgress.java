@@ -1,9 +1,9 @@
 package dev.suil.cli.render;
 
-import dev.suil.ssh.NoticeCode;
 import dev.suil.cli.process.Terminal;
 import dev.suil.internal.support.problem.Harmless;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunListener;
 import java.io.PrintStream;
@@ -29,8 +29,8 @@ public final class LiveProgress implements RunListener, AutoCloseable {
     private final Set<String> started = new HashSet<>();
     private final LiveLines lines;
 
-/** Set if ssh may ask on the terminal, because each update would erase its question. */
-private boolean hidden;
+    /** Set if ssh may ask on the terminal, because each update would erase its question. */
+    private boolean hidden;
 
     /** @param sent the progress of a transfer; empty if none is running */
     private record Work(String step, String operation, long since, String sent) {
@@ -101,14 +101,16 @@ private boolean hidden;
         } else if (event instanceof RunEvent.NodeEnded e) {
             working.remove(e.node());
         } else if (event instanceof RunEvent.Notice e && e.code() == NoticeCode.OPENSSH_FALLBACK) {
-hidden = true;
-} else if (event instanceof RunEvent.RunEnded) {
+            hidden = true;
+        } else if (event instanceof RunEvent.RunEnded) {
             working.clear();
         }
     }
 
     private List<String> lines() {
-if (hidden) { return List.of(); }
+        if (hidden) {
+            return List.of();
+        }
         Terminal.Size now = size.get();
         int room = Math.max(1, now.rows() / 2);
         int shown = working.size() <= room ? working.size() : room - 1;

@@ -3,6 +3,7 @@ package dev.suil.cli.render;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.process.Terminal;
+import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import java.io.ByteArrayOutputStream;
@@ -46,6 +47,18 @@ final class LiveProgressTest {
 
         live.on(new RunEvent.TransferProgressed("a", "app", "file /x", "write", 3L << 30, 3L << 30));
         assertThat(written()).endsWith("app: write /a/long/path/to/something\n");
+    }
+
+    @Test
+    void nothingIsErasedOnceSshMayAsk() {
+        LiveProgress live = live(24, 40);
+        live.on(new RunEvent.NodeStarted("a"));
+        live.on(new RunEvent.Notice(null, "using ssh", NoticeCode.OPENSSH_FALLBACK));
+        written.reset();
+
+        live.on(new RunEvent.NodeStarted("b"));
+
+        assertThat(written()).isEqualTo("NodeStarted\n");
     }
 
     @Test
