@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.node.plan;
 
+import dev.suil.ssh.PlannedNode;
 import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.internal.support.text.Messages;
@@ -34,7 +35,8 @@ public record Consent(NodeSession session, Inspection found, NodePlanner.Result 
     /** The risks of applying this checkout. A saved plan is refused unless it showed them. */
     List<String> risks() {
         SavedPlan saved = session.context().settings().plan();
-        boolean released = saved != null && !StoredFormat.VERSION.equals(saved.suil());
+        // Versions before 0.4.0 saved no address, and could not show a return.
+boolean released = saved != null && saved.node(session.name()).map(PlannedNode::address).isEmpty();
         return Stream.concat(behind().stream(), released ? Stream.empty() : returning().stream())
                 .toList();
     }
