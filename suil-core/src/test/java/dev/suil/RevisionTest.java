@@ -128,6 +128,7 @@ class RevisionTest {
         assertThat(opened.check().problems()).isEmpty();
 
         OpenWorkspace again = Suil.open(root);
+        write(root, "data/common.yaml", "# B");
         Files.delete(root.resolve("data/roles/db.yaml"));
         write(root, "data/roles/.DS_Store", "");
         assertRefused(again, "b");
