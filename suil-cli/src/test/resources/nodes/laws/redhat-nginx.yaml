@@ -12,5 +12,5 @@ steps:
       groupmod -n nginx www-data
       rm -r /etc/nginx/sites-enabled /etc/nginx/modules-enabled
       echo 'server { listen 8080; return 200 application; }' >/etc/nginx/conf.d/backend.conf
-    role: {modules: [nginx], nginx: {sites: {www.example.com: {proxy: "http://127.0.0.1:8080"}}}}
+    role: {modules: [nginx], nginx: {sites: {www.example.com: {proxy: "127.0.0.1:8080"}}}}
     holds: curl -fsS -H 'Host:www.example.com' http://127.0.0.1/ | grep application

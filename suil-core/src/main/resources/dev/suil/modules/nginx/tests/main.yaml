@@ -53,4 +53,4 @@ paths with their own application and passwords:
 the Red Hat family has another user:
   os: redhat/9
   config:
-    sites: {www.example.com: {proxy: "http://127.0.0.1:8080"}}
+    sites: {www.example.com: {proxy: "127.0.0.1:8080"}}
