@@ -88,6 +88,8 @@ final class RealNodesTwoClonesTest {
                         .anyMatch(risk -> risk.toString().contains("give back access"));
                 run(outdated, refused.advice("--plan")).exits(0);
                 assertThat(admitted()).contains(person);
+                // The other clone's own work may have applied it now, so its removal can wait.
+                run(clones.get(0), APPLY + " --prune-anyway '*'").exits(0);
                 converges(clones.get(0));
             }
 
