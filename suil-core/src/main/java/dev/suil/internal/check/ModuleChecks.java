@@ -343,7 +343,7 @@ public final class ModuleChecks {
                 os,
                 reads,
                 reads.values(node, module.name(), facts),
-                open == null || closed == null ? null : Desired.of(module.name(), open, closed),
+                open == null || closed == null ? null : Desired.of(module.name(), open, closed, module.isReady()),
                 shown.reads().questions().keySet());
     }
 

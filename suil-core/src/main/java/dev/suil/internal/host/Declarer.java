@@ -281,7 +281,8 @@ public final class Declarer {
         return Desired.of(
                 module.name(),
                 shown,
-                module.declare(config, reveal, context, force).withPrepared(building));
+                module.declare(config, reveal, context, force).withPrepared(building),
+                module.isReady());
     }
 
     private static Mapping config(Node node, String module) {

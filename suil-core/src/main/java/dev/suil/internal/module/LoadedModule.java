@@ -109,6 +109,11 @@ public interface LoadedModule {
         return Optional.empty();
     }
 
+    /** Whether it comes with suil. */
+    default boolean isReady() {
+        return false;
+    }
+
     /** The key or value of the user that {@code output} quotes; always empty unless this is a ready module. */
     default Optional<UserData.Spot> mentioned(Mapping configuration, String output) {
         return Optional.empty();

@@ -110,6 +110,11 @@ public record Desired(
      *     public data may decide these
      */
     public static Desired of(String module, Declarations shown, Declarations applied) {
+        return of(module, shown, applied, false);
+    }
+
+    /** @param ready whether users cannot edit the module. A risk whose question has a secret is then shown as not checked */
+    public static Desired of(String module, Declarations shown, Declarations applied, boolean ready) {
         // A module can declare one id several times, with different fields.
         Map<ResourceId, Deque<DeclaredResource>> byId = new HashMap<>();
         for (DeclaredResource declared : applied.resources()) {
@@ -128,6 +133,11 @@ public record Desired(
                 problems.add(secret(Messages.text("Desired.pathOrName"), open));
                 break;
             } else if (!asksTheSame(open.resource(), closed.resource())) {
+                if (ready && open.resource() instanceof Risk risk) {
+                    Risk unknown = new Risk(Messages.text("Desired.unknownRisk", risk.text()), null);
+                    items.add(new Item(open.with(unknown), unknown));
+                    continue;
+                }
                 problems.add(secret(Messages.text("Desired.checks"), open));
             } else if (!open.notifies().equals(closed.notifies())) {
                 problems.add(secret("notify", open));

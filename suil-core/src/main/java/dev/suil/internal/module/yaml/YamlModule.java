@@ -162,6 +162,11 @@ record YamlModule(
     }
 
     @Override
+    public boolean isReady() {
+        return folder.ready();
+    }
+
+    @Override
     public ReadKeys reads() {
         return folder.ready()
                         || definitions.scope().schema() != null

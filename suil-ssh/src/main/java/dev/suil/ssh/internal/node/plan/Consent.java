@@ -1,12 +1,11 @@
 package dev.suil.ssh.internal.node.plan;
 
-import dev.suil.ssh.PlannedNode;
 import dev.suil.internal.plan.node.NodePlanner;
-import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.plan.NodePlan;
 import dev.suil.ssh.NoticeCode;
+import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SavedPlan;
@@ -36,7 +35,8 @@ public record Consent(NodeSession session, Inspection found, NodePlanner.Result 
     List<String> risks() {
         SavedPlan saved = session.context().settings().plan();
         // Versions before 0.4.0 saved no address, and could not show a return.
-boolean released = saved != null && saved.node(session.name()).map(PlannedNode::address).isEmpty();
+        boolean released = saved != null
+                && saved.node(session.name()).map(PlannedNode::address).isEmpty();
         return Stream.concat(behind().stream(), released ? Stream.empty() : returning().stream())
                 .toList();
     }
