@@ -76,4 +76,14 @@ final class SecretsNotDigestsTest extends PruningHost {
 
         assertThat(suil(3, "validate")).contains("a secret in the checks of risk logins end");
     }
+
+    @Test
+    void aSecretInTheRiskOfAReadyModuleIsNoError() throws IOException {
+        resources();
+        write("modules.yaml", "modules: {hardening: {builtin: true}}");
+        write("data/roles/web.yaml", "modules: [hardening]\nhardening:\n  faillock:\n    admin_group: " + encrypted);
+        write("facts/a/suil.yaml", "family: debian\nrelease: '12'\ndistribution: debian");
+
+        assertThat(suil(0, "validate")).contains("no errors found");
+    }
 }
