@@ -7,7 +7,7 @@ vars:
 resources:
   - risk: restic starts an empty repository
     command: |
-      place={{ place | sh }} node={{ node.name | sh }}
+      place={{ (repository is secret ? "" : place) | sh }} node={{ node.name | sh }}
       {% include "new-repository.sh" %}
   - package: restic
 

@@ -158,6 +158,11 @@ final class Rendering {
         return current != null && current.secrets.isUnknown(value);
     }
 
+    static boolean isSecret(@Nullable Object value) {
+        Rendering current = WATCHING.get();
+        return current != null && current.secrets.isSecret(value);
+    }
+
     /** Null if this rendering is for a host, so that nothing is unknown. */
     static @Nullable Guards guards() {
         Rendering current = WATCHING.get();

@@ -29,6 +29,7 @@ final class Tests {
         tests.put("null", Messages.text("Tests.null"));
         tests.put("list", Messages.text("Tests.list"));
         tests.put("mapping", Messages.text("Tests.mapping"));
+        tests.put("secret", Messages.text("Tests.secret"));
         tests.put("version(other, operator)", Messages.text("Tests.version"));
         return tests;
     }
@@ -49,6 +50,7 @@ final class Tests {
         tests.add("empty", "", (x, args) -> isEmpty(x));
         tests.add("list", "", (x, args) -> x instanceof Collection);
         tests.add("mapping", "", (x, args) -> x instanceof Map);
+        tests.add("secret", "", (x, args) -> Rendering.isSecret(x));
         tests.add("version", "other operator", Tests::version);
         return tests.all();
     }

@@ -5,11 +5,11 @@
 was=$(sed -n 's/^  restic backup --host \([^ ]*\) .*/\1/p' /usr/local/sbin/restic-backup 2>/dev/null)
 renamed=
 [ "${was:-$node}" = "$node" ] || renamed="the node was named $was"
-# Of a secret, only the digest is known here.
-case $place in sha256:*)
+# The command of a risk can hold no secret.
+if [ -z "$place" ]; then
   [ -z "$renamed" ] || echo "$renamed and restic.repository may contain {node}"
   exit 0
-esac
+fi
 set -a
 # shellcheck disable=SC1091 # a file of the host
 . /etc/restic/environment
