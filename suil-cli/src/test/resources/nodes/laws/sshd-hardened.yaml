@@ -19,3 +19,6 @@ steps:
   - role: {modules: [sshd], sshd: {match: *ida, users: [deploy, gus], drop: [DenyGroups]}}
     plan: [DenyGroups barred, AllowUsers deploy ann]
     works: login-as gus && ! login-as ann
+  # Without a list in the data, the host's own list counts again.
+  - role: {modules: [sshd], sshd: {match: *ida}}
+    works: login-as ann && ! login-as olduser

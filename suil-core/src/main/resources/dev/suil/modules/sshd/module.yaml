@@ -102,7 +102,7 @@ resources:
     when: facts.kept.record
     content: |
       # The lines that suil found in sshd_config, and keeps there. sshd does not read this file.
-      {{ facts.kept.before | merge(["Include /etc/ssh/sshd_config.d/*.conf"]) | merge(facts.kept.after) | merge(facts.kept.blocks) | join("\n") }}
+      {{ facts.kept.record | join("\n") }}
     mode: "0600"
   - file: /etc/ssh/ssh_config.d/00-client.conf
     content: |

@@ -23,29 +23,38 @@ lines() {
     function add(part, text) {
       gsub(/[\\"]/, "\\\\&", text)
       json[part] = json[part] (json[part] == "" ? "" : ",") "\"" text "\""
-      record = 1
+    }
+    function note(list, text) {
+      if (last[list] != headers) add(list, header)
+      last[list] = headers
+      add(list, (block == "" ? "" : "    ") text)
     }
     BEGIN {
       for (n = split(tolower(ENVIRON["declared"]), all, "\n"); n; n--) declared[all[n] ~ /\// && all[n] !~ /^subsystem / ? all[n] : keyword(all[n])]
       for (n = split(ENVIRON["drop"], all); n; n--) dropped[keyword(all[n])]
       part = "before"
+      limits = "^((allow|deny)(users|groups)|forcecommand|chrootdirectory|revokedkeys|permit(open|listen)|listenaddress)$"
     }
+    { waited = sub(/^ *# replaced by the data: /, "") }
     { gsub(/[\t\r\f]/, " "); gsub(/^ +| +$/, ""); key = keyword($0); value = $0; sub(/^[^ =]+[ =]*/, "", value); sub(/ +#.*/, "", value) }
     /^(#|$)/ { next }
-    key == "match" { part = "blocks"; header = $0; block = value; gsub(/ +/, " ", block); next }
+    key == "match" { part = "blocks"; header = $0; headers++; block = value; gsub(/ +/, " ", block); next }
     key == "include" && block == "" && value ~ /^"?(\/etc\/ssh\/)?sshd_config\.d\/\*\.conf"?$/ { part = "after"; next }
     {
       # A block that forbids something is an exception to the setting for everyone, and stays one.
       exception = block != "" && tolower(block) != "all" && tolower(value) ~ /^(no|forced-commands-only)$/
-      replaced = key in dropped || tolower($1) in dropped || (key "/" tolower(block)) in declared || key in declared && !exception
-      if (show == (replaced ? "replaced" : "kept")) print $0 (block == "" ? "" : " under Match " block)
-      if (replaced) next
-      if (header != "") add(part, header)
-      header = ""
-      add(part, (block == "" ? "" : "    ") $0)
+      gone = key in dropped || tolower($1) in dropped
+      replaced = gone || (key "/" tolower(block)) in declared || key in declared && !exception
+      if (show == (replaced ? "replaced" : "kept") && !(replaced && waited)) print $0 (block == "" ? "" : " under Match " block)
+      if (!replaced) note(part, $0)
+      # Without such a line there is no limit at all. So it stays in the record, and returns when the data loses its own.
+      if (!replaced || !gone && key ~ limits) { note("record " part, (replaced ? "# replaced by the data: " : "") $0); record = 1 }
     }
     END {
-      if (show == "json") print "{\"record\":" (record ? "true" : "false") \
-        ",\"before\":[" json["before"] "],\"after\":[" json["after"] "],\"blocks\":[" json["blocks"] "]}"
+      add("record before", "Include /etc/ssh/sshd_config.d/*.conf")
+      noted = json["record before"] "," json["record after"]; sub(/,$/, "", noted)
+      noted = noted "," json["record blocks"]; sub(/,$/, "", noted)
+      if (show == "json") print "{\"record\":[" (record ? noted : "") \
+        "],\"before\":[" json["before"] "],\"after\":[" json["after"] "],\"blocks\":[" json["blocks"] "]}"
     }'
 }
