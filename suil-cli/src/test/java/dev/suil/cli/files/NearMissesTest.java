@@ -195,6 +195,8 @@ final class NearMissesTest {
             true  | os.family in ["redhat", "debain"] | did you mean 'debian'
             true  | os.release == 12                  | never equals the number 12
             true  | node.role == "wbe"                | did you mean 'web'
+            true  | node.labels.env == "prdo"         | did you mean 'prod'
+            true  | node.labels.env == "test"         |
             false | os.release == 12                  |
             true  | os.family in ["debian", "ubuntu"] |
             true  | os.family == "void"               |
@@ -202,6 +204,7 @@ final class NearMissesTest {
             true  | ansible_os_family == "Debian"     |
             """)
     void conditionThatNeverMatchesIsNamed(boolean jinja, String condition, String says) {
+        site.with("data/nodes/b.yaml", "role: db\nlabels: {env: prod}\n");
         site.with(
                 "modules/backup/module.yaml",
                 "resources: [{file: /a, content: a, when: '" + condition + "'}]\n"

@@ -79,7 +79,16 @@ public final class RunChecks {
 
     static List<Problem> impossibleConditions(Directory directory, LoadedModule module) {
         WorkspaceData data = ResolvedRun.of(directory).workspace();
-        return module.impossibleConditions(() -> data == null ? List.of() : data.roles());
+        return module.impossibleConditions(path -> data == null ? List.of() : valuesOf(path, data));
+    }
+
+    /** The values that the workspace has for a variable of templates; empty if they are not known. */
+    private static List<String> valuesOf(String path, WorkspaceData data) {
+        String labels = "node.labels.";
+        if (path.startsWith(labels)) {
+            return data.labelValues(path.substring(labels.length()));
+        }
+        return path.equals("node.role") ? data.roles() : List.of();
     }
 
     static Directory with(Directory directory, List<Problem> more) {

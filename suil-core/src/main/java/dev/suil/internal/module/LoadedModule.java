@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A module whose code is loaded. It declares the resources for a node. */
@@ -90,7 +89,7 @@ public interface LoadedModule {
     }
 
     /** Warnings about conditions that compare the OS or the role with a value that no node can have. */
-    default List<Problem> impossibleConditions(Supplier<List<String>> roles) {
+    default List<Problem> impossibleConditions(Function<String, List<String>> values) {
         return List.of();
     }
 

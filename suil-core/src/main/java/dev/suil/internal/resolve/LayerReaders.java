@@ -185,18 +185,7 @@ final class LayerReaders {
                         case "node" -> data.nodeNames();
                         case "role" -> data.roles();
                         case "module" -> data.modules().names();
-                        default ->
-                            label == null || everything
-                                    ? List.<String>of()
-                                    : written(
-                                                    label,
-                                                    Stream.concat(
-                                                            data.roles().stream()
-                                                                    .map(data::roleFile),
-                                                            data.nodeNames().stream()
-                                                                    .map(data::nodeFile)))
-                                            .map(word -> word.text())
-                                            .toList();
+                        default -> label == null || everything ? List.<String>of() : data.labelValues(label);
                     });
             return all;
         });

@@ -5,6 +5,7 @@ import dev.suil.SuilException;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
+import dev.suil.data.Scalar;
 import dev.suil.data.Tagged;
 import dev.suil.data.Written;
 import dev.suil.data.WrittenMapping;
@@ -162,6 +163,19 @@ public final class WorkspaceData {
     /** The path to a role's file. */
     public String roleFile(String role) {
         return "data/" + common.hierarchy().roles().path(placeholder -> role);
+    }
+
+    /** The values of a label in all roles and nodes. This reads their files. */
+    public List<String> labelValues(String label) {
+        return Stream.concat(
+                        roles().stream().map(this::roleFile),
+                        nodeNames().stream().map(this::nodeFile))
+                .flatMap(path -> Stream.ofNullable(layers.own(path)))
+                .flatMap(file -> Stream.ofNullable(file.labels().get(label)))
+                .flatMap(one -> one.values().stream())
+                .map(Scalar::text)
+                .distinct()
+                .toList();
     }
 
     /**

@@ -10,18 +10,18 @@ import dev.suil.problem.ProblemCode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Finds comparisons of the OS or the role that never match, such as {@code os.family == "Debian"}. */
+/** Finds comparisons of the OS, the role or a label that never match, such as {@code os.family == "Debian"}. */
 final class ImpossibleValues {
     private ImpossibleValues() {}
 
     /** A list that has the right value too gets no warning. */
-    static Stream<Problem> of(PathUse use, boolean jinja, Supplier<List<String>> roles) {
+    static Stream<Problem> of(PathUse use, boolean jinja, Function<String, List<String>> values) {
         String path = String.join(".", use.keys());
         return use.literals().stream()
-                .flatMap(literal -> meant(path, literal, jinja, roles)
+                .flatMap(literal -> meant(path, literal, jinja, values)
                         .filter(meant -> !use.literals().contains(meant))
                         .map(meant -> Problem.of(
                                         ProblemCode.MODULE_TEMPLATE,
@@ -34,7 +34,8 @@ final class ImpossibleValues {
     }
 
     /** A value that resembles nothing is right: the module may also serve other systems and workspaces. */
-    private static Optional<String> meant(String path, Object literal, boolean jinja, Supplier<List<String>> roles) {
+    private static Optional<String> meant(
+            String path, Object literal, boolean jinja, Function<String, List<String>> values) {
         if (!(literal instanceof String text)) {
             return Optional.of(literal.toString())
                     .filter(number -> jinja && literal instanceof Number && path.equals("os.release"));
@@ -43,13 +44,14 @@ final class ImpossibleValues {
         return switch (path) {
             case "os.family" -> OsRelease.family(text).or(() -> Suggest.nearest(lower, OsRelease.knownFamilies()));
             case "os.distribution", "os.codename" -> Optional.of(lower);
-            case "node.role" ->
-                roles.get().contains(text)
+            default -> {
+                List<String> known = values.apply(path);
+                yield known.contains(text)
                         ? Optional.empty()
-                        : roles.get().stream()
-                                .filter(role -> NameTypos.mayMean(text, role))
+                        : known.stream()
+                                .filter(value -> NameTypos.mayMean(text, value))
                                 .findFirst();
-            default -> Optional.empty();
+            }
         };
     }
 }

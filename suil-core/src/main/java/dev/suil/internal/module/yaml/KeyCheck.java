@@ -28,8 +28,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -68,10 +68,10 @@ final class KeyCheck {
     }
 
     /** The comparisons with a value that no node can have. */
-    synchronized List<Problem> impossible(Supplier<List<String>> roles) {
+    synchronized List<Problem> impossible(Function<String, List<String>> values) {
         uses();
         return comparisons.stream()
-                .flatMap(use -> ImpossibleValues.of(use, templates.isJinja(), roles))
+                .flatMap(use -> ImpossibleValues.of(use, templates.isJinja(), values))
                 .distinct()
                 .toList();
     }

@@ -37,7 +37,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -157,8 +156,8 @@ record YamlModule(
     }
 
     @Override
-    public List<Problem> impossibleConditions(Supplier<List<String>> roles) {
-        return folder.ready() ? List.of() : keys.impossible(roles);
+    public List<Problem> impossibleConditions(Function<String, List<String>> values) {
+        return folder.ready() ? List.of() : keys.impossible(values);
     }
 
     @Override
