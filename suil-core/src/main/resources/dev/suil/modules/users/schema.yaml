@@ -13,9 +13,8 @@ properties:
       properties:
         name: {description: The full name., type: string}
         keys:
-          description: The public keys with which this person logs in. Other keys are removed.
+          description: The public keys with which this person logs in. Other keys are removed, and `[]` removes all.
           type: array
-          minItems: 1
           items: {type: string, pattern: "^(ssh|ecdsa|sk)-"}
         sudo:
           description: Whether this person may become root. With a `password`, sudo asks for it.
