@@ -223,6 +223,42 @@ final class GitHabitsTest {
     }
 
     @Test
+    void mainEndsAgainWhatAReviewedPlanOfABranchGaveBack() throws IOException {
+        Checkout main = start(Pruning.YES).apply();
+        Checkout old = team().checkout().editGreeting().commit("Greet");
+        main.delete("ann").commit("Delete").apply();
+        JsonRun refused = old.run("suil apply --all --confirm");
+        old.run(refused.advice("--out"));
+        old.run(refused.advice("--plan")).exits(0);
+
+        main.apply();
+
+        assertThat(team().admitted()).isEmpty();
+    }
+
+    @Test
+    void misspeltFileRewritesNoFileOfKeys() throws IOException {
+        Checkout mine = start(Pruning.YES);
+        Path keys = scratch.resolve("host/authorized_keys");
+        mine.repository()
+                .file("modules/staff/data/main.yaml", "staff: {people: [eve]}\n")
+                .file("data/modules/staff.yaml", "staff: {people: !replace [ann]}\n")
+                .file(
+                        "modules/staff/module.yaml",
+                        "resources: [{file: " + keys + ", content: '{{ people | join }} {{ greeting }}'}]\n")
+                .commit();
+        mine.apply().git("mv data/modules/staff.yaml data/modules/staf.yaml");
+
+        JsonRun refused = mine.run("suil apply --all --confirm");
+
+        refused.exits(1);
+        assertThat(keys).hasContent("ann Hello");
+        mine.run(refused.advice("--out"));
+        mine.run(refused.advice("--plan")).exits(0);
+        assertThat(keys).hasContent("eve Hello");
+    }
+
+    @Test
     void twoPeopleOnTwoBranches() throws IOException {
         Checkout mine = start(Pruning.YES).apply();
         Checkout theirs = team().checkout().add("eve").commit("Eve");

@@ -88,8 +88,6 @@ final class RealNodesTwoClonesTest {
                         .anyMatch(risk -> risk.toString().contains("give back access"));
                 run(outdated, refused.advice("--plan")).exits(0);
                 assertThat(admitted()).contains(person);
-                // The other clone's own work may have applied it now, so its removal can wait.
-                run(clones.get(0), APPLY + " --prune-anyway '*'").exits(0);
                 converges(clones.get(0));
             }
 
@@ -104,6 +102,48 @@ final class RealNodesTwoClonesTest {
                 converges(clones.get(0));
             }
         }
+    }
+
+    @Test
+    void outdatedCloneUndoesNoRestrictionOfAUsersOwnModule() throws Exception {
+        String key = Files.readString(Path.of(host.identityFile() + ".pub")).strip();
+        String path = "modules/own/module.yaml";
+        String module = """
+                resources:
+                  - user: fay
+                  - {authorized_key: fay, key: %s, options: no-pty}
+                  - {file: /etc/ssh/sshd_config.d/own.conf, content: "AllowUsers * gus\\n"}
+                  - {line: /etc/sudoers, match: ^User_Alias OPS, text: "User_Alias OPS = fay, hal"}
+                  - {file: /etc/sudoers.d/own, mode: "0440", content: "Defaults:fay !authenticate\\nOPS ALL=(ALL) ALL\\n"}
+                """.formatted(key);
+        Repository clone =
+                Repository.in(ExampleSite.copy(Path.of("src/test/resources/nodes/ready/empty"), scratch, host)
+                        .web(host)
+                        .file("data/common.yaml", "edition: 2\ndeployment: {workspace: own}\n")
+                        .file("data/roles/web.yaml", "modules: [own]\n")
+                        .file(".gitignore", ".runs\nfacts\n")
+                        .file(path, module)
+                        .folder());
+        clone.commit();
+        run(clone, APPLY).exits(0);
+        clone.file(
+                        path,
+                        module.replace("no-pty", "restrict")
+                                .replace(" gus", "")
+                                .replace(", hal", "")
+                                .replace("!auth", "auth"))
+                .commit();
+        run(clone, APPLY).exits(0);
+
+        clone.git("switch", "-qc", "outdated", "HEAD~");
+        JsonRun refused = run(clone, APPLY);
+
+        refused.exits(1);
+        assertThat(refused.all("risk_planned").toString())
+                .contains("authorized_key fay", "sshd_config.d/own.conf", "line /etc/sudoers", "sudoers.d/own");
+        clone.git("switch", "-q", "-");
+        clone.git("revert", "--no-edit", "HEAD");
+        run(clone, APPLY).exits(0);
     }
 
     private List<Repository> clones() throws Exception {

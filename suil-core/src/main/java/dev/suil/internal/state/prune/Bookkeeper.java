@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Computes how a host is to remember the declared things, from its stored ledger and the changes of an apply. */
@@ -127,7 +128,8 @@ public final class Bookkeeper {
     }
 
     /** A thing that had left the data starts anew: the checkouts from the time in between have not seen it return. */
-    private Applied applied(String module, @Nullable Holding old) {
+    private Applied applied(Claims.Tracked claim, @Nullable Holding old) {
+        String module = claim.module().module();
         List<String> revisions =
                 old == null || old.leftover() ? List.of() : old.applied().revisions();
         Applied now = modules.computeIfAbsent(
@@ -138,9 +140,24 @@ public final class Bookkeeper {
                 module,
                 now.workspace(),
                 now.node(),
-                run.checkout().declaring(revisions),
+                Stream.concat(unseenEnds(claim), run.checkout().declaring(revisions).stream())
+                        .distinct()
+                        .toList(),
                 now.nullFacts(),
                 now.dataOnly());
+    }
+
+    /** The revisions that ended access which a reviewed plan now gives back. A checkout with one of them may end it again. */
+    private Stream<String> unseenEnds(Claims.Tracked claim) {
+        AccessRecord access = stored.access().get(run.workspace());
+        if (access == null || access.grants().isEmpty()) {
+            return Stream.empty();
+        }
+        return Grants.of(claim.key(), claim.removal(), run.host()).stream()
+                .flatMap(grant -> Stream.ofNullable(access.grants().get(grant)))
+                .filter(span -> span.isRevoked() && !span.mayReturn(run.checkout()))
+                .flatMap(span -> span.ended().stream())
+                .map(mark -> mark.split("#", 2)[0]);
     }
 
     /** @param was null if the resource was not changed */
@@ -160,7 +177,7 @@ public final class Bookkeeper {
                 claim.name(),
                 claim.removal(),
                 claim.item().declared().notifies(),
-                applied(claim.module().module(), old),
+                applied(claim, old),
                 beginning,
                 old == null ? "" : old.found(),
                 old == null ? "" : old.left(),

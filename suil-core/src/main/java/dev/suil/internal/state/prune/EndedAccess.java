@@ -2,12 +2,14 @@ package dev.suil.internal.state.prune;
 
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.state.prune.AccessRecord.Span;
+import dev.suil.internal.types.file.AccessFiles;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.FactException;
 import dev.suil.resource.Facts;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.ResourceId;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -71,7 +73,7 @@ public final class EndedAccess {
         }
         for (Claims.Tracked claim : claims.tracked().values()) {
             String module = claim.module().module();
-            for (String grant : grants(claim)) {
+            for (String grant : withDetails(claim)) {
                 lasting.add(grant);
                 Span span = spans.getOrDefault(grant, new Span(module, List.of(), List.of(), false));
                 if (claim.module().touched() && (succeeded || !spans.containsKey(grant))) {
@@ -105,7 +107,7 @@ public final class EndedAccess {
         Set<ResourceId> changed = changes.stream().map(PlannedResource::id).collect(Collectors.toSet());
         Map<String, Set<String>> returning = new TreeMap<>();
         for (Claims.Tracked claim : claims.tracked().values()) {
-            for (String grant : changed.contains(claim.item().id()) ? grants(claim) : List.<String>of()) {
+            for (String grant : changed.contains(claim.item().id()) ? withDetails(claim) : List.<String>of()) {
                 Span span = stored.grants().get(grant);
                 if (span != null
                         && !span.mayReturn(run.checkout())
@@ -141,6 +143,29 @@ public final class EndedAccess {
                 .toList();
     }
 
+    /** The names of the access rules that {@code changes} would rewrite, by the likely mistake that may have changed them. */
+    public Map<String, Set<String>> doubted(List<PlannedResource> changes) {
+        Set<ResourceId> changed = changes.stream().map(PlannedResource::id).collect(Collectors.toSet());
+        Map<String, Set<String>> doubted = new TreeMap<>();
+        for (Holding holding : changed.isEmpty() ? List.<Holding>of() : ledger.holdings()) {
+            Claims.Tracked claim = claims.tracked().get(holding.key());
+            if (claim != null
+                    && changed.contains(claim.item().id())
+                    && !run.overrules(claim.name())
+                    && is(
+                            claim,
+                            thing -> thing.givesAccess()
+                                    || thing.wholePath()
+                                            .filter(path -> AccessFiles.limits(path, ""))
+                                            .isPresent())) {
+                run.mistake(claim.module().module())
+                        .ifPresent(mistake -> doubted.computeIfAbsent(mistake, any -> new TreeSet<>())
+                                .add(claim.item().id().toString()));
+            }
+        }
+        return doubted;
+    }
+
     private static boolean isClosed(Removable thing, Facts facts) {
         return thing.givesAccess() && thing.exists(facts) && !thing.givesAccess(facts);
     }
@@ -156,5 +181,11 @@ public final class EndedAccess {
 
     private List<String> grants(Claims.Tracked claim) {
         return Grants.of(claim.key(), claim.removal(), run.host());
+    }
+
+    private List<String> withDetails(Claims.Tracked claim) {
+        List<String> all = new ArrayList<>(grants(claim));
+        all.addAll(Grants.details(claim));
+        return all;
     }
 }

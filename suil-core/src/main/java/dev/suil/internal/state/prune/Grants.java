@@ -1,9 +1,15 @@
 package dev.suil.internal.state.prune;
 
+import dev.suil.internal.types.account.AuthorizedKeyResource;
+import dev.suil.internal.types.edit.EditResource;
+import dev.suil.internal.types.file.AccessFiles;
+import dev.suil.internal.types.file.AccessLists;
 import dev.suil.internal.types.file.FileRemoval;
+import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.resource.NodeContext;
 import dev.suil.resource.Removal;
+import dev.suil.resource.Resource;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -39,6 +45,21 @@ final class Grants {
                         .toList();
             default -> List.of(key);
         };
+    }
+
+    /** The pieces that only a declaration shows: the options of a key, and the names in a list of sshd or sudo. */
+    static List<String> details(Claims.Tracked claim) {
+        Resource resource = claim.item().declared().resource();
+        if (resource instanceof AuthorizedKeyResource keys) {
+            return keys.optionsOf(claim.removal()).stream()
+                    .map(options -> claim.key() + ": " + AccessFiles.mark(options))
+                    .toList();
+        } else if (resource instanceof FileResource file) {
+            return AccessLists.entries(file.path(), file.content());
+        }
+        return resource instanceof EditResource edit
+                ? AccessLists.entries(edit.file().path(), edit.text())
+                : List.of();
     }
 
     /** A sudo rule is the same in each of sudo's files. */

@@ -210,6 +210,14 @@ public record AuthorizedKeyResource(
         return keys.stream().map(SshKey::blob).collect(Collectors.toSet());
     }
 
+    /** The options of the key that {@code removal} takes back, once for each of its lines. */
+    public List<String> optionsOf(Removal removal) {
+        return keys.stream()
+                .filter(key -> removal.arguments().contains(key.fingerprint()))
+                .map(SshKey::before)
+                .toList();
+    }
+
     private List<String> options(String blob) {
         return keys.stream()
                 .filter(key -> key.blob().equals(blob))

@@ -4,6 +4,7 @@ import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.FileEdit;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.file.FileRemoval;
+import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -15,6 +16,7 @@ import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** A resource that manages part of a text file. */
 public interface EditResource extends BuiltInResource {
@@ -25,6 +27,14 @@ public interface EditResource extends BuiltInResource {
 
     /** Returns a resource that applies the same edit to {@code file}. */
     Resource in(EditedFile file);
+
+    /** The lines that the edit writes; null if it has none of its own. */
+    default @Nullable Bytes text() {
+        if (edit() instanceof LineEdit line && line.text() != null && !line.absent()) {
+            return Bytes.of(line.text());
+        }
+        return edit() instanceof BlockEdit block ? block.content() : null;
+    }
 
     @Override
     default ResourceId id() {

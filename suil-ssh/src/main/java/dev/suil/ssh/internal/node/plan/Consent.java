@@ -37,7 +37,16 @@ public record Consent(NodeSession session, Inspection found, NodePlanner.Result 
         // Versions before 0.4.0 saved no address, and could not show a return.
         boolean released = saved != null
                 && saved.node(session.name()).map(PlannedNode::address).isEmpty();
-        return Stream.concat(behind().stream(), released ? Stream.empty() : returning().stream())
+        return Stream.concat(
+                        behind().stream(),
+                        released ? Stream.empty() : Stream.concat(returning().stream(), doubted().stream()))
+                .toList();
+    }
+
+    private List<String> doubted() {
+        return planned.leftovers().endedAccess().doubted(planned.plan().resources()).entrySet().stream()
+                .map(mistake ->
+                        Messages.text("Consent.doubted", String.join(", ", mistake.getValue()), mistake.getKey()))
                 .toList();
     }
 
@@ -68,6 +77,10 @@ public record Consent(NodeSession session, Inspection found, NodePlanner.Result 
             refuse(
                     Messages.text("Consent.reopens", String.join(", ", reopened)),
                     Messages.text("Consent.reopensHint", session.name()));
+        }
+        List<String> doubted = doubted();
+        if (!doubted.isEmpty()) {
+            refuse(String.join("\n", doubted), Messages.text("Consent.doubtedHint", session.name()));
         }
         List<String> removals = planned.leftovers().needingConsent();
         if (!removals.isEmpty() && !settings.prune() && DeploymentReader.isReviewed(found.node())) {
