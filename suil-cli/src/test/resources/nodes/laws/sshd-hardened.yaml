@@ -21,4 +21,5 @@ steps:
     works: login-as gus && ! login-as ann
   # Without a list in the data, the host's own list counts again.
   - role: {modules: [sshd], sshd: {match: *ida}}
+    plan: [AllowUsers deploy ann]
     works: login-as ann && ! login-as olduser

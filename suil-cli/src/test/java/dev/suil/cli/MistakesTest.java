@@ -140,7 +140,9 @@ final class MistakesTest {
         String module = "resources: [{directory: ROOT/d, notify: NAME}]\nhandlers: {NAME: {command: NAME ROOT/done}}";
         works(attempt("module", expanded(module.replace("NAME", "tuoch"))));
         assertThat(fails()).contains("handler tuoch");
-        works(attempt("module", expanded(module.replace("NAME", "touch"))));
+        SuilCommand.Result dryRun = attempt("module", expanded(module.replace("NAME", "touch")));
+        assertThat(dryRun.exit()).as(dryRun.all()).isZero();
+        assertThat(dryRun.err()).contains("will not run");
 
         assertThat(suil().line(APPLY).err()).contains("will not run", "--force --module site");
         assertThat(host.root().resolve("done")).doesNotExist();
