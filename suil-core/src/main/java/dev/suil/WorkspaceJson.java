@@ -6,6 +6,7 @@ import dev.suil.internal.json.AnsibleInventory;
 import dev.suil.internal.json.DirectoryJson;
 import dev.suil.internal.json.ExplanationJson;
 import dev.suil.internal.json.JsonOutput;
+import dev.suil.internal.json.JsonTrees;
 import dev.suil.internal.json.ProblemsJson;
 import dev.suil.internal.json.PublicJson;
 import dev.suil.internal.json.RecordJson;
@@ -21,6 +22,7 @@ import java.io.OutputStream;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the JSON documents that the commands print. Secrets appear as their digests. Every method flushes the stream,
@@ -113,5 +115,14 @@ public final class WorkspaceJson {
 
     private static Directory typed(OpenWorkspace workspace, Directory directory) {
         return ModuleSchemas.typed(WorkspaceFacade.layered(workspace), directory);
+    }
+
+    /**
+     * A problem as in any of these documents, in plain maps and lists.
+     *
+     * @since 0.4.0
+     */
+    public static Map<String, @Nullable Object> toJava(Problem problem) {
+        return JsonTrees.object(json -> ProblemsJson.fields(problem, json));
     }
 }

@@ -11,8 +11,6 @@ import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
-import dev.suil.cli.render.Diffs;
-import dev.suil.cli.render.PlanReport;
 import dev.suil.cli.render.ReportFormat;
 import dev.suil.cli.render.RunText;
 import dev.suil.internal.resolve.ResolvedRun;
@@ -23,6 +21,8 @@ import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.SuilRun;
+import dev.suil.ssh.report.Diffs;
+import dev.suil.ssh.report.Report;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -143,9 +143,8 @@ final class ApplyCommand implements Subcommand {
         if (result.interrupted()) {
             throw new CommandException(ExitCode.INTERRUPTED, Messages.text("ApplyCommand.interrupted"), null);
         }
-        document.ifPresent(format -> invocation
-                .out()
-                .print(ReportOptions.text(invocation, format, layout -> PlanReport.of(recorder.preview(), layout))));
+        document.ifPresent(format ->
+                invocation.out().print(ReportOptions.text(invocation, format, Report.of(recorder.preview()))));
         out.ifPresent(file -> PlanOptions.save(recorder.plan(), file));
         return result;
     }

@@ -1,10 +1,11 @@
 package dev.suil.cli.command;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.suil.WorkspaceJson;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.render.Columns;
 import dev.suil.internal.json.JsonOutput;
-import dev.suil.internal.json.ProblemsJson;
+import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.ssh.GitModules;
@@ -58,7 +59,7 @@ final class AutoupdateCommand implements Subcommand {
         json.writeEndArray();
         json.writeArrayFieldStart("problems");
         for (Problem problem : update.problems()) {
-            ProblemsJson.write(problem, json);
+            RecordJson.write(WorkspaceJson.toJava(problem), json);
         }
         json.writeEndArray();
         json.writeEndObject();

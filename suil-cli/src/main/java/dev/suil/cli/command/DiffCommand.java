@@ -5,11 +5,11 @@ import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
-import dev.suil.cli.render.DiffReport;
 import dev.suil.cli.render.ReportFormat;
 import dev.suil.diff.WorkspaceDiff;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.GitDiff;
+import dev.suil.ssh.report.Report;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -62,8 +62,7 @@ final class DiffCommand implements Subcommand {
             String revisions = to.isEmpty() && from.contains("..")
                     ? from
                     : Messages.text("DiffCommand.fromTo", from, to.orElse(Messages.text("DiffCommand.files")));
-            invocation.pageData(
-                    ReportOptions.text(invocation, format, layout -> DiffReport.of(diff, revisions, layout)));
+            invocation.pageData(ReportOptions.text(invocation, format, Report.of(diff, revisions)));
         }
         boolean differs =
                 invocation.has(DETAILED_EXIT_CODE) && !diff.differences().isEmpty();

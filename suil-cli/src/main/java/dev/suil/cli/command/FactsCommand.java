@@ -7,10 +7,10 @@ import dev.suil.Run;
 import dev.suil.SuilException;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.render.Columns;
-import dev.suil.cli.render.Diffs;
 import dev.suil.data.KeyPath;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunResult;
+import dev.suil.ssh.report.Diffs;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,7 @@
 package dev.suil.cli.command;
 
 import dev.suil.Run;
+import dev.suil.WorkspaceJson;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
@@ -9,14 +10,12 @@ import dev.suil.cli.process.SignalHandling;
 import dev.suil.cli.process.Terminal;
 import dev.suil.cli.render.Annotations;
 import dev.suil.cli.render.CiSections;
-import dev.suil.cli.render.Diffs;
 import dev.suil.cli.render.ExecText;
-import dev.suil.cli.render.Layout;
 import dev.suil.cli.render.LiveProgress;
 import dev.suil.cli.render.ProgressText;
 import dev.suil.cli.render.WrappingStream;
 import dev.suil.internal.json.JsonOutput;
-import dev.suil.internal.json.ProblemsJson;
+import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -26,6 +25,7 @@ import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SuilRun;
+import dev.suil.ssh.report.Diffs;
 import java.io.PrintStream;
 import java.time.Clock;
 import java.time.Duration;
@@ -97,7 +97,7 @@ final class HostCommands {
         ProgressText text = new ProgressText(
                 new ProgressText.Target(new WrappingStream(out, invocation::width), invocation.colours()),
                 new ProgressText.Target(invocation.err(), invocation.errColours()),
-                Layout.of(invocation.workspace(), invocation.width(), diffs),
+                new ProgressText.View(invocation.workspace(), invocation.width(), diffs),
                 invocation.verbosity(),
                 readingOnly);
         return invocation.live() ? text.withoutStarts() : text;
@@ -193,7 +193,7 @@ final class HostCommands {
                 json.writeTo(document);
                 document.writeArrayFieldStart("problems");
                 for (Problem problem : problems) {
-                    ProblemsJson.write(problem, document);
+                    RecordJson.write(WorkspaceJson.toJava(problem), document);
                 }
                 document.writeEndArray();
                 document.writeEndObject();

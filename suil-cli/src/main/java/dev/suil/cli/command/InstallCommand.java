@@ -1,11 +1,12 @@
 package dev.suil.cli.command;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.suil.WorkspaceJson;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.render.Columns;
 import dev.suil.internal.json.JsonOutput;
-import dev.suil.internal.json.ProblemsJson;
+import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.ssh.GitModules;
@@ -71,12 +72,12 @@ final class InstallCommand implements Subcommand {
         json.writeEndArray();
         json.writeArrayFieldStart("problems");
         for (Problem problem : installation.problems()) {
-            ProblemsJson.write(problem, json);
+            RecordJson.write(WorkspaceJson.toJava(problem), json);
         }
         json.writeEndArray();
         json.writeArrayFieldStart("warnings");
         for (Problem warning : installation.warnings()) {
-            ProblemsJson.write(warning, json);
+            RecordJson.write(WorkspaceJson.toJava(warning), json);
         }
         json.writeEndArray();
         json.writeEndObject();

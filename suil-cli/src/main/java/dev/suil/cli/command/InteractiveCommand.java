@@ -16,7 +16,6 @@ import dev.suil.cli.process.RawTerminal;
 import dev.suil.cli.process.ShutdownHook;
 import dev.suil.cli.render.RunText;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
@@ -95,7 +94,10 @@ public final class InteractiveCommand implements Subcommand {
     private static Optional<Integer> apply(Invocation invocation, List<String> apply, LineReader lines) {
         String role = apply.get(2);
         Run run = apply.contains("--scope") ? Run.role(role).scope(Run.Scope.WORKSPACE) : Run.role(role);
-        if (Suil.preview(invocation.open(), run).nodes().stream().anyMatch(DeploymentReader::isReviewed)) {
+        if (Suil.preview(invocation.open(), run).nodes().stream()
+                .anyMatch(node -> node.find("deployment.prune", Object.class)
+                        .filter("reviewed"::equals)
+                        .isPresent())) {
             try (TemporaryPlan plan = new TemporaryPlan()) {
                 int ignored = suil(
                         invocation, apply, "--dry-run", "--out", plan.file().toString());

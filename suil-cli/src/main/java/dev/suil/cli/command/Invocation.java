@@ -13,16 +13,15 @@ import dev.suil.cli.process.ProcessContext;
 import dev.suil.cli.process.Settings;
 import dev.suil.cli.process.Terminal;
 import dev.suil.cli.render.Annotations;
-import dev.suil.cli.render.Colours;
 import dev.suil.cli.render.ProblemText;
 import dev.suil.cli.render.Times;
-import dev.suil.cli.render.Wrapping;
 import dev.suil.cli.render.WrappingStream;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.support.text.YamlFiles;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.problem.Problem;
 import dev.suil.ssh.internal.nix.NixRun;
+import dev.suil.ssh.internal.text.Colours;
+import dev.suil.ssh.internal.text.Wrapping;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -59,7 +58,7 @@ public record Invocation(
     /** The workspace that contains {@code directory}; {@code directory} itself if there is none. */
     static Path workspace(Path directory) {
         for (@Nullable Path folder = directory; folder != null; folder = folder.getParent()) {
-            if (YamlFiles.exists(folder, CommonFile.FILE)) {
+            if (CommonFile.existsIn(folder)) {
                 return folder;
             }
         }

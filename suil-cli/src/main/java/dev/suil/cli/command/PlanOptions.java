@@ -3,10 +3,10 @@ package dev.suil.cli.command;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
-import dev.suil.cli.render.PlanReport;
 import dev.suil.cli.render.ReportFormat;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.SavedPlan;
+import dev.suil.ssh.report.Report;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -103,9 +103,7 @@ final class PlanOptions {
             invocation.print(plan::write);
         } else {
             invocation.pageData(ReportOptions.text(
-                    invocation,
-                    ReportOptions.format(invocation).orElse(ReportFormat.MARKDOWN),
-                    layout -> PlanReport.of(plan, layout)));
+                    invocation, ReportOptions.format(invocation).orElse(ReportFormat.MARKDOWN), Report.of(plan)));
             invocation.out().flush();
             invocation.err().println(Messages.text("PlanOptions.previewOnly"));
         }

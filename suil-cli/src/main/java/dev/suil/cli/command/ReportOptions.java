@@ -2,20 +2,22 @@ package dev.suil.cli.command;
 
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
-import dev.suil.cli.render.ChangeReport;
-import dev.suil.cli.render.Diffs;
-import dev.suil.cli.render.Layout;
 import dev.suil.cli.render.ReportFormat;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.ssh.report.Diffs;
+import dev.suil.ssh.report.Report;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The options that say how changes are shown, for {@code apply} and {@code diff}. */
 final class ReportOptions {
 
-    static final Option DIFF = Option.value("--diff", Diffs.WORDS, Messages.text("ApplyCommand.diffOption"));
+    private static final String DIFFS = "full|short|none";
+
+    static final Option DIFF = Option.value("--diff", DIFFS, Messages.text("ApplyCommand.diffOption"));
     static final Option FORMAT =
             Option.value("--format", ReportFormat.WORDS, Messages.text("PlanOptions.formatOption"));
 
@@ -23,10 +25,12 @@ final class ReportOptions {
 
     static Diffs diffs(Invocation invocation) {
         String word = invocation.option(DIFF.name()).orElse("short");
-        return Diffs.named(word)
+        return Stream.of(Diffs.values())
+                .filter(one -> one.name().toLowerCase(Locale.ROOT).equals(word))
+                .findFirst()
                 .orElseThrow(() -> CommandException.usage(
                         Messages.text("ApplyCommand.invalidDiff", DIFF.name(), word),
-                        Suggest.hint(word, List.of(Diffs.WORDS.split("\\|")))));
+                        Suggest.hint(word, List.of(DIFFS.split("\\|")))));
     }
 
     /** Empty if the option is not given. */
@@ -43,8 +47,10 @@ final class ReportOptions {
         });
     }
 
-    static String text(Invocation invocation, ReportFormat format, Function<Layout, ChangeReport> report) {
-        Layout layout = Layout.of(invocation.workspace(), invocation.width(), diffs(invocation));
-        return format.of(report.apply(layout), layout, invocation.colours());
+    static String text(Invocation invocation, ReportFormat format, Report report) {
+        return format.of(
+                report.withWorkspace(invocation.workspace()).withDiffs(diffs(invocation)),
+                invocation.width(),
+                invocation.colours());
     }
 }

@@ -6,7 +6,6 @@ import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.render.Columns;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.support.text.YamlFiles;
 import dev.suil.internal.workspace.CommonFile;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +49,7 @@ final class SchemaCommand implements Subcommand {
                             .toList()));
         } else {
             WorkspaceSchema schema = WorkspaceSchema.named(name.get());
-            boolean inWorkspace = YamlFiles.exists(invocation.workspace(), CommonFile.FILE);
+            boolean inWorkspace = CommonFile.existsIn(invocation.workspace());
             invocation.print(inWorkspace ? out -> schema.write(invocation.open(), out) : schema::write);
         }
         return ExitCode.OK;

@@ -2,6 +2,7 @@ package dev.suil.cli.command;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.suil.SuilException;
+import dev.suil.WorkspaceJson;
 import dev.suil.WorkspaceSecrets;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.process.CommandException;
@@ -11,7 +12,7 @@ import dev.suil.cli.render.Columns;
 import dev.suil.cli.render.RunText;
 import dev.suil.data.Origin;
 import dev.suil.internal.json.JsonOutput;
-import dev.suil.internal.json.ProblemsJson;
+import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
@@ -130,7 +131,7 @@ final class SecretsCommand implements Subcommand {
                 json.writeEndArray();
                 json.writeArrayFieldStart("warnings");
                 for (Problem warning : warnings) {
-                    ProblemsJson.write(warning, json);
+                    RecordJson.write(WorkspaceJson.toJava(warning), json);
                 }
                 json.writeEndArray();
                 json.writeEndObject();

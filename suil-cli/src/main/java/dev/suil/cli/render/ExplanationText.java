@@ -8,7 +8,8 @@ import dev.suil.explain.Lookup;
 import dev.suil.explain.Part;
 import dev.suil.internal.support.problem.Harmless;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.workspace.yaml.WrittenText;
+import dev.suil.internal.workspace.yaml.YamlWriter;
+import dev.suil.ssh.internal.text.Colours;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -131,7 +132,7 @@ public final class ExplanationText {
     }
 
     private static String written(Contribution part) {
-        return part.deletes() ? "" : WrittenText.of(part.written());
+        return part.deletes() ? "" : YamlWriter.written(part.written());
     }
 
     private static String effect(Contribution part) {

@@ -3,6 +3,8 @@ package dev.suil.cli.render;
 import dev.suil.internal.support.problem.Harmless;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.LogEntry;
+import dev.suil.ssh.internal.text.Colours;
+import dev.suil.ssh.internal.text.Table;
 import java.util.Comparator;
 import java.util.List;
 

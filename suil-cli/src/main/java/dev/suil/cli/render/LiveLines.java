@@ -1,5 +1,6 @@
 package dev.suil.cli.render;
 
+import dev.suil.ssh.internal.text.Wrapping;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -89,7 +90,7 @@ final class LiveLines implements AutoCloseable {
 
     /** The number of rows that a line now occupies. If the terminal was narrowed, it may have wrapped the line. */
     private int rows(String line) {
-        int width = DisplayWidth.of(line);
+        int width = Wrapping.width(line);
         return Math.max(1, (width + columns.getAsInt() - 1) / columns.getAsInt());
     }
 }

@@ -12,7 +12,7 @@ import dev.suil.explain.LookupAnswer.Reason;
 import dev.suil.explain.LookupAnswer.Skip;
 import dev.suil.internal.support.problem.Harmless;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.workspace.yaml.WrittenText;
+import dev.suil.internal.workspace.yaml.YamlWriter;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -37,7 +37,7 @@ final class LookupText {
             for (Value value : answer.values()) {
                 rows.add(List.of(
                         answer.node(),
-                        WrittenText.of(value),
+                        YamlWriter.written(value),
                         Harmless.inLine(value.origin().toString())));
             }
             for (Skip skip : answer.skips()) {

@@ -2,6 +2,7 @@ package dev.suil.cli.render;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.internal.text.Wrapping;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -137,12 +138,12 @@ final class NodeChanges {
     }
 
     private static boolean fits(List<String> parts, int room) {
-        return DisplayWidth.of(String.join("; ", parts)) <= room;
+        return Wrapping.width(String.join("; ", parts)) <= room;
     }
 
     private static String counted(List<Item> group) {
         Item first = group.get(0);
-        String count = RunText.count(group.size(), first.type()).replaceFirst("(?<=[^aeiou])ys$", "ies");
+        String count = RunText.count(group.size(), first.type());
         return switch (first.action()) {
             case REMOVE -> Messages.text("NodeChanges.remove", count);
             case PRUNE -> Messages.text("NodeChanges.prune", count);

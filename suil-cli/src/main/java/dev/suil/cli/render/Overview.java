@@ -4,6 +4,9 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
+import dev.suil.ssh.internal.report.LeftoverText;
+import dev.suil.ssh.internal.text.Colours;
+import dev.suil.ssh.internal.text.Wrapping;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -93,7 +96,7 @@ final class Overview {
         int column = Math.min(
                 width / 3,
                 Stream.concat(risks.keySet().stream(), changes.keySet().stream())
-                        .mapToInt(row -> DisplayWidth.of(row.module()))
+                        .mapToInt(row -> Wrapping.width(row.module()))
                         .max()
                         .orElse(0));
         String verb = dryRun ? Messages.text("Overview.wouldChange") : Messages.text("Overview.changed");
@@ -160,9 +163,9 @@ final class Overview {
         for (int named = 1; named <= names.size(); named++) {
             String some = Messages.text("Overview.on", verb, String.join(", ", names.subList(0, named)));
             String next = named == names.size() ? some : Messages.text("Overview.others", some, names.size() - named);
-            if (named > 1 && DisplayWidth.of(some) > width) {
+            if (named > 1 && Wrapping.width(some) > width) {
                 break;
-            } else if (named == 1 || DisplayWidth.of(next) <= width) {
+            } else if (named == 1 || Wrapping.width(next) <= width) {
                 heading = next;
             }
         }
@@ -178,9 +181,9 @@ final class Overview {
 
     /** @param text makes the second column for the room that it has */
     private String line(String module, int column, IntFunction<String> text) {
-        String start = "  " + module + " ".repeat(Math.max(0, column - DisplayWidth.of(module)));
+        String start = "  " + module + " ".repeat(Math.max(0, column - Wrapping.width(module)));
         start += column == 0 ? "" : "  ";
-        return Wrapping.cut(start + text.apply(width - DisplayWidth.of(start)), width);
+        return Wrapping.cut(start + text.apply(width - Wrapping.width(start)), width);
     }
 
     private static int size(List<Section> sections) {

@@ -6,7 +6,12 @@ import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunListener;
+import dev.suil.ssh.internal.report.LeftoverText;
+import dev.suil.ssh.internal.report.PlanStream;
+import dev.suil.ssh.internal.text.Colours;
+import dev.suil.ssh.report.Diffs;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,6 +29,9 @@ public final class ProgressText implements RunListener {
 
     /** A stream and its colours. */
     public record Target(PrintStream stream, Colours colours) {}
+
+    /** How changes are shown. The ready modules of the workspace are shown briefly. */
+    public record View(@Nullable Path workspace, int width, Diffs diffs) {}
 
     private final Target out;
     private final Target err;
@@ -48,13 +56,13 @@ public final class ProgressText implements RunListener {
      * @param verbosity 1 for verbose, 0 for normal, -1 for quiet
      * @param readingOnly whether the run only reads facts and compares nothing
      */
-    public ProgressText(Target out, Target err, Layout layout, int verbosity, boolean readingOnly) {
+    public ProgressText(Target out, Target err, View view, int verbosity, boolean readingOnly) {
         this.out = out;
         this.err = err;
-        this.plans = new PlanStream(layout, out.colours(), verbosity > 0);
+        this.plans = new PlanStream(view.workspace(), view.width(), view.diffs(), out.colours(), verbosity > 0);
         this.verbosity = verbosity;
         this.readingOnly = readingOnly;
-        this.summary = new SummaryText(layout.width(), out.colours(), readingOnly);
+        this.summary = new SummaryText(view.width(), out.colours(), readingOnly);
     }
 
     /** Does not report starts and transfers, because {@link LiveProgress} shows what is running. */

@@ -1,10 +1,12 @@
 package dev.suil.cli.render;
 
+import dev.suil.ssh.internal.text.Colours;
+import dev.suil.ssh.report.Report;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The forms in which a {@link ChangeReport} is printed. */
+/** The forms in which a {@link Report} is printed. */
 public enum ReportFormat {
     TEXT,
     MARKDOWN,
@@ -20,11 +22,11 @@ public enum ReportFormat {
                 : Optional.empty();
     }
 
-    public String of(ChangeReport report, Layout layout, Colours colours) {
+    public String of(Report report, int width, Colours colours) {
         return switch (this) {
-            case TEXT -> ReportText.of(report, layout, colours);
-            case MARKDOWN -> ReportMarkdown.of(report, layout.diffs());
-            case HTML -> ReportHtml.of(report, layout.diffs());
+            case TEXT -> report.text(width, colours.isOn());
+            case MARKDOWN -> report.markdown();
+            case HTML -> report.html();
         };
     }
 }

@@ -4,8 +4,12 @@ import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.Run;
+import dev.suil.internal.json.RunJson;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.yaml.YamlWriter;
+import dev.suil.ssh.internal.text.Colours;
+import dev.suil.ssh.internal.text.Table;
+import dev.suil.ssh.internal.text.Wrapping;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -71,7 +75,7 @@ public final class RunText {
 
     private static String head(Directory directory) {
         boolean none = directory.nodes().isEmpty() && directory.run().kind() == Run.Kind.ALL;
-        return run(directory.run()) + ": " + count(directory.nodes().size(), "node") + "\n"
+        return RunJson.words(directory.run()) + ": " + count(directory.nodes().size(), "node") + "\n"
                 + (none ? NO_NODES + "\n" : "");
     }
 
@@ -174,26 +178,8 @@ public final class RunText {
         };
     }
 
-    /** The selection of a run, such as {@code role web}. */
-    static String run(Run run) {
-        StringBuilder text = new StringBuilder(
-                switch (run.kind()) {
-                    case ROLE -> "role " + run.name();
-                    case NODE -> "node " + run.name();
-                    case ALL -> Messages.text("RunText.allNodes");
-                });
-        if (!run.limits().isEmpty()) {
-            text.append(Messages.text("RunText.limits", String.join(" or ", run.limits())));
-        }
-        if (run.scope() != null) {
-            text.append(Messages.text("RunText.scope", run.scope().word()));
-        }
-        run.overrides().forEach(assignment -> text.append(", with ").append(assignment));
-        return text.toString();
-    }
-
     /** A count with its noun, such as {@code 1 node} or {@code 2 nodes}. */
     public static String count(int number, String what) {
-        return number + " " + what + (number == 1 ? "" : "s");
+        return Messages.count(number, what);
     }
 }

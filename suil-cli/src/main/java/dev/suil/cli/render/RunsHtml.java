@@ -1,10 +1,13 @@
 package dev.suil.cli.render;
 
-import dev.suil.internal.support.text.Bundled;
+import static dev.suil.ssh.internal.report.ChangesHtml.escaped;
+
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.PastRun;
 import dev.suil.ssh.RunRecord;
+import dev.suil.ssh.internal.report.ChangesHtml;
+import dev.suil.ssh.internal.report.LeftoverText;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,7 +45,7 @@ public final class RunsHtml {
 
     private void write(Times times) {
         RunRecord record = run.record();
-        page.append(head(run.name()))
+        page.append(ChangesHtml.head(run.name()))
                 .append("<header>\n<h1>")
                 .append(escaped(RunsText.what(record)))
                 .append("</h1>\n<p>")
@@ -241,29 +244,5 @@ public final class RunsHtml {
         } catch (DateTimeException e) {
             return 0; // the record was edited by hand
         }
-    }
-
-    /** The start of a page, up to its body. */
-    static String head(String title) {
-        return """
-                <!DOCTYPE html>
-                <html lang="en">
-                <head>
-                <meta charset="utf-8">
-                <meta name="viewport" content="width=device-width, initial-scale=1">
-                <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
-                <title>suil: %s</title>
-                <style>
-                %s</style>
-                </head>
-                <body>
-                """.formatted(escaped(title), Bundled.text(RunsHtml.class, "run.css"));
-    }
-
-    static String escaped(String text) {
-        return text.replace("&", "&amp;")
-                .replace("<", "&lt;")
-                .replace(">", "&gt;")
-                .replace("\"", "&quot;");
     }
 }

@@ -6,6 +6,10 @@ import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.PastRun;
 import dev.suil.ssh.RunRecord;
 import dev.suil.ssh.RunsDiff;
+import dev.suil.ssh.internal.report.LeftoverText;
+import dev.suil.ssh.internal.report.PlanStream;
+import dev.suil.ssh.internal.text.Colours;
+import dev.suil.ssh.internal.text.Table;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -111,11 +115,7 @@ public final class RunsText {
         text.append("  differed: ")
                 .append(Titles.beside(resource.resource(), resource.title()))
                 .append('\n');
-        ChangeTexts.changes(resource.changes())
-                .lines()
-                .forEach(line -> text.append("    ").append(line).append('\n'));
-        Diffs.among(resource.changes())
-                .forEach(diff -> text.append(Diffs.FULL.of(diff, 4, Integer.MAX_VALUE, colours)));
+        text.append(PlanStream.recorded(resource, colours));
     }
 
     /** Shows the differences between two runs. Nodes without differences are only counted. */
@@ -154,8 +154,8 @@ public final class RunsText {
                         id -> text.append("  ").append(colours.added("+ " + id)).append('\n'));
         node.config()
                 .lines()
-                .forEach(line ->
-                        text.append("  ").append(Diffs.painted(line, colours)).append('\n'));
+                .forEach(
+                        line -> text.append("  ").append(colours.diffLine(line)).append('\n'));
     }
 
     /** The options of the run, such as {@code role web, limit web-0*}. */

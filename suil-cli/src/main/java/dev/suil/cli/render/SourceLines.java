@@ -4,6 +4,8 @@ import dev.suil.data.Origin;
 import dev.suil.internal.support.problem.Harmless;
 import dev.suil.internal.workspace.ReadyModules;
 import dev.suil.resource.Bytes;
+import dev.suil.ssh.internal.text.Colours;
+import dev.suil.ssh.internal.text.Wrapping;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -72,7 +74,7 @@ final class SourceLines {
             int next = i + Character.charCount(point);
             shown.appendCodePoint(point);
             if (i < at) {
-                padding.append(" ".repeat(DisplayWidth.of(point)));
+                padding.append(" ".repeat(Wrapping.width(Character.toString(point))));
             }
             i = line.startsWith(PAYLOAD, i) ? payload(line, i, at, shown, padding) : next;
         }

@@ -6,6 +6,7 @@ import dev.suil.cli.process.Terminal;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
+import dev.suil.ssh.internal.text.Colours;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -9,6 +9,8 @@ import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.RunResult;
+import dev.suil.ssh.internal.text.Colours;
+import dev.suil.ssh.report.Diffs;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -139,7 +141,8 @@ final class OverviewTest {
         ProgressText.Target target =
                 new ProgressText.Target(new PrintStream(out, true, StandardCharsets.UTF_8), new Colours(false));
 
-        events.forEach(new ProgressText(target, target, new Layout(80, Diffs.SHORT), verbosity, false)::on);
+        events.forEach(
+                new ProgressText(target, target, new ProgressText.View(null, 80, Diffs.SHORT), verbosity, false)::on);
 
         assertThat(out.toString(StandardCharsets.UTF_8).matches("(?s).*\nChanged on a\n[^\n]*\n\n1 changed[^\n]*\n"))
                 .isEqualTo(printed);

@@ -13,6 +13,8 @@ import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult;
+import dev.suil.ssh.internal.text.Colours;
+import dev.suil.ssh.report.Diffs;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -378,7 +380,7 @@ final class ProgressTest {
         return new ProgressText(
                 new ProgressText.Target(print(out), colours),
                 new ProgressText.Target(print(err), new Colours(false)),
-                new Layout(width, diffs),
+                new ProgressText.View(null, width, diffs),
                 verbosity,
                 readingOnly);
     }

@@ -44,6 +44,12 @@ public final class ProblemsJson {
     /** Writes one problem. */
     public static void write(Problem problem, JsonGenerator json) throws IOException {
         json.writeStartObject();
+        fields(problem, json);
+        json.writeEndObject();
+    }
+
+    /** Writes one problem into the current object. */
+    public static void fields(Problem problem, JsonGenerator json) throws IOException {
         json.writeStringField("code", problem.code().id());
         json.writeStringField("message", problem.message());
         place(problem.place(), json);
@@ -60,7 +66,6 @@ public final class ProblemsJson {
             json.writeEndObject();
         }
         json.writeStringField("hint", problem.hint());
-        json.writeEndObject();
     }
 
     private static void place(@Nullable Origin place, JsonGenerator json) throws IOException {

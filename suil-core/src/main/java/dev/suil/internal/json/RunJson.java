@@ -2,6 +2,7 @@ package dev.suil.internal.json;
 
 import dev.suil.Run;
 import dev.suil.Shard;
+import dev.suil.internal.support.text.Messages;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -93,5 +94,23 @@ public final class RunJson {
         return value instanceof List<?> list
                 ? list.stream().map(String::valueOf).toList()
                 : List.of();
+    }
+
+    /** The selection of a run, such as {@code role web}. */
+    public static String words(Run run) {
+        StringBuilder text = new StringBuilder(
+                switch (run.kind()) {
+                    case ROLE -> "role " + run.name();
+                    case NODE -> "node " + run.name();
+                    case ALL -> Messages.text("RunText.allNodes");
+                });
+        if (!run.limits().isEmpty()) {
+            text.append(Messages.text("RunText.limits", String.join(" or ", run.limits())));
+        }
+        if (run.scope() != null) {
+            text.append(Messages.text("RunText.scope", run.scope().word()));
+        }
+        run.overrides().forEach(assignment -> text.append(", with ").append(assignment));
+        return text.toString();
     }
 }

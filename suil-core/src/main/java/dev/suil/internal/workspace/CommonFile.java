@@ -16,9 +16,11 @@ import dev.suil.internal.support.data.Kinds;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.support.text.YamlFiles;
 import dev.suil.internal.workspace.yaml.ReadFile;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -208,5 +210,10 @@ public record CommonFile(
             }
         }
         return exports;
+    }
+
+    /** Whether {@code folder} has this file, and so is a workspace. */
+    public static boolean existsIn(Path folder) {
+        return YamlFiles.exists(folder, FILE);
     }
 }

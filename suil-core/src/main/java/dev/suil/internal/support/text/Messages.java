@@ -112,4 +112,9 @@ public final class Messages {
         }
         return text.append(template, from, template.length()).toString();
     }
+
+    /** A count with its noun, such as {@code 1 node} or {@code 2 directories}. */
+    public static String count(int number, String noun) {
+        return number + " " + (number == 1 ? noun : (noun + "s").replaceFirst("(?<=[^aeiou])ys$", "ies"));
+    }
 }

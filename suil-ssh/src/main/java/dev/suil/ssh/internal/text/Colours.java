@@ -1,4 +1,4 @@
-package dev.suil.cli.render;
+package dev.suil.ssh.internal.text;
 
 /** Colours for a terminal, or none. */
 public final class Colours {
@@ -9,25 +9,39 @@ public final class Colours {
         this.on = on;
     }
 
-    String added(String text) {
+    public boolean isOn() {
+        return on;
+    }
+
+    public String added(String text) {
         return paint("32", text);
     }
 
-    String removed(String text) {
+    public String removed(String text) {
         return paint("31", text);
     }
 
-    String failed(String text) {
+    public String failed(String text) {
         return paint("1;31", text);
     }
 
-    String heading(String text) {
+    public String heading(String text) {
         return paint("1", text);
     }
 
     /** For less important text. */
     public String faint(String text) {
         return paint("2", text);
+    }
+
+    /** Paints a line of a unified diff. */
+    public String diffLine(String line) {
+        if (line.startsWith("+")) {
+            return added(line);
+        } else if (line.startsWith("-")) {
+            return removed(line);
+        }
+        return line.startsWith("@@") ? faint(line) : line;
     }
 
     private String paint(String code, String text) {

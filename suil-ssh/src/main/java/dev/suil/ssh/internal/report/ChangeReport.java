@@ -1,4 +1,4 @@
-package dev.suil.cli.render;
+package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.PlannedNode;
@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * What a plan or a diff changes, ready to be shown in any {@link ReportFormat}. The parts are shown in this order.
+ * What a plan or a diff changes, ready to be shown in any format. The parts are shown in this order.
  *
  * @param facts sentences below the title
  * @param unchanged the nodes to name as having no change

@@ -1,9 +1,13 @@
-package dev.suil.cli.render;
+package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.workspace.ReadyModules;
+import dev.suil.ssh.report.Diffs;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How changes are shown.
@@ -18,13 +22,19 @@ public record Layout(int width, Diffs diffs, Predicate<String> ready) {
         this(width, diffs, module -> false);
     }
 
-    /** The layout for the modules of {@code workspace}. */
-    public static Layout of(Path workspace, int width, Diffs diffs) {
+    /** @param workspace tells ready modules from its own; null to show all modules alike */
+    public static Layout of(@Nullable Path workspace, int width, Diffs diffs) {
+        if (workspace == null) {
+            return new Layout(width, diffs);
+        }
+        Map<String, Boolean> known = new HashMap<>();
         return new Layout(
                 width,
                 diffs,
-                module -> ReadyModules.folder(module).isPresent()
-                        && !Files.exists(workspace.resolve("modules").resolve(module)));
+                name -> known.computeIfAbsent(
+                        name,
+                        module -> ReadyModules.folder(module).isPresent()
+                                && !Files.exists(workspace.resolve("modules").resolve(module))));
     }
 
     /** Nobody needs to read what a ready module writes into its own new files. */

@@ -1,4 +1,4 @@
-package dev.suil.cli.render;
+package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.support.problem.Harmless;
 import dev.suil.internal.support.text.Messages;
@@ -29,7 +29,7 @@ final class PlanRows {
                     resource.module(),
                     resource.resource(),
                     resource.undecided() ? lateFacts(resource).orElse(undecided) : ChangeTexts.changes(changes),
-                    Diffs.among(changes),
+                    DiffLines.among(changes),
                     verbose
                             ? resource.operations().stream()
                                     .map(line -> "> " + Harmless.inLine(line))

@@ -1,4 +1,4 @@
-package dev.suil.cli.render;
+package dev.suil.ssh.internal.text;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -9,7 +9,7 @@ import java.util.function.UnaryOperator;
  * Formats rows of text in columns that fit a width. If the text is too wide, columns that can wrap break it into
  * several lines. If even their words do not fit side by side, the cells are stacked vertically. Nothing is cut off.
  */
-final class Table {
+public final class Table {
 
     private static final String GAP = "  ";
     private static final int NARROWEST = 12;
@@ -25,35 +25,35 @@ final class Table {
      * @param width the terminal width; {@code Integer.MAX_VALUE} for no limit
      * @param indent the number of spaces at the start of each line
      */
-    Table(int width, int indent) {
+    public Table(int width, int indent) {
         this.width = width;
         this.indent = indent;
     }
 
     /** Adds a column that never wraps. */
-    Table column(UnaryOperator<String> style) {
+    public Table column(UnaryOperator<String> style) {
         columns.add(new Column(false, style));
         return this;
     }
 
     /** Adds a column that can wrap. */
-    Table wrapping(UnaryOperator<String> style) {
+    public Table wrapping(UnaryOperator<String> style) {
         columns.add(new Column(true, style));
         return this;
     }
 
     /** Adds a row. A cell can have several lines. */
-    void row(String... cells) {
+    public void row(String... cells) {
         rows.add(List.of(cells));
     }
 
     /** Adds lines verbatim below the last row. */
-    void below(String lines) {
+    public void below(String lines) {
         rows.add(lines);
     }
 
     /** Whether the table fits without wrapping. */
-    boolean fits() {
+    public boolean fits() {
         return total(natural()) <= width;
     }
 

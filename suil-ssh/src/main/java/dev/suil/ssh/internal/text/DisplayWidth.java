@@ -1,4 +1,4 @@
-package dev.suil.cli.render;
+package dev.suil.ssh.internal.text;
 
 import java.util.regex.Pattern;
 

@@ -1,4 +1,4 @@
-package dev.suil.cli.render;
+package dev.suil.ssh.internal.report;
 
 import dev.suil.plan.Titles;
 import java.util.List;

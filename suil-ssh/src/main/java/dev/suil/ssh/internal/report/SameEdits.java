@@ -1,4 +1,4 @@
-package dev.suil.cli.render;
+package dev.suil.ssh.internal.report;
 
 import dev.suil.diff.Difference;
 import java.util.ArrayList;

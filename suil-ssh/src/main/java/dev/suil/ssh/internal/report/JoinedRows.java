@@ -1,4 +1,4 @@
-package dev.suil.cli.render;
+package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.support.text.Messages;
 import java.util.ArrayList;
@@ -85,7 +85,7 @@ final class JoinedRows {
                     && rows.size() > FEWEST;
             return new ChangeRow(
                     first.module(),
-                    counted ? RunText.count(rows.size(), "command") : first.type() + " " + names,
+                    counted ? Messages.count(rows.size(), "command") : first.type() + " " + names,
                     first.text(),
                     List.of(),
                     first.notes(),
@@ -103,7 +103,7 @@ final class JoinedRows {
         return new ChangeRow(
                 first.module(),
                 subject,
-                "content: " + Diffs.count(diff),
+                "content: " + DiffLines.count(diff),
                 List.of(diff),
                 first.notes(),
                 "",

@@ -1,18 +1,21 @@
-package dev.suil.cli.render;
+package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.support.problem.Harmless;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.ssh.internal.text.Colours;
+import dev.suil.ssh.internal.text.Wrapping;
+import dev.suil.ssh.report.Diffs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** A report for a terminal. */
-final class ReportText {
+public final class ReportText {
 
     private ReportText() {}
 
-    static String of(ChangeReport report, Layout layout, Colours colours) {
+    public static String of(ChangeReport report, Layout layout, Colours colours) {
         Function<List<String>, String> names =
                 nodes -> layout.diffs() == Diffs.FULL ? String.join(", ", nodes) : ChangeReport.names(nodes);
         List<String> head = new ArrayList<>();

@@ -1,5 +1,6 @@
-package dev.suil.cli.render;
+package dev.suil.ssh.internal.report;
 
+import dev.suil.internal.json.RunJson;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.PlannedNode;
@@ -41,7 +42,7 @@ public final class PlanReport {
                 .map(PlannedNode::name)
                 .toList();
         return new ChangeReport(
-                Messages.text("PlanReport.title", RunText.run(plan.selected()), totals(nodes)),
+                Messages.text("PlanReport.title", RunJson.words(plan.selected()), totals(nodes)),
                 facts(plan),
                 remarks(nodes, PlannedNode::risks),
                 plan.warnings(),
@@ -92,7 +93,7 @@ public final class PlanReport {
         int waiting = (int) leftovers.stream().filter(PlannedLeftover::waits).count();
         List<String> totals = new ArrayList<>();
         if (changes > 0) {
-            totals.add(Messages.text("PlanMarkdown.changes", RunText.count(changes, "node")));
+            totals.add(Messages.text("PlanMarkdown.changes", Messages.count(changes, "node")));
         }
         if (failed > 0) {
             totals.add(Messages.text("PlanMarkdown.failed", failed));
@@ -104,7 +105,7 @@ public final class PlanReport {
             totals.add(Messages.text("PlanMarkdown.noChanges"));
         }
         if (!leftovers.isEmpty()) {
-            totals.add(RunText.count(leftovers.size(), "leftover"));
+            totals.add(Messages.count(leftovers.size(), "leftover"));
         }
         return String.join(", ", totals);
     }

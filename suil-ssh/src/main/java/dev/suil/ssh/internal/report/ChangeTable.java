@@ -1,6 +1,8 @@
-package dev.suil.cli.render;
+package dev.suil.ssh.internal.report;
 
 import dev.suil.plan.Titles;
+import dev.suil.ssh.internal.text.Colours;
+import dev.suil.ssh.internal.text.Table;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -37,9 +39,9 @@ record ChangeTable(Layout layout, Colours colours) {
             StringBuilder below = new StringBuilder();
             for (String diff : row.diffs()) {
                 below.append(
-                        layout.isBrief(row.module()) && Diffs.isBulk(diff)
-                                ? layout.diffs().sample(diff, 2 * INDENT, layout.width(), colours)
-                                : layout.diffs().of(diff, 2 * INDENT, layout.width(), colours));
+                        layout.isBrief(row.module()) && DiffLines.isBulk(diff)
+                                ? DiffLines.sample(diff, 2 * INDENT, layout, colours)
+                                : DiffLines.of(diff, 2 * INDENT, layout, colours));
             }
             row.notes()
                     .forEach(note ->

@@ -1,18 +1,23 @@
-package dev.suil.cli.render;
+package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Bytes;
+import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.internal.text.Colours;
+import dev.suil.ssh.report.Diffs;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Shows the plans of a run's nodes as they arrive. What an earlier node has shown is only counted. */
-final class PlanStream {
+public final class PlanStream {
 
     private final Layout layout;
     private final Colours colours;
@@ -20,14 +25,14 @@ final class PlanStream {
     /** The first node with each row, by its digest: a fleet's diffs need not stay in memory. */
     private final Map<String, String> shown = new HashMap<>();
 
-    PlanStream(Layout layout, Colours colours, boolean verbose) {
-        this.layout = layout;
+    public PlanStream(@Nullable Path workspace, int width, Diffs diffs, Colours colours, boolean verbose) {
+        this.layout = Layout.of(workspace, width, diffs);
         this.colours = colours;
         this.verbose = verbose;
     }
 
     /** @param planned the node's resources, handlers and commands */
-    String of(String node, List<RunEvent> planned, boolean dryRun) {
+    public String of(String node, List<RunEvent> planned, boolean dryRun) {
         List<ChangeRow> rows = new ArrayList<>();
         Map<String, List<ChangeRow>> shared = new LinkedHashMap<>();
         for (ChangeRow row : PlanRows.of(PlannedNode.of(node, "", "", null, planned), layout, dryRun, verbose)) {
@@ -42,6 +47,15 @@ final class PlanStream {
                 .append(Messages.text("PlanStream.asOn", other, summary(same, rows)))
                 .append('\n'));
         return text + new ChangeTable(layout, colours).of(rows, verbose);
+    }
+
+    /** All changes of a resource in a past run. */
+    public static String recorded(NodeRecord.Planned resource, Colours colours) {
+        Layout whole = new Layout(Integer.MAX_VALUE, Diffs.FULL);
+        return ChangeTexts.changes(resource.changes()).indent(4)
+                + DiffLines.among(resource.changes()).stream()
+                        .map(diff -> DiffLines.of(diff, 4, whole, colours))
+                        .collect(Collectors.joining());
     }
 
     /** A few things by name, or else their modules. */

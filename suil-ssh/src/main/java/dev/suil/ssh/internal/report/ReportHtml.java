@@ -1,10 +1,11 @@
-package dev.suil.cli.render;
+package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.support.text.Messages;
+import dev.suil.ssh.report.Diffs;
 import java.util.List;
 
 /** A report as one HTML page. It has no scripts and loads no other files. */
-final class ReportHtml {
+public final class ReportHtml {
 
     /** Later sections are folded, so that the page shows who changes before it shows how. */
     private static final int OPEN_SECTIONS = 10;
@@ -16,14 +17,14 @@ final class ReportHtml {
         this.diffs = diffs;
     }
 
-    static String of(ChangeReport report, Diffs diffs) {
+    public static String of(ChangeReport report, Diffs diffs) {
         ReportHtml html = new ReportHtml(diffs);
         html.add(report);
         return html.page.toString();
     }
 
     private void add(ChangeReport report) {
-        page.append(RunsHtml.head(report.title()))
+        page.append(ChangesHtml.head(report.title()))
                 .append("<header>\n<h1>")
                 .append(escaped(report.title()))
                 .append("</h1>\n");
@@ -71,7 +72,7 @@ final class ReportHtml {
                 .append("<summary><b>")
                 .append(escaped(ChangeReport.names(section.nodes())))
                 .append("</b> <span class=\"dim\">")
-                .append(RunText.count(section.rows().size(), "change"))
+                .append(Messages.count(section.rows().size(), "change"))
                 .append("</span></summary>\n");
         page.append(isCounted(section.nodes()) ? all(section.nodes()) : "");
         for (ChangeRow row : section.rows()) {
@@ -90,11 +91,11 @@ final class ReportHtml {
     }
 
     private static String all(List<String> nodes) {
-        return "<details><summary class=\"dim\">" + RunText.count(nodes.size(), "node") + "</summary><p class=\"dim\">"
+        return "<details><summary class=\"dim\">" + Messages.count(nodes.size(), "node") + "</summary><p class=\"dim\">"
                 + escaped(String.join(", ", nodes)) + "</p></details>\n";
     }
 
     private static String escaped(String text) {
-        return RunsHtml.escaped(text);
+        return ChangesHtml.escaped(text);
     }
 }

@@ -1,4 +1,4 @@
-package dev.suil.cli.render;
+package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.PlannedLeftover;
@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The words for leftovers, which all formats share. */
-final class LeftoverText {
+public final class LeftoverText {
 
     private LeftoverText() {}
 
@@ -26,12 +26,12 @@ final class LeftoverText {
         return leftover.access() ? Messages.text("LeftoverText.access", fate) : fate;
     }
 
-    static String line(PlannedLeftover leftover) {
+    public static String line(PlannedLeftover leftover) {
         return Messages.text("LeftoverText.line", leftover.module(), leftover.name(), fate(leftover));
     }
 
     /** One line for each reason for which leftovers of a module stay. */
-    static List<String> lines(List<PlannedLeftover> leftovers) {
+    public static List<String> lines(List<PlannedLeftover> leftovers) {
         Map<List<String>, List<String>> names = new LinkedHashMap<>();
         leftovers.forEach(
                 leftover -> names.computeIfAbsent(List.of(leftover.module(), fate(leftover)), key -> new ArrayList<>())
@@ -45,19 +45,19 @@ final class LeftoverText {
                 .toList();
     }
 
-    static String waiting(int removals) {
+    public static String waiting(int removals) {
         return removals == 1
                 ? Messages.text("LeftoverText.oneWaits")
                 : Messages.text("LeftoverText.manyWait", removals);
     }
 
     /** Whether it asks nothing of the user, like a closed account. */
-    static boolean staysOnPurpose(PlannedLeftover leftover) {
+    public static boolean staysOnPurpose(PlannedLeftover leftover) {
         return leftover.fate().equals(PlannedLeftover.KEPT) && !leftover.waits() && !leftover.access();
     }
 
     /** Whether the next plan will list it again. */
-    static boolean remains(PlannedLeftover leftover) {
+    public static boolean remains(PlannedLeftover leftover) {
         return leftover.fate().equals(PlannedLeftover.KEPT)
                 || leftover.fate().equals(PlannedLeftover.PRUNABLE)
                 || leftover.fate().equals(PlannedLeftover.PRUNED) && leftover.reason() != null;

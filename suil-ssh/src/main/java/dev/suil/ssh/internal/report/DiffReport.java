@@ -1,4 +1,4 @@
-package dev.suil.cli.render;
+package dev.suil.ssh.internal.report;
 
 import dev.suil.diff.Difference;
 import dev.suil.diff.WorkspaceDiff;
@@ -35,8 +35,8 @@ public final class DiffReport {
         }
         int nodes = diff.nodes().size();
         String totals = nodes == 0
-                ? Messages.text("DiffReport.same", RunText.count(diff.compared(), "node"))
-                : Messages.text("DiffReport.differ", nodes, RunText.count(diff.compared(), "node"));
+                ? Messages.text("DiffReport.same", Messages.count(diff.compared(), "node"))
+                : Messages.text("DiffReport.differ", nodes, Messages.count(diff.compared(), "node"));
         return new ChangeReport(
                 Messages.text(
                         "DiffReport.title",
@@ -46,7 +46,7 @@ public final class DiffReport {
                                         ? ""
                                         : Messages.text(
                                                 "DiffReport.errors",
-                                                RunText.count(diff.problems().size(), "error")))),
+                                                Messages.count(diff.problems().size(), "error")))),
                 facts(diff, layout),
                 diff.differences().stream()
                         .filter(one -> one.risk() != null)
@@ -130,7 +130,7 @@ public final class DiffReport {
         }
         if (added && difference.doubt() == null) {
             Stream<String> values = changes.stream()
-                    .map(one -> one.what() + " " + (one.diff() == null ? one.to() : Diffs.count(one.diff())));
+                    .map(one -> one.what() + " " + (one.diff() == null ? one.to() : DiffLines.count(one.diff())));
             lines.add(Stream.concat(Stream.of(Messages.text("DiffReport.added")), values)
                     .collect(Collectors.joining(", ")));
         } else if (!changes.isEmpty()) {
@@ -148,7 +148,7 @@ public final class DiffReport {
                 difference.module().isEmpty() ? Messages.text("DiffReport.node") : difference.module(),
                 Harmless.inLine(difference.subject()),
                 Harmless.of(String.join("\n", lines)),
-                Diffs.among(changes).stream()
+                DiffLines.among(changes).stream()
                         .filter(diff -> !isLeftOut(difference, diff, layout))
                         .map(Harmless::of)
                         .toList(),

@@ -1,53 +1,37 @@
-package dev.suil.cli.render;
+package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunEvent.ShownChange;
+import dev.suil.ssh.internal.text.Colours;
+import dev.suil.ssh.internal.text.Wrapping;
+import dev.suil.ssh.report.Diffs;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** How much of a diff to show. */
-public enum Diffs {
-    /** All lines. */
-    FULL,
-    /** The first lines, each truncated to the terminal width. */
-    SHORT,
-    /** Only the number of added and removed lines. */
-    NONE;
-
-    /** The valid values for the option: {@code full|short|none}. */
-    public static final String WORDS = "full|short|none";
+/** Shows and counts the lines of unified diffs. */
+final class DiffLines {
 
     static final int SHORT_LINES = 24;
 
     private static final int SAMPLE_LINES = 5;
 
-    /** The constant for {@code word}; empty if the word is not valid. */
-    public static Optional<Diffs> named(String word) {
-        return List.of(WORDS.split("\\|")).contains(word)
-                ? Optional.of(valueOf(word.toUpperCase(Locale.ROOT)))
-                : Optional.empty();
-    }
+    private DiffLines() {}
 
-    /**
-     * Formats the visible part of a unified diff.
-     *
-     * @param width the available columns
-     */
-    String of(String diff, int indent, int width, Colours colours) {
-        if (this == NONE) {
+    /** Formats the visible part of a diff. */
+    static String of(String diff, int indent, Layout layout, Colours colours) {
+        if (layout.diffs() == Diffs.NONE) {
             return "";
         }
         List<String> lines = diff.lines().toList();
         // If the diff is only one line over the limit, show it all. A note about hidden lines would take a line too.
-        int shown = this == FULL || lines.size() <= SHORT_LINES + 1 ? lines.size() : SHORT_LINES;
+        int shown = layout.diffs() == Diffs.FULL || lines.size() <= SHORT_LINES + 1 ? lines.size() : SHORT_LINES;
         StringBuilder text = new StringBuilder();
         String margin = " ".repeat(indent);
         for (String line : lines.subList(0, shown)) {
-            String fitting = this == FULL ? line : Wrapping.cut(line, Math.max(20, width - indent));
-            text.append(margin).append(painted(fitting, colours)).append('\n');
+            String fitting =
+                    layout.diffs() == Diffs.FULL ? line : Wrapping.cut(line, Math.max(20, layout.width() - indent));
+            text.append(margin).append(colours.diffLine(fitting)).append('\n');
         }
         if (shown < lines.size()) {
             text.append(margin)
@@ -63,15 +47,15 @@ public enum Diffs {
     }
 
     /** Like {@link #of}, but shows only the first changed lines that are no comments. */
-    String sample(String diff, int indent, int width, Colours colours) {
+    static String sample(String diff, int indent, Layout layout, Colours colours) {
         List<String> shown = diff.lines()
                 .filter(line -> line.matches("[-+]\\s*[^#\\s].*"))
                 .limit(SAMPLE_LINES)
                 .toList();
         String more = Messages.text("Diffs.moreLines", diff.lines().count() - shown.size());
-        return this == NONE
+        return layout.diffs() == Diffs.NONE
                 ? ""
-                : of(String.join("\n", shown), indent, width, colours) + " ".repeat(indent) + colours.faint(more)
+                : of(String.join("\n", shown), indent, layout, colours) + " ".repeat(indent) + colours.faint(more)
                         + "\n";
     }
 
@@ -108,14 +92,5 @@ public enum Diffs {
         String first = diff.lines().findFirst().orElse("");
         int end = first.indexOf(" @@ ");
         return end < 0 ? "" : ", " + first.substring(end + " @@ ".length());
-    }
-
-    static String painted(String line, Colours colours) {
-        if (line.startsWith("+")) {
-            return colours.added(line);
-        } else if (line.startsWith("-")) {
-            return colours.removed(line);
-        }
-        return line.startsWith("@@") ? colours.faint(line) : line;
     }
 }

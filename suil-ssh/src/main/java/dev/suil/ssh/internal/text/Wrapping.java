@@ -1,4 +1,4 @@
-package dev.suil.cli.render;
+package dev.suil.ssh.internal.text;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +22,11 @@ public final class Wrapping {
     private static final Pattern LAST_LETTERS = Pattern.compile("(?<=\\P{L})\\p{L}{1,15}$");
 
     private Wrapping() {}
+
+    /** The columns that {@code line} takes. It must not contain line breaks or tabs. */
+    public static int width(String line) {
+        return DisplayWidth.of(line);
+    }
 
     /** Wraps each line of {@code text} at spaces, and indents the continuation lines. */
     public static String indented(String text, int width) {
@@ -49,7 +54,7 @@ public final class Wrapping {
     }
 
     /** Breaks {@code text} at spaces. A word that is wider than {@code width} stays whole, on a line of its own. */
-    static List<String> wrap(String text, int width) {
+    public static List<String> wrap(String text, int width) {
         List<String> lines = new ArrayList<>();
         for (String line : text.split("\n", -1)) {
             lines.addAll(wrap(line, width, ""));
@@ -94,7 +99,7 @@ public final class Wrapping {
     /**
      * Truncates {@code line} to {@code width} columns. If it is longer, it ends with an ellipsis after a whole word.
      */
-    static String cut(String line, int width) {
+    public static String cut(String line, int width) {
         if (fitting(line, width) == line.length()) {
             return line;
         }

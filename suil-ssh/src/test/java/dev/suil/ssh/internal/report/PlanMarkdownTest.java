@@ -1,4 +1,4 @@
-package dev.suil.cli.render;
+package dev.suil.ssh.internal.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +7,7 @@ import dev.suil.internal.json.RunJson;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.SavedPlan;
+import dev.suil.ssh.report.Diffs;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;

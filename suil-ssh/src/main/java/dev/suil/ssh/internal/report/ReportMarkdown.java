@@ -1,6 +1,7 @@
-package dev.suil.cli.render;
+package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.support.text.Messages;
+import dev.suil.ssh.report.Diffs;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
  * A report as Markdown, for a comment on a pull request. Long diffs are collapsed. A report that is too long loses
  * diffs first, then its end, and says so below its heading.
  */
-final class ReportMarkdown {
+public final class ReportMarkdown {
 
     /** Diffs with more lines than this are collapsed. */
     private static final int OPEN_LINES = 12;
@@ -42,7 +43,7 @@ final class ReportMarkdown {
     }
 
     /** @param diffs {@link Diffs#NONE} omits the diffs */
-    static String of(ChangeReport report, Diffs diffs) {
+    public static String of(ChangeReport report, Diffs diffs) {
         ReportMarkdown whole = of(report, diffs, Long.MAX_VALUE);
         if (bytes(whole.text) < MAX_BYTES) {
             return whole.text.toString();
@@ -61,7 +62,7 @@ final class ReportMarkdown {
         int free = room - bytes(of(report, diffs, 0).text);
         if (free >= 0) {
             ReportMarkdown some = of(report, diffs, free);
-            return some.noted(Messages.text("PlanMarkdown.diffsLeftOut", RunText.count(some.diffsLeftOut, "diff")));
+            return some.noted(Messages.text("PlanMarkdown.diffsLeftOut", Messages.count(some.diffsLeftOut, "diff")));
         }
         return of(report, Diffs.NONE, 0).cut(room);
     }
@@ -83,13 +84,13 @@ final class ReportMarkdown {
                 .toList();
         String note = lines == 0
                 ? Messages.text("PlanMarkdown.diffsLeftOut", Messages.text("PlanMarkdown.allDiffs"))
-                : Messages.text("PlanMarkdown.cut", RunText.count(lines, "line"));
+                : Messages.text("PlanMarkdown.cut", Messages.count(lines, "line"));
         if (end < endOfRisks) {
             note += "\n\n" + Messages.text("ReportMarkdown.risksCut");
         }
         if (!missing.isEmpty()) {
             String names = names(missing);
-            note += "\n\n" + Messages.text("PlanMarkdown.cutNodes", RunText.count(missing.size(), "node"), names);
+            note += "\n\n" + Messages.text("PlanMarkdown.cutNodes", Messages.count(missing.size(), "node"), names);
         }
         return noted(note);
     }
@@ -162,7 +163,7 @@ final class ReportMarkdown {
     }
 
     private void diff(String subject, String diff) {
-        String title = subject + ": " + Diffs.count(diff);
+        String title = subject + ": " + DiffLines.count(diff);
         String fence = "`".repeat(Math.max(3, longestRun(diff) + 1));
         String fenced = fence + "diff\n" + diff + (diff.endsWith("\n") ? "" : "\n") + fence + "\n\n";
         String block = diff.lines().count() > OPEN_LINES

@@ -1,4 +1,4 @@
-package dev.suil.cli.render;
+package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.FileState;
@@ -45,7 +45,7 @@ final class ChangeTexts {
         if (change.secret()) {
             return Messages.text("PlannedChange.secretDiffers", change.what());
         } else if (change.diff() != null) {
-            return change.what() + ": " + Diffs.count(change.diff());
+            return change.what() + ": " + DiffLines.count(change.diff());
         }
         return change.what() + ": " + side(change.from()) + " -> " + side(change.to());
     }
@@ -68,7 +68,7 @@ final class ChangeTexts {
                     || part(change).isEmpty() && diff == null) {
                 kept.add(change);
             } else if (diff != null) {
-                String size = Diffs.count(diff).replaceFirst("^\\+", "");
+                String size = DiffLines.count(diff).replaceFirst("^\\+", "");
                 kept.add(
                         part(change).isEmpty()
                                 ? new ShownChange("with", null, size, null, false)
