@@ -71,3 +71,16 @@ steps:
       colour = blue
       shape = round
       weight = 1.5
+  - before: printf '[a]\nk=1\n[b]\nk=1\n' >/srv/types/line/settings
+    resources:
+      - {line: /srv/types/line/settings, section: a, text: k=2, match: ^k=}
+      - {line: /srv/types/line/settings, section: b, match: ^k=, absent: true}
+      - {line: /srv/types/line/settings, section: c, text: k=2, match: ^k=}
+    state: cat /srv/types/line/settings
+    expected: |
+      [a]
+      k=2
+      [b]
+
+      [c]
+      k=2

@@ -241,7 +241,8 @@ public final class Planner {
         boolean secret = item.hasSecret();
         Resource publicly = claimed.spared(shown.resource().among(asked), known);
         Resource privately = secret ? claimed.spared(item.applied().among(asked), known) : publicly;
-        Resource wanted = secret ? privately.confidential() : privately;
+        Resource wanted =
+                secret || SecretChanges.createsSecretFile(privately, desired) ? privately.confidential() : privately;
         refuse(publicly.reads());
         boolean settled = shown.resource().reads().stream().allMatch(fact -> isKnown(fact, open));
         Plan other = wanted.plan(open, force);

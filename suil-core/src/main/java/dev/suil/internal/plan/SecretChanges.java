@@ -1,6 +1,8 @@
 package dev.suil.internal.plan;
 
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.edit.EditResource;
 import dev.suil.plan.PlannedChange;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -47,5 +49,16 @@ final class SecretChanges {
                                 ? left.toBytes().equals(right.toBytes())
                                 : Arrays.equals(left.to(), right.to()))
                 : a.equals(b);
+    }
+
+    /** Whether {@code resource} is an edit that may create a file into which any edit writes a secret. */
+    static boolean createsSecretFile(Resource resource, List<Desired> desired) {
+        return BuiltInResource.innermost(resource) instanceof EditResource edit
+                && edit.file().create()
+                && desired.stream()
+                        .flatMap(module -> module.resources().stream())
+                        .anyMatch(item -> BuiltInResource.innermost(item.applied()) instanceof EditResource other
+                                && other.file().path().equals(edit.file().path())
+                                && item.hasSecret());
     }
 }

@@ -24,7 +24,7 @@ public record Leftover(
         boolean waits) {
 
     /** The kinds of things that are text in a file. */
-    private static final Set<String> CONTENT = Set.of("file", "path", "line", "block", "replace");
+    private static final Set<String> CONTENT = Set.of("file", "path", "line", "section line", "block", "replace");
 
     Leftover(Holding holding, Removable thing, Verdict verdict, boolean givesAccess, boolean pruned, String note) {
         this(holding, thing, verdict, givesAccess, pruned, note, false);

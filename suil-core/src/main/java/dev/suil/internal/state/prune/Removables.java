@@ -68,7 +68,7 @@ public final class Removables {
             case "file" -> FileRemoval.of(arguments);
             case "link" -> new LinkRemoval(Check.pathBelowRoot(arguments.get(0)));
             case "directory" -> new DirectoryRemoval(Check.pathBelowRoot(arguments.get(0)));
-            case "line", "block", "replace" -> EditRemoval.of(kind, arguments);
+            case "line", "section line", "block", "replace" -> EditRemoval.of(kind, arguments);
             case "tree" -> new TreeRemoval(Check.pathBelowRoot(arguments.get(0)), arguments.get(1));
             case "sysctl" -> SysctlRemoval.of(arguments);
             case "mount" -> new MountRemoval(arguments.get(0), arguments.get(1));

@@ -27,7 +27,12 @@ public interface EditRemoval extends Removable {
     String path();
 
     static Removal stated(String path, FileEdit edit) {
-        if (edit instanceof LineEdit line) {
+        if (edit instanceof SectionEdit confined && confined.line() instanceof LineEdit line) {
+            // It has its own kind, because an older suil would ignore the section and remove the lines of others.
+            List<String> arguments = new ArrayList<>(stated(path, line).arguments());
+            arguments.add(confined.section().name());
+            return new Removal("section line", arguments, false, false);
+        } else if (edit instanceof LineEdit line) {
             String how = line.match() == null ? "none" : line.search().plain() ? "plain" : "expression";
             return Removal.of(
                     "line",
@@ -54,13 +59,15 @@ public interface EditRemoval extends Removable {
     static Removable of(String kind, List<String> arguments) {
         String path = Check.pathBelowRoot(arguments.get(0));
         return switch (kind) {
-            case "line" ->
+            case "line", "section line" ->
                 new LineRemoval(
                         path,
                         arguments.get(1),
                         arguments.get(2),
                         arguments.get(3),
-                        arguments.get(4).equals("first"));
+                        arguments.get(4).equals("first"),
+                        kind.equals("line") ? null : new IniSection(arguments.get(5)),
+                        false);
             case "block" -> new BlockRemoval(path, new BlockEdit(arguments.get(1), null, Anchor.END, false, false));
             default -> new ReplaceRemoval(path);
         };

@@ -30,7 +30,7 @@ public interface EditResource extends BuiltInResource {
 
     /** The lines that the edit writes; null if it has none of its own. */
     default @Nullable Bytes text() {
-        if (edit() instanceof LineEdit line && line.text() != null && !line.absent()) {
+        if (SectionEdit.inner(edit()) instanceof LineEdit line && line.text() != null && !line.absent()) {
             return Bytes.of(line.text());
         }
         return edit() instanceof BlockEdit block ? block.content() : null;

@@ -1,7 +1,6 @@
 package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.FileEdit;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.ResourceType.BadResource;
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param absent true to remove lines
  */
 record LineEdit(@Nullable String text, @Nullable String match, Search search, Anchor anchor, boolean absent)
-        implements FileEdit {
+        implements OneLineEdit {
 
     /**
      * How lines are found.
@@ -70,7 +69,7 @@ record LineEdit(@Nullable String text, @Nullable String match, Search search, An
         Predicate<String> equal = line -> text != null && line.equals(TextLines.bytesOf(text));
         Predicate<String> matching = match == null ? line -> false : search.matching(match);
         if (absent) {
-            return old.without(match == null ? equal : matching);
+            return old.without(finding());
         }
         int at = search.first() ? old.first(0, matching) : old.last(matching);
         if (at < 0 && old.last(equal) >= 0) {
@@ -84,8 +83,7 @@ record LineEdit(@Nullable String text, @Nullable String match, Search search, An
     public String script() {
         String kind = search.plain() ? "-F" : "-E";
         if (absent) {
-            String unwanted = match == null ? "-F -x -f \"$in\"" : kind + " -e " + Sh.quote(match);
-            return "grep -v " + unwanted + " \"$old\" > \"$tmp\" || [ $? -eq 1 ]\n";
+            return "grep -v " + grep() + " \"$old\" > \"$tmp\" || [ $? -eq 1 ]\n";
         }
         String which = search.first() ? "1 " : "'$' ";
         return (match == null ? "n=\n" : "n=$(suil_line " + which + kind + " " + Sh.quote(match) + ")\n")

@@ -2,6 +2,7 @@ package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.TextLines;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -14,6 +15,15 @@ final class LineMatches {
     private static final Pattern COMMENT = Pattern.compile("\\s*(#|;|//)");
 
     private LineMatches() {}
+
+    static List<String> warnings(SectionEdit edit, TextLines file) {
+        // Blank lines stand for the other sections, so that the numbers stay right.
+        TextLines own = new TextLines(Collections.nCopies(file.size(), ""), file.end());
+        for (IniSection.SectionBody body : edit.section().bodies(file)) {
+            own = own.replace(body.from(), body.to(), body.of(file).lines());
+        }
+        return edit.line() instanceof LineEdit line ? warnings(line, own) : List.of();
+    }
 
     static List<String> warnings(LineEdit edit, TextLines file) {
         String match = edit.match();

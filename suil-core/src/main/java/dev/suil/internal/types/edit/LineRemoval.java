@@ -6,6 +6,7 @@ import dev.suil.internal.types.file.AccessFiles;
 import dev.suil.internal.types.file.Originals;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Precious;
+import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.SuilLogin;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Bytes;
@@ -17,6 +18,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Removes a line that suil added, or restores the line that it replaced. The host remembers only the marks of lines,
@@ -24,11 +26,26 @@ import java.util.function.Predicate;
  *
  * @param written the mark of the declared line
  * @param how {@code plain} or {@code expression} if {@code match} finds the line to replace
+ * @param section null for the whole file
+ * @param addedSection whether suil added the section for this line
  */
-record LineRemoval(String path, String written, String how, String match, boolean first) implements EditRemoval {
+record LineRemoval(
+        String path,
+        String written,
+        String how,
+        String match,
+        boolean first,
+        @Nullable IniSection section,
+        boolean addedSection)
+        implements EditRemoval {
+    private static final String NO_SECTION = "no section";
+
+    private TextLines lines(Bytes content) {
+        return section == null ? TextLines.of(content) : section.lines(TextLines.of(content));
+    }
 
     private Optional<String> marked(Bytes content, String mark) {
-        return TextLines.of(content).all().stream()
+        return lines(content).all().stream()
                 .filter(line -> AccessFiles.mark(line).equals(mark))
                 .findFirst();
     }
@@ -39,7 +56,7 @@ record LineRemoval(String path, String written, String how, String match, boolea
         }
         String plain = TextLines.bytesOf(match);
         Predicate<String> matches = how.equals("plain") ? line -> line.contains(plain) : Ere.finding("match", match);
-        TextLines lines = TextLines.of(content);
+        TextLines lines = lines(content);
         int at = first ? lines.first(0, matches) : lines.last(matches);
         return at < 0 ? Optional.empty() : Optional.of(lines.all().get(at));
     }
@@ -52,7 +69,24 @@ record LineRemoval(String path, String written, String how, String match, boolea
 
     @Override
     public Optional<String> identity(Facts facts) {
-        return note(facts).map(this::line);
+        return note(facts)
+                .map(mark -> section == null
+                                || TextLines.of(content(facts))
+                                                .count(line ->
+                                                        AccessFiles.mark(line).equals(mark))
+                                        == 1
+                        ? line(mark)
+                        : line(mark) + " " + section.header());
+    }
+
+    @Override
+    public String absence(Facts facts) {
+        return section != null && section.bodies(TextLines.of(content(facts))).isEmpty() ? NO_SECTION : "";
+    }
+
+    @Override
+    public Removable asLeftover(String absence, String left) {
+        return new LineRemoval(path, written, how, match, first, section, absence.equals(NO_SECTION));
     }
 
     /** A line with a secret differs from the declared one. */
@@ -90,13 +124,14 @@ record LineRemoval(String path, String written, String how, String match, boolea
         } else if (Precious.mounts(path, line)) {
             return Verdict.keep(Messages.text("Precious.mount"));
         } else if (!AccessFiles.isGrant(path, line)
-                && TextLines.of(content).all().stream()
+                && lines(content).all().stream()
                                 .filter(other -> text(other).strip().equals(line.strip()))
                                 .count()
                         > 1) {
             return Verdict.keep(Messages.text("LineRemoval.several"));
         } else if (found == null || AccessFiles.isGrant(path, line) || how.equals("none")) {
-            return Verdict.remove(new LineResource(file(), line, null, Anchor.END, true).plan(facts, false));
+            return Verdict.remove(resource(new LineEdit(line, null, LineEdit.Search.LAST, Anchor.END, true))
+                    .plan(facts, false));
         } else if (!matching(content).map(LineRemoval::text).equals(Optional.of(line))) {
             return Verdict.keep(Messages.text("FileRemoval.changed"));
         }
@@ -111,7 +146,11 @@ record LineRemoval(String path, String written, String how, String match, boolea
 
     private Resource restored(String old) {
         LineEdit.Search search = new LineEdit.Search(how.equals("plain"), first);
-        return new LineResource(file(), new LineEdit(old, match, search, Anchor.END, false));
+        return resource(new LineEdit(old, match, search, Anchor.END, false));
+    }
+
+    private Resource resource(LineEdit edit) {
+        return new LineResource(file(), section == null ? edit : new SectionEdit(section, edit, addedSection));
     }
 
     private static String text(String bytes) {

@@ -35,6 +35,9 @@ public record LineResource(EditedFile file, FileEdit edit) implements EditResour
     public List<String> warnings(Facts facts) {
         Fact<FileKey, FileState> fact = FilesSource.content(file.path(), null);
         Bytes content = facts.has(fact) ? facts.get(fact).content() : null;
+        if (content != null && edit instanceof SectionEdit confined) {
+            return LineMatches.warnings(confined, TextLines.of(content));
+        }
         return content != null && edit instanceof LineEdit line
                 ? LineMatches.warnings(line, TextLines.of(content))
                 : List.of();

@@ -1,6 +1,5 @@
 package dev.suil.internal.types.edit;
 
-import dev.suil.internal.types.base.FileEdit;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Sh;
@@ -14,7 +13,7 @@ import java.util.function.Predicate;
  * @param text the new line; see {@link Substitution}
  * @param first true to replace the first line that matches, false for the last
  */
-record LineRewrite(String match, String text, boolean first) implements FileEdit {
+record LineRewrite(String match, String text, boolean first) implements OneLineEdit {
 
     LineRewrite {
         new Substitution(match, LineEdit.checked("text", text));
@@ -58,5 +57,10 @@ record LineRewrite(String match, String text, boolean first) implements FileEdit
     @Override
     public String name() {
         return match;
+    }
+
+    @Override
+    public LineEdit.Search search() {
+        return new LineEdit.Search(false, first);
     }
 }

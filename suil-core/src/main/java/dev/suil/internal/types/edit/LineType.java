@@ -1,7 +1,6 @@
 package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.FileEdit;
 import dev.suil.resource.Description;
 import dev.suil.resource.ModuleFiles;
 import dev.suil.resource.NodeContext;
@@ -33,6 +32,12 @@ record LineType(
                 + " line is added if none matches. Default: no.")
         boolean backrefs,
 
+        @Description(
+                value = "The section of an INI file, without its brackets. Only its lines count, and a missing"
+                        + " section is added. Default: the whole file.",
+                withAbsent = true)
+        Optional<String> section,
+
         EditFields edit,
 
         @Description("Remove the line. Default: no.") boolean absent)
@@ -43,16 +48,19 @@ record LineType(
         if (match.isPresent() && searchString.isPresent()) {
             throw new BadResource(Messages.text("LineType.conflictingMatchers"));
         }
-        return List.of(new LineResource(edit.file(path), backrefs ? rewrite() : set()));
+        EditedFile file = edit.file(path);
+        OneLineEdit line = backrefs ? rewrite() : set();
+        return List.of(new LineResource(
+                file, section.isEmpty() ? line : new SectionEdit(new IniSection(section.get()), line, false)));
     }
 
-    private FileEdit set() {
+    private OneLineEdit set() {
         LineEdit.Search search = new LineEdit.Search(searchString.isPresent(), firstmatch);
         return new LineEdit(
                 text.orElse(null), match.or(() -> searchString).orElse(null), search, edit.anchor(), absent);
     }
 
-    private FileEdit rewrite() {
+    private OneLineEdit rewrite() {
         if (match.isEmpty() || text.isEmpty()) {
             throw new BadResource(Messages.text("LineType.incompleteBackrefs"));
         } else if (edit.create() || !edit.anchor().equals(Anchor.END)) {

@@ -57,6 +57,8 @@ final class EditCases implements TypeCases {
     @Override
     public List<Bad> bad() {
         return List.of(
+                new Bad("line", "/a", Map.of("text", "a", "section", "[b]"), "without brackets"),
+                new Bad("line", "/a", Map.of("text", "[a]", "section", "b"), "adds a missing header"),
                 new Bad("line", "/a", Map.of(), "needs text"),
                 new Bad("line", "/a", Map.of("text", "a\nb"), "must be one line"),
                 new Bad("line", "/a", Map.of("text", "a", "match", "^b"), "match must also match text"),

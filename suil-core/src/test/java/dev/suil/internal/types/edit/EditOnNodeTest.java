@@ -11,12 +11,15 @@ import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.FileEdit;
 import dev.suil.internal.types.base.FileScripts;
 import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.removal.Past;
+import dev.suil.internal.types.removal.Removable;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Command;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
+import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceType.BadResource;
 import dev.suil.testing.Subject;
@@ -27,6 +30,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import net.jqwik.api.Arbitraries;
@@ -63,6 +67,44 @@ class EditOnNodeTest {
         assertThat(file()).hasContent("one\ntwo\nit's $three\n");
         applyAndCheck(node, line(null, "^t|three$"));
         assertThat(file()).hasContent("one\n");
+    }
+
+    private LineResource setting(String section, @Nullable String text) {
+        LineResource line = line(text, "^k=");
+        return new LineResource(
+                line.file(), new SectionEdit(new IniSection(section), (OneLineEdit) line.edit(), false));
+    }
+
+    @OnEveryNode
+    void eachSectionHasItsOwnLine(LocalNode node) throws IOException {
+        Files.writeString(file(), "\uFEFF[a]\nk=1\n[ b ] ; note\nx\n\n[c]\nk=1\n[a]\ny\n[c]\nk=2");
+
+        applyAndCheck(node, setting("a", "k=2"));
+        applyAndCheck(node, setting("b", "k=2"));
+        applyAndCheck(node, setting("c", null));
+        applyAndCheck(node, setting("it's (new)", "k=2"));
+
+        assertThat(Files.readString(file()))
+                .isEqualTo("\uFEFF[a]\nk=2\n[ b ] ; note\nx\nk=2\n\n[c]\n[a]\ny\n[c]\n\n[it's (new)]\nk=2\n");
+        assertThat(node.apply(setting("missing", null)).operations()).isEmpty();
+    }
+
+    @OnEveryNode
+    void pruningTakesBackOnlyItsLineAndTheSectionThatItAdded(LocalNode node) throws IOException {
+        for (String section : List.of("empty", "new")) {
+            Files.writeString(file(), "[empty]\n[a]\nk=1\n");
+            LineResource line = setting(section, "k=1");
+            Removal stated = EditRemoval.stated(file().toString(), line.edit());
+            Removable thing = EditRemoval.of(stated.kind(), stated.arguments());
+            String absence = thing.absence(node.read(line));
+            applyAndCheck(node, line);
+
+            node.run(thing.asLeftover(absence, "")
+                    .prune(new Past(null, "", Set.of(), Set.of()), node.read(line))
+                    .plan());
+
+            assertThat(Files.readString(file())).isEqualTo("[empty]\n[a]\nk=1\n");
+        }
     }
 
     @OnEveryNode
@@ -227,7 +269,21 @@ class EditOnNodeTest {
     @Provide
     Arbitrary<String> texts() {
         return Combinators.combine(
-                        Arbitraries.of("a", "aa", "#a", "b", "", " a ", "# BEGIN", "# END", "é", "a.c", "\ta\r")
+                        Arbitraries.of(
+                                        "a",
+                                        "aa",
+                                        "#a",
+                                        "b",
+                                        "",
+                                        " a ",
+                                        "# BEGIN",
+                                        "# END",
+                                        "é",
+                                        "a.c",
+                                        "\ta\r",
+                                        "[s.é]",
+                                        " [ s.é ] ;",
+                                        "[sxé]")
                                 .list()
                                 .ofMaxSize(6),
                         Arbitraries.of("\n", "\n", "\r\n"),
@@ -276,7 +332,10 @@ class EditOnNodeTest {
                         flags)
                 .as((content, anchor, before, after) ->
                         Optional.of(new BlockEdit("# {mark}", content, anchor, before, after)));
-        return Arbitraries.oneOf(lines, rewrites, replacements, gone, blocks)
+        Arbitrary<Optional<FileEdit>> sections = Combinators.combine(Arbitraries.oneOf(lines, rewrites, gone), flags)
+                .as((edit, drops) ->
+                        edit.map(line -> new SectionEdit(new IniSection("s.é"), (OneLineEdit) line, drops)));
+        return Arbitraries.oneOf(lines, rewrites, replacements, gone, blocks, sections)
                 .filter(Optional::isPresent)
                 .map(Optional::get);
     }

@@ -1,0 +1,98 @@
+package dev.suil.internal.types.edit;
+
+import dev.suil.internal.support.text.Bundled;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.FileEdit;
+import dev.suil.internal.types.base.TextLines;
+import dev.suil.internal.types.edit.IniSection.SectionBody;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.ResourceType.BadResource;
+import dev.suil.resource.Sh;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Confines the edit of a line to a section, and adds a missing section at the end of the file.
+ *
+ * @param dropsHeader true to remove the header too if the section is then empty
+ */
+record SectionEdit(IniSection section, OneLineEdit line, boolean dropsHeader) implements FileEdit {
+
+    SectionEdit {
+        dropsHeader &= line.removes();
+        String text = line.text();
+        if (text != null
+                && IniSection.IS_HEADER.or(IniSection.HAS_TEXT.negate()).test(TextLines.bytesOf(text))) {
+            throw new BadResource(Messages.text("SectionEdit.invalidText"));
+        }
+    }
+
+    /** The edit without its section, if it has one. */
+    static FileEdit inner(FileEdit edit) {
+        return edit instanceof SectionEdit confined ? confined.line : edit;
+    }
+
+    @Override
+    public TextLines apply(TextLines old) {
+        List<SectionBody> bodies = section.bodies(old);
+        if (bodies.isEmpty()) {
+            String header = TextLines.bytesOf(section.header());
+            return adds()
+                    ? apply(old.replace(
+                            old.size(), old.size(), old.size() == 0 ? List.of(header) : List.of("", header)))
+                    : old;
+        }
+        List<SectionBody> found = bodies.stream()
+                .filter(body -> body.of(old).last(line.finding()) >= 0)
+                .toList();
+        if (!removes()) {
+            found = List.of(
+                    found.isEmpty() ? bodies.get(0) : found.get(line.search().first() ? found.size() - 1 : 0));
+        }
+        TextLines file = old;
+        for (SectionBody body : found) {
+            List<String> lines = line.apply(body.of(file)).lines();
+            int from = body.from();
+            if (dropsHeader && lines.isEmpty()) {
+                from -= from > 1 && file.lines().get(from - 2).isEmpty() ? 2 : 1;
+            }
+            file = file.replace(from, body.to(), lines);
+        }
+        return file;
+    }
+
+    private boolean adds() {
+        return line instanceof LineEdit && !removes();
+    }
+
+    @Override
+    public String script() {
+        return "any_header=" + Sh.quote(IniSection.ANY) + " own_header=" + Sh.quote(section.pattern())
+                + " new_header=" + Sh.quote(adds() ? section.header() : "")
+                + " drops_header=" + dropsHeader
+                + " which=" + (removes() ? "all" : line.search().first() ? "first" : "last")
+                + "\nsuil_has_line() { grep -q " + line.grep() + " \"$old\"; }\n"
+                + "suil_edit_line() {\n" + line.script() + "}\n"
+                + Bundled.script(SectionEdit.class, "line-section.sh");
+    }
+
+    @Override
+    public @Nullable Bytes input() {
+        return line.input();
+    }
+
+    @Override
+    public boolean removes() {
+        return line.removes();
+    }
+
+    @Override
+    public String type() {
+        return line.type();
+    }
+
+    @Override
+    public String name() {
+        return section.header() + " " + line.name();
+    }
+}
