@@ -5,12 +5,15 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,16 +29,25 @@ public final class Bytes {
 
     private final @Nullable DigestedFile file;
 
+    /** The content of {@link #joining}, which leaves {@link #bytes} empty. */
+    private final List<byte[]> more;
+
     /** Computed lazily and cached, because a resource is planned several times, and its content may be large. */
     private @Nullable String sha256;
 
     private Bytes(byte[] bytes) {
+        this(bytes, List.of());
+    }
+
+    private Bytes(byte[] bytes, List<byte[]> more) {
         this.bytes = bytes;
+        this.more = more;
         this.file = null;
     }
 
     private Bytes(DigestedFile file) {
         this.bytes = file.head;
+        this.more = List.of();
         this.file = file;
         this.sha256 = file.sha256;
     }
@@ -54,6 +66,30 @@ public final class Bytes {
         return new Bytes(new DigestedFile(file, newDigest(), HEAD));
     }
 
+    /**
+     * The parts one after the other. Those in memory are not copied.
+     *
+     * @since 0.4.0
+     */
+    public static Bytes joining(List<Bytes> parts) {
+        List<byte[]> arrays = new ArrayList<>();
+        for (Bytes part : parts) {
+            arrays.add(part.file == null ? part.bytes : part.toArray());
+            arrays.addAll(part.more);
+        }
+        return new Bytes(new byte[0], arrays);
+    }
+
+    /** The bytes in memory. The caller must not change them. */
+    private byte[] array() {
+        if (more.isEmpty()) {
+            return bytes;
+        }
+        ByteBuffer all = ByteBuffer.allocate(size());
+        more.forEach(all::put);
+        return all.array();
+    }
+
     /** False if the bytes stay in a file. */
     public boolean isInMemory() {
         return file == null;
@@ -66,7 +102,7 @@ public final class Bytes {
      */
     public byte[] toArray() {
         try {
-            return file == null ? bytes.clone() : file.whole();
+            return file == null ? array().clone() : file.whole();
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
         }
@@ -74,12 +110,12 @@ public final class Bytes {
 
     /** Reads the bytes. If they are in a file that has changed, the stream throws before it returns the last byte. */
     public InputStream open() throws IOException {
-        return file == null ? new ByteArrayInputStream(bytes) : file.open();
+        return file == null ? new ByteArrayInputStream(array()) : file.open();
     }
 
     /** Returns a copy of the first 256 bytes, or of all if there are fewer. */
     public byte[] head() {
-        return Arrays.copyOf(bytes, Math.min(HEAD, bytes.length));
+        return Arrays.copyOf(array(), Math.min(HEAD, size()));
     }
 
     /** The {@link #length}, but at most {@link Integer#MAX_VALUE}. */
@@ -89,14 +125,18 @@ public final class Bytes {
 
     /** The number of bytes. */
     public long length() {
-        return file == null ? bytes.length : file.length;
+        long length = file == null ? bytes.length : file.length;
+        for (int i = 0; i < more.size(); i++) {
+            length += more.get(i).length;
+        }
+        return length;
     }
 
     /** The SHA-256 as 64 hex digits. */
     public String sha256() {
         String known = sha256;
         if (known == null) {
-            known = HexFormat.of().formatHex(newDigest().digest(bytes));
+            known = HexFormat.of().formatHex(newDigest().digest(array()));
             sha256 = known;
         }
         return known;
@@ -114,7 +154,7 @@ public final class Bytes {
     public boolean equals(@Nullable Object other) {
         return other instanceof Bytes that
                 && (file == null && that.file == null
-                        ? Arrays.equals(bytes, that.bytes)
+                        ? Arrays.equals(array(), that.array())
                         : length() == that.length() && sha256().equals(that.sha256()));
     }
 

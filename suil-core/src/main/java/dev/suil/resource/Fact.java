@@ -1,7 +1,6 @@
 package dev.suil.resource;
 
 import com.fasterxml.jackson.annotation.JsonValue;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +18,8 @@ public record Fact<K, V>(FactSource<K, V> source, K key) {
 
     @Override
     public int hashCode() {
-        return Objects.hash(source, key);
+        // Similar paths have consecutive hash codes, which would crowd in the tables of Map.copyOf.
+        return Integer.rotateLeft((31 * source.hashCode() + key.hashCode()) * 0x9E3779B9, 16);
     }
 
     /** A key may hold a secret, so Jackson gets only the name of the source. */

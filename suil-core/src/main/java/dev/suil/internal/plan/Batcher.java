@@ -14,27 +14,25 @@ final class Batcher {
 
     private final List<PlannedResource> joined = new ArrayList<>();
     private final List<PlannedResource> together = new ArrayList<>();
-
-    private Batcher() {}
+    private Optional<Batch> batch = Optional.empty();
 
     /**
-     * Returns the same resources in the same order, with their operations batched. A batch never spans another resource
-     * that changes, because a later package may depend on that change. An optional resource is never batched, since it
-     * may fail.
+     * A batch never spans another resource that changes, because a later package may depend on that change. An optional
+     * resource is never batched, since it may fail.
      */
-    static List<PlannedResource> join(List<PlannedResource> resources) {
-        Batcher batcher = new Batcher();
-        Optional<Batch> batch = Optional.empty();
-        for (PlannedResource resource : resources) {
-            Optional<Batch> both = batcher.and(batch, resource);
-            if (both.isEmpty()) {
-                batcher.end(batch);
-            }
-            batcher.together.add(resource);
-            batch = both;
+    void add(PlannedResource resource) {
+        Optional<Batch> both = and(batch, resource);
+        if (both.isEmpty()) {
+            end();
         }
-        batcher.end(batch);
-        return batcher.joined;
+        together.add(resource);
+        batch = both;
+    }
+
+    /** Returns the added resources in their order, with their operations batched. */
+    List<PlannedResource> joined() {
+        end();
+        return joined;
     }
 
     private Optional<Batch> and(Optional<Batch> before, PlannedResource next) {
@@ -54,7 +52,7 @@ final class Batcher {
     }
 
     /** Ends the current group. Its combined operation is created here, once all members are known. */
-    private void end(Optional<Batch> batch) {
+    private void end() {
         if (batch.isEmpty()) {
             joined.addAll(together);
         } else {

@@ -2,6 +2,7 @@ package dev.suil.internal.plan;
 
 import dev.suil.SuilException;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.AskedFacts;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.packages.AptTrials;
@@ -47,7 +48,7 @@ public final class Planner {
     private final List<Problem> problems = new ArrayList<>();
     private final List<Problem> warnings = new ArrayList<>();
     /** The facts that the resources of all modules read. */
-    private final Set<Fact<?, ?>> asked = new HashSet<>();
+    private final Set<Fact<?, ?>> asked;
     /** The facts in {@link #asked} that any operation may change. */
     private final Set<Fact<?, ?>> dependent;
 
@@ -96,7 +97,9 @@ public final class Planner {
         this.only = only;
         this.unforeseen = applied;
         this.otherPackages = applied;
-        desired.forEach(module -> asked.addAll(module.reads()));
+        Set<Fact<?, ?>> reads = new HashSet<>();
+        desired.forEach(module -> reads.addAll(module.reads()));
+        this.asked = new AskedFacts(reads);
         this.dependent = asked.stream()
                 .filter(fact -> fact.source().dependsOnAnything())
                 .collect(Collectors.toUnmodifiableSet());
@@ -174,7 +177,7 @@ public final class Planner {
     }
 
     private List<PlannedResource> resources(ModulePart part, int position) {
-        List<PlannedResource> resources = new ArrayList<>();
+        Batcher resources = new Batcher();
         for (Desired.Item item : part.resources()) {
             DeclaredResource shown = item.declared();
             ResourceId id = item.id();
@@ -212,7 +215,7 @@ public final class Planner {
                                 Objects.requireNonNullElse(e.getMessage(), e.toString()))));
             }
         }
-        return Batcher.join(resources);
+        return resources.joined();
     }
 
     /** An earlier change may give its fact a value, so the item is planned during the apply. It can change anything. */

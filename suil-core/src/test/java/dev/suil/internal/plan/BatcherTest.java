@@ -97,7 +97,9 @@ final class BatcherTest {
     }
 
     private static List<String> join(PlannedResource... resources) {
-        return Batcher.join(List.of(resources)).stream()
+        Batcher batcher = new Batcher();
+        List.of(resources).forEach(batcher::add);
+        return batcher.joined().stream()
                 .map(resource -> resource.id().name() + ": "
                         + (resource.with() == null
                                 ? String.join(

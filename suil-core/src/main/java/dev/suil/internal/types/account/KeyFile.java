@@ -3,6 +3,7 @@ package dev.suil.internal.types.account;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.Effect;
 import dev.suil.internal.types.base.FileScripts;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FileState.Type;
@@ -142,9 +143,10 @@ public record KeyFile(String user, String path) {
         if (changes.isEmpty() && !force) {
             return Plan.nothing();
         }
-        operations.add(Operation.of(Messages.text("Operation.edit", shown()), script(account, edit))
-                .withInput(edit.input().toArray())
-                .as(user));
+        operations.add(new Effect.Account()
+                .of(Operation.of(Messages.text("Operation.edit", shown()), script(account, edit))
+                        .withInput(edit.input().toArray())
+                        .as(user)));
         return new Plan(
                 changes, operations, Map.of(inHome(), new SshFiles.Content(edit.apply(is.bytes()), false, false)));
     }

@@ -5,6 +5,7 @@ import dev.suil.internal.types.base.Accounts;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.CommandChecks;
+import dev.suil.internal.types.base.Effect;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.Ident;
@@ -288,7 +289,11 @@ public record UserResource(
                             && fact.key().toString().startsWith("~" + name + "/"))
                     .forEach(fact -> predicted.put(fact, SshFiles.Content.NONE));
         }
-        return new Plan(changes, is.exists() ? operations : List.of(joined(operations)), predicted, moves);
+        return new Plan(
+                changes,
+                is.exists() ? operations : List.of(new Effect.Account().of(joined(operations))),
+                predicted,
+                moves);
     }
 
     /**

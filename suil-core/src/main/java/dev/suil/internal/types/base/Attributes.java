@@ -54,11 +54,8 @@ public record Attributes(
      * new files.
      */
     public Attributes in(String path, Set<Fact<?, ?>> asked) {
-        Trees.Key above = asked.stream()
-                .map(Fact::key)
-                .filter(Trees.Key.class::isInstance)
-                .map(Trees.Key.class::cast)
-                .filter(tree -> !tree.test().isEmpty() && path.startsWith(tree.path() + "/"))
+        Trees.Key above = AskedFacts.recursive(asked).stream()
+                .filter(tree -> path.startsWith(tree.path() + "/"))
                 .max(Comparator.comparingInt(tree -> tree.path().length()))
                 .orElse(null);
         return above == null

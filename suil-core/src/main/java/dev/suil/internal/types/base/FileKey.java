@@ -1,6 +1,5 @@
 package dev.suil.internal.types.base;
 
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +41,7 @@ public record FileKey(String path, boolean digest, @Nullable String known) {
 
     @Override
     public int hashCode() {
-        return Objects.hash(path, digest);
+        return 2 * path.hashCode() + (digest ? 1 : 0);
     }
 
     @Override

@@ -68,10 +68,18 @@ public record JoinedFiles(String folder, List<JoinedFile> files) implements Batc
     @Override
     public Operation operation() {
         Tar tar = new Tar();
-        files.forEach(file -> tar.add(file.name(), file.content().toArray()));
+        files.forEach(file -> tar.addFile(file.name(), "0600", file.content()));
         return Operation.of(Messages.text("JoinedFiles.write", files.size(), folder), script())
-                .withInput(tar.bytes())
+                .withInput(tar.content())
                 .withBatch(this);
+    }
+
+    /** What the operation leaves if none of the files exists. */
+    public List<Effect.NewPath> asNew() {
+        String start = folder.equals("/") ? folder : folder + "/";
+        return files.stream()
+                .map(file -> new Effect.NewPath(start + file.name(), file.fresh(), file.content(), null))
+                .toList();
     }
 
     private String script() {

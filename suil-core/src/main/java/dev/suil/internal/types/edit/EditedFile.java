@@ -3,6 +3,7 @@ package dev.suil.internal.types.edit;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.Effect;
 import dev.suil.internal.types.base.FileEdit;
 import dev.suil.internal.types.base.FileScripts;
 import dev.suil.internal.types.base.FileState;
@@ -89,7 +90,9 @@ public record EditedFile(
         }
         FileState after = (is.exists() ? is : owners.predict(Type.FILE, is, newMode())).withContent(then);
         Change change = new Change.Content("content", is.exists() ? old.toArray() : null, then.toArray());
-        return new Plan(List.of(change), List.of(operation), FilesSource.predict(path, after));
+        Effect effect = new Effect.Edit(
+                path, is.exists() ? old : null, then, owners.or(newMode()), Validators.of(path, validate));
+        return new Plan(List.of(change), List.of(effect.of(operation)), FilesSource.predict(path, after));
     }
 
     private Bytes content(FileState is) {

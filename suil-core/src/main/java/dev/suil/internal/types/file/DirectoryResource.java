@@ -4,6 +4,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.Effect;
 import dev.suil.internal.types.base.FileScripts;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FileState.Type;
@@ -203,9 +204,12 @@ public record DirectoryResource(
         changes.addAll(wanted.changes(before));
         List<Operation> operations = new ArrayList<>();
         if (!changes.isEmpty() || force) {
-            operations.add(Operation.of(
+            Operation create = Operation.of(
                     there ? Messages.text("Operation.setAttributes", path) : Messages.text("Operation.create", path),
-                    createScript(wanted)));
+                    createScript(wanted));
+            // With 'purge' or 'recurse', the host saves the folder as a whole.
+            operations.add(
+                    purge || recurse ? create : new Effect.NewPath(path, wanted.or(NEW_MODE), null, null).of(create));
         }
         Map<Fact<?, ?>, Object> predicted = new HashMap<>();
         List<String> risks = new ArrayList<>();

@@ -3,6 +3,7 @@ package dev.suil.internal.types.file;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.TextFiles;
 import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.Effect;
 import dev.suil.internal.types.base.FileContent;
 import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.FileScripts;
@@ -66,7 +67,7 @@ public record GivenContent(Bytes bytes) implements FileContent {
                 ? alone
                 : JoinedFiles.of(path, bytes, attributes, fresh)
                         .map(alone::withBatch)
-                        .orElse(alone);
+                        .orElseGet(() -> new Effect.NewPath(path, fresh, bytes, null).of(alone));
     }
 
     private String counted() {

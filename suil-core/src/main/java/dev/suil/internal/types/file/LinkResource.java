@@ -5,6 +5,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.Effect;
 import dev.suil.internal.types.base.FileScripts;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FileState.Type;
@@ -114,7 +115,9 @@ public record LinkResource(String path, @Nullable String target, boolean force, 
                         FilesSource.predict(path, FileState.ABSENT))
                 : new Plan(
                         changes,
-                        List.of(Operation.of(Messages.text("LinkResource.link", path, target), linkScript(target))),
+                        List.of(new Effect.NewPath(path, attributes, null, target)
+                                .of(Operation.of(
+                                        Messages.text("LinkResource.link", path, target), linkScript(target)))),
                         FilesSource.predict(path, attributes.over(FileState.link(target))),
                         false,
                         FileRisks.ofLosing(path, state));

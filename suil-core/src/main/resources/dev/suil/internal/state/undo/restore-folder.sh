@@ -49,6 +49,29 @@ folder_ended() {
   fi
 }
 
+# Like folder_ended, for all homes that the operation has created. They are listed together.
+homes_ended() {
+  set --
+  lists=
+  for item in "$undo/$n".*.user; do
+    item=${item%.user}
+    [ -e "$item.new" ] || continue
+    IFS= read -r path <"$item.path"
+    true >"$item.written"
+    suil_is_folder "$path" || continue
+    set -- "$@" "$path"
+    lists=$lists$path$nl$item.written$nl
+  done
+  [ $# != 0 ] || return 0
+  suil_entries_of "$@" | suil_digested | lists=$lists awk '
+    BEGIN { for (i = split(ENVIRON["lists"], line, "\n") - 1; i > 0; i -= 2) { sub("/+$", "", line[i - 1]); list[line[i - 1]] = line[i] } }
+    {
+      name = home = substr($0, length($1) + 3)
+      while (sub("/[^/]*$", "", home)) if (home in list) print $1 "  ." substr(name, length(home) + 1) >list[home]
+    }' || rm -f "$undo/$n".*.written
+  suil_flush_files "$undo/$n".*.written
+}
+
 # Sets aside the files of others that an archive has replaced, and prints where they are.
 keep_replaced() {
   old_entries "$item.written" >"$item.old"

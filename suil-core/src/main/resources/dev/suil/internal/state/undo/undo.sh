@@ -19,6 +19,12 @@ has_selinux() { [ -e /sys/fs/selinux/enforce ] && has restorecon; }
 
 # Saves a path. For a folder, only the owner and mode are saved.
 file() {
+  # Several edits of one file share its copy.
+  if [ "$1" = "$saved_path" ] && [ "$entry" != "$saved_entry" ]; then
+    echo "$entry" >>"$undo/$n.$k.entry"
+    return
+  fi
+  saved_entry=$entry
   item=$undo/$n.$((k = k + 1))
   saved_path=$1 unflushed=yes
   printf '%s' "$1" >"$item.path"
@@ -131,19 +137,33 @@ accounts() {
   done
   printf '%s\n' "$1" >>"$undo/accounts"
 }
-home() { awk -F : -v name="$1" '$1 == name { print $6; exit }' /etc/passwd; }
+# Sets $home for the user $1, who is local or is added by this operation.
+find_home() {
+  [ -n "$known_homes" ] || known_homes=$nl$(cut -d : -f 1,6 /etc/passwd)$nl
+  home=
+  case $known_homes in *"$nl$1:"*)
+    set -f
+    IFS=$nl
+    for line in $known_homes; do case $line in "$1:"*) home=${line#*:}; break ;; esac; done
+    unset IFS
+    set +f
+  esac
+}
 
 # Saves a user who is added or changed. A new user's home is created too: $2, or the default of useradd.
 user() {
   accounts "$1"
-  [ -z "$(home "$1")" ] || return 0
-  home=${2:-$(useradd -D | sed -n 's/^HOME=//p')/$1}
+  find_home "$1"
+  [ -z "$home" ] || return 0
+  [ -n "$2$homes" ] || homes=$(useradd -D | sed -n 's/^HOME=//p')
+  home=${2:-$homes/$1}
+  known_homes=$known_homes$1:$home$nl
   suil_is "$home" || { tree "$home"; printf '%s\n' "$1" >"$item.user"; }
 }
 # Saves a path such as ~ann/.ssh/known_hosts with the function $1.
 in_home() {
   name=${2%%/*}
-  home=$(home "${name#?}")
+  find_home "${name#?}"
   [ -n "$home" ] || home=$(getent passwd -- "${name#?}" | cut -d : -f 6)
   at=${home%/}${2#"$name"}
   [ -z "$home" ] || [ -z "$at" ] || "$1" "$at"
@@ -239,8 +259,9 @@ not_again() { rm -f "$undo/$n.handler"; }
 ended() {
   n=$1
   [ ! -e "$undo/$n.paths" ] || xargs -0 stat -c '%s %Y %n' <"$undo/$n.paths" >"$undo/$n.stats"
+  homes_ended
   for item in "$undo/$n".*.tree; do
-    [ ! -e "$item" ] || (item=${item%.tree}; folder_ended "$2")
+    [ ! -e "$item" ] || [ -e "${item%.tree}.user" ] || (item=${item%.tree}; folder_ended "$2")
   done
   for item in "$undo/$n".*.path; do
     item=${item%.path}
@@ -539,9 +560,8 @@ later= nl='
 '
 case $1 in
   save)
-    n=$2 k=0 entry= unflushed= copied= calls=
-    while IFS= read -r line; do calls=$calls$line$nl; done
-    eval "$calls$line"
+    n=$2 k=0 entry= unflushed= copied= saved_path= saved_entry= homes= known_homes=
+    eval "$(cat)"
     saved_all
     ;;
   ended) ended "$2" "$3" ;;

@@ -9,10 +9,10 @@ if [ -L .ssh ] || [ -L ".ssh/$name" ]; then
 fi
 # shellcheck disable=SC1007 # empty on purpose
 made= tmp=
-trap 'rm -f "$tmp"; [ -z "$made" ] || rmdir .ssh 2>/dev/null || :' EXIT
+trap '[ $? = 0 ] || { rm -f "$tmp"; [ -z "$made" ] || rmdir .ssh 2>/dev/null || :; }' EXIT
 trap 'exit 1' HUP INT TERM
-[ -d .ssh ] || { mkdir .ssh && made=yes; }
-chmod go-w .ssh
+[ -d .ssh ] || { mkdir -m 700 .ssh && made=yes; }
+[ -n "$made" ] || chmod go-w .ssh
 tmp=$(mktemp .ssh/.suil.XXXXXX)
 # shellcheck disable=SC2034 # used later: $in
 in=- old=.ssh/$name

@@ -1,7 +1,6 @@
 # Creates the folder $home before it becomes the home of an existing user. A user who logs in with a key always needs it.
 # shellcheck shell=sh
-# shellcheck disable=SC2154 # set earlier: $name, $home, $make_home
-was=$(awk -F : -v name="$name" '$1 == name { print $6; exit }' /etc/passwd)
+# shellcheck disable=SC2154 # set earlier: $name, $home, $make_home, $was
 suil_needs_home() {
   if [ -s "$was/.ssh/authorized_keys" ]; then
     suil_alone "$home" 'declare the new home as a directory before the user' || exit

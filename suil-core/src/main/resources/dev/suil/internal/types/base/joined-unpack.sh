@@ -5,7 +5,7 @@ mkdir was
 # shellcheck disable=SC2164 # runs under set -e
 cd -P ./new
 if command -v tar >/dev/null 2>&1; then
-  tar -xmf -
+  tar -xmof -
 else
   # Each file has a header of 512 bytes, with its name at 0 and its size in octal at 124. See Tar.
   (

@@ -3,8 +3,9 @@
 # shellcheck shell=sh
 
 # Lists everything below the current folder. Regular files have the kind "file", and get their digest later.
-suil_entries() {
-  find . -xdev -mindepth 1 -name "*[$(printf '\n\r')]*" -prune -exec echo 'odd  ?' ';' \
+suil_entries() { suil_entries_of .; }
+suil_entries_of() {
+  find "$@" -xdev -mindepth 1 -name "*[$(printf '\n\r')]*" -prune -exec echo 'odd  ?' ';' \
     -o -type f -exec printf 'file  %s\n' {} + -o -type d -exec printf 'folder  %s\n' {} + \
     -o -type l -exec stat -c 'link-%s-%Y  %n' {} + -o -exec printf 'special  %s\n' {} + || echo 'odd  ?'
 } 2>/dev/null

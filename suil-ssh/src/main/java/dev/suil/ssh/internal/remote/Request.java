@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +69,8 @@ public record Request(
         RESOURCE,
         /** If it fails, nothing is skipped. */
         OPTIONAL,
+        /** Does the work of several resources. If it fails, they are sent one by one. */
+        SHORTCUT,
         /** Runs even after a failure. */
         HANDLER
     }
@@ -107,7 +110,7 @@ public record Request(
     @Nullable
     Bytes streamed() {
         Bytes input = operation.inputBytes();
-        boolean large = input != null && !input.isInMemory() && input.length() > LONG_INPUT;
+        boolean large = input != null && (kind == Kind.SHORTCUT || !input.isInMemory()) && input.length() > LONG_INPUT;
         return large && kind != Kind.HANDLER && !isLong(operation.script()) ? input : null;
     }
 
@@ -154,7 +157,11 @@ public record Request(
 
     /** Splits long input into chunks with heartbeats between them, so that a slow network does not trigger an undo. */
     private static String inPieces(String input) {
-        return input.replaceAll("(.{1048576})", "$1'\nalive\nd=\\$d'");
+        StringJoiner pieces = new StringJoiner("'\nalive\nd=$d'");
+        for (int at = 0; at < input.length(); at += LONG_INPUT) {
+            pieces.add(input.substring(at, Math.min(input.length(), at + LONG_INPUT)));
+        }
+        return pieces.toString();
     }
 
     /** The line that the host stores for {@code trigger}: its key, a salt and the salted digest. */

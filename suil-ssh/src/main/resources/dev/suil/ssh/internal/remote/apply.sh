@@ -102,10 +102,10 @@ save() {
 # Whether the last save was for the change that this operation is a part of, and has made the file $1.
 has_saved() { [ -n "$undo" ] && [ "$saved_for" = "${entries:-none}" ] && [ -e "$undo/$saves.$1" ]; }
 
-# Notes the status $1 of an operation, in the journal and for the undo.
+# Notes the status $1 of an operation, in the journal and for the undo. What a failed shortcut has left is not known.
 ended() {
   if [ -z "$entries" ]; then :
-  elif [ "$1" != 0 ]; then add_to_journal "failed $entries"
+  elif [ "$1" != 0 ]; then [ "$k" = shortcut ] || add_to_journal "failed $entries"
   elif [ "$last" = true ]; then add_to_journal "done $entries"
   fi
   if has_saved paths || has_saved listens; then /bin/sh "$undo/undo.sh" ended "$saves" "$1" </dev/null 9>&-; fi
@@ -281,7 +281,7 @@ run() {
   [ -n "$r" ] || exit 1
   ended "$r"
   if [ "$r" -ne 0 ]; then
-    [ "$k" = optional ] || failed=1
+    [ "$k" = optional ] || [ "$k" = shortcut ] || failed=1
   elif [ -n "$p" ]; then
     remove_pending -xF -e "$p" </dev/null 9>&-
   fi

@@ -81,7 +81,7 @@ public final class OperationRunner implements AutoCloseable {
      * @throws NodeFailure if the connection was lost
      */
     Optional<NodeFailure> change(String module, List<PlannedResource> resources) throws NodeFailure {
-        return stream(tasks.of(module, resources));
+        return stream(JoinedTasks.of(tasks.of(module, resources)));
     }
 
     /** Runs a handler unless the run is interrupted, like {@link #change}. */
@@ -163,9 +163,15 @@ public final class OperationRunner implements AutoCloseable {
         Deque<Task> waiting = new ArrayDeque<>(all);
         Deque<Task> sent = new ArrayDeque<>();
         Set<Integer> started = new HashSet<>();
+        // A failed shortcut may have done a part of its work, so an interrupt waits for its tasks too.
+        int repeats = 0;
         try {
             while (true) {
-                while (!waiting.isEmpty() && hasRoom(sent) && failure.isEmpty() && !session.isInterrupted()) {
+                while (!waiting.isEmpty()
+                        && hasRoom(sent)
+                        && failure.isEmpty()
+                        && (repeats > 0 || !session.isInterrupted())) {
+                    repeats--;
                     sent.add(waiting.remove());
                     move(sent.getLast(), ChangeStatus.PLANNED, ChangeStatus.SENT);
                     channel.send(sent.getLast().attempt());
@@ -185,6 +191,10 @@ public final class OperationRunner implements AutoCloseable {
                     move(first, ChangeStatus.SENT, ChangeStatus.PLANNED);
                 } else if (outcome.status() == 0) {
                     succeeded(first, outcome);
+                } else if (!first.parts().isEmpty()) {
+                    move(first, ChangeStatus.SENT, ChangeStatus.PLANNED);
+                    new ArrayDeque<>(first.parts()).descendingIterator().forEachRemaining(waiting::addFirst);
+                    repeats = first.parts().size();
                 } else if (first.retries().times() > 0 && log.awaitRetry(first, outcome, channel)) {
                     waiting.addFirst(first.again());
                 } else {
@@ -198,10 +208,12 @@ public final class OperationRunner implements AutoCloseable {
         }
     }
 
-    /** An optional operation must end first: if it fails, the rest of its resource is skipped. */
+    /** A shortcut or an optional operation must end first: if it fails, other operations follow. */
     private static boolean hasRoom(Deque<Task> sent) {
         return sent.isEmpty()
-                || sent.size() < WINDOW && sent.getLast().attempt().kind() != Request.Kind.OPTIONAL;
+                || sent.size() < WINDOW
+                        && sent.getLast().parts().isEmpty()
+                        && sent.getLast().attempt().kind() != Request.Kind.OPTIONAL;
     }
 
     private void succeeded(Task task, Outcome outcome) {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param resource its name in reports
  * @param changes the resources that it changes; empty for a handler
  * @param retries the tries that are left after this one
+ * @param parts the tasks for which this is a shortcut; empty for any other
  */
 record Task(
         String module,
@@ -22,7 +23,23 @@ record Task(
         @Nullable Origin place,
         List<PlannedResource> changes,
         Request request,
-        Retries retries) {
+        Retries retries,
+        List<Task> parts) {
+
+    Task(
+            String module,
+            String resource,
+            @Nullable Origin place,
+            List<PlannedResource> changes,
+            Request request,
+            Retries retries) {
+        this(module, resource, place, changes, request, retries, List.of());
+    }
+
+    /** The tasks as the plan has them. Reports and records show these. */
+    List<Task> planned() {
+        return parts.isEmpty() ? List.of(this) : parts;
+    }
 
     static Task ofHandler(String module, String name, Request request) {
         return new Task(module, "handler " + name, null, List.of(), request, Retries.NONE);

@@ -1,0 +1,49 @@
+package dev.suil.internal.plan.shortcut;
+
+import dev.suil.internal.support.text.Bundled;
+import dev.suil.internal.types.base.Effect;
+import dev.suil.internal.types.base.FolderScripts;
+import dev.suil.internal.types.base.OtherUsers;
+import dev.suil.plan.PlannedResource;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Operation;
+import dev.suil.resource.Sh;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+
+/** New users and edits of key files. Their own scripts run one after the other. */
+final class JoinedAccounts implements Shortcut {
+    /** They share the time limit of one operation. */
+    private static final int MOST = 100;
+
+    private final List<Operation> operations = new ArrayList<>();
+
+    @Override
+    public boolean add(Operation operation, List<PlannedResource> changes) {
+        return operations.size() < MOST
+                && operation.batch() instanceof Effect.Known known
+                && known.effect() instanceof Effect.Account
+                && operations.add(operation);
+    }
+
+    /** The script holds passwords, so it arrives on standard input, where no other process can see it. */
+    @Override
+    public Operation operation(String summary) {
+        List<Bytes> script = new ArrayList<>(List.of(Bytes.of(FolderScripts.STAGE + OtherUsers.AS)));
+        for (Operation operation : operations) {
+            byte[] input = operation.input();
+            if (input != null) {
+                String line = "printf %s " + Sh.quote(new String(input, StandardCharsets.ISO_8859_1)) + " | ";
+                script.add(Bytes.of(line.getBytes(StandardCharsets.ISO_8859_1)));
+            }
+            script.add(Bytes.of(
+                    operation.user() == null
+                            ? "(\n" + operation.script().replace(FolderScripts.STAGE, "") + "\n)\n"
+                            : Sh.words(List.of("suil_as", operation.user(), "set -e\numask 022\n" + operation.script()))
+                                    + "\n"));
+        }
+        return Operation.of(summary, Bundled.script(JoinedAccounts.class, "joined-accounts.sh"))
+                .withInput(Bytes.joining(script));
+    }
+}

@@ -1,0 +1,5 @@
+/** Does the work of several planned operations in one, when they are applied. Plans do not show this. */
+@NullMarked
+package dev.suil.internal.plan.shortcut;
+
+import org.jspecify.annotations.NullMarked;
