@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -47,6 +48,21 @@ final class RealNodesPowerCutTest {
               - {user: ann}
               - {directory: /srv/shop}
               - {file: /srv/shop/once, content: "once\\n", force: no}
+            """;
+
+    /** Each item is one shortcut. */
+    private static final String GROUPS = """
+            resources:
+              - {each: [a, b, c, d], line: /etc/shop.old, text: "{{ item }}"}
+              - each: [ann, bob]
+                resources:
+                  - user: "{{ item }}"
+                  - authorized_key: "{{ item }}"
+                    key: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIMXrQTb4zjlL4NnbE3hLaXwq1mOvBkDq8Yy8mN6nWQ0B
+              - each: [shop, more]
+                resources:
+                  - directory: /srv/{{ item }}
+                  - {file: "/srv/{{ item }}/once", content: once, owner: ann}
             """;
 
     private final RealNodes nodes = RealNodes.of(HOST);
@@ -89,6 +105,44 @@ final class RealNodesPowerCutTest {
         assertThat(nodes.shell(HOST, STATE)).isEqualTo(AFTER);
         assertThat(nodes.shell(HOST, "find /var/lib/suil /etc/systemd/system -name '*undo*'"))
                 .isEmpty();
+    }
+
+    static Stream<Arguments> stepsOfGroups() {
+        return Stream.of(
+                        both("operation_ended", 0),
+                        both("operation_ended", 4),
+                        both("operation_started", 8),
+                        both("check", 0))
+                .flatMap(cuts -> cuts);
+    }
+
+    @ParameterizedTest
+    @SampleSource(value = "stepsOfGroups", few = 1, more = 4)
+    void unconfirmedShortcutsAreUndoneWhole(String event, int passing, boolean journal) throws Exception {
+        site.file("modules/own/module.yaml", GROUPS);
+
+        cutAt(event, passing, journal);
+
+        assertThat(nodes.shell(HOST, STATE)).isEqualTo(BEFORE);
+        site.apply("--all");
+        assertThat(nodes.shell(HOST, "stat -c %U /srv/more/once /home/bob/.ssh/authorized_keys"))
+                .isEqualTo("ann\nbob");
+    }
+
+    @Test
+    void accountsBeforeAFailedOneAreRecorded() {
+        nodes.shell(
+                HOST,
+                "printf '#!/bin/sh\\ncase $* in *bob) exit 9; esac; exec /usr/sbin/useradd \"$@\"' >/usr/local/sbin/useradd; chmod +x /usr/local/sbin/useradd");
+        site.file("modules/own/module.yaml", GROUPS);
+
+        assertThat(site.suil().run(ExampleSite.applyArguments("--all")).err()).contains("user bob (modules/own");
+        cut(false);
+
+        site.file("modules/own/module.yaml", "resources: []\n");
+        assertThat(site.suil().run("apply", "--all", "--dry-run").all())
+                .contains("user ann", "authorized_key ann")
+                .doesNotContain("bob");
     }
 
     @ParameterizedTest

@@ -10,6 +10,7 @@ import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Resource;
+import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,6 +44,16 @@ final class ClaimedPaths {
                 }
             }
         }
+    }
+
+    /** For planning only these resources. It has no paths unless one of them clears a folder. */
+    static ClaimedPaths neededBy(Set<ResourceId> resources, List<Desired> modules) {
+        boolean clears = modules.stream()
+                .flatMap(module -> module.resources().stream())
+                .filter(item -> resources.contains(item.id()))
+                .flatMap(item -> item.declared().resource().footprint().claims().stream())
+                .anyMatch(claim -> claim.kind().equals(Claim.ENTRIES));
+        return new ClaimedPaths(clears ? modules : List.of());
     }
 
     private void add(Claim claim, boolean touched) {

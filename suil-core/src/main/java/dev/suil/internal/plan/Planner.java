@@ -90,7 +90,7 @@ public final class Planner {
         this.desired = desired;
         this.parts = ModulePart.of(desired);
         this.handlers = new HandlerSchedule(desired, parts, pending);
-        this.claimed = new ClaimedPaths(desired);
+        this.claimed = only == null ? new ClaimedPaths(desired) : ClaimedPaths.neededBy(only, desired);
         this.known = facts;
         this.open = facts;
         this.pending = pending;

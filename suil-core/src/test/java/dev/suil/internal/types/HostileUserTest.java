@@ -230,10 +230,24 @@ class HostileUserTest {
                         "write, in a type of another author",
                         file,
                         home -> new NoteType(home + "/passwd", "a secret of root")),
+                work(
+                        "line",
+                        "add several",
+                        file,
+                        home -> new Joined(
+                                new LineResource(edited(home + "/passwd"), "one", null, Anchor.END, false),
+                                new LineResource(edited(home + "/passwd"), "two", null, Anchor.END, false))),
                 work("link", "make", file, home -> new LinkResource(home + "/passwd", "x", true, USERS)),
                 work("link", "remove", "ln -s x passwd", home -> new LinkResource(home + "/passwd", null, false)),
                 work("directory", "make", "", home -> DirectoryResource.of(home + "/new/conf/deep", USERS)),
                 work("directory", "set attributes", tree, home -> DirectoryResource.of(home + "/app/conf/deep", USERS)),
+                work(
+                        "directory",
+                        "make with its files",
+                        "",
+                        home -> new Joined(
+                                DirectoryResource.of(home + "/new", USERS),
+                                FileResource.of(home + "/new/passwd", secret, new Attributes("root", "root", "0600")))),
                 work("directory", "recurse", tree, home -> new DirectoryResource(home + "/app", OTHERS, false, true)),
                 work(
                         "directory",

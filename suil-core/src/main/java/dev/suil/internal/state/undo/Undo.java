@@ -49,6 +49,7 @@ public final class Undo {
                 + SystemdScripts.STATES
                 + StateFolder.functions()
                 + Bundled.script(Undo.class, "originals.sh")
+                + Bundled.script(Undo.class, "absent-paths.sh")
                 + Bundled.script(Undo.class, "restore-path.sh")
                 + Bundled.script(Undo.class, "restore-folder.sh")
                 + Bundled.script(Undo.class, "restore.sh")

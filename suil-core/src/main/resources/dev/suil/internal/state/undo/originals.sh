@@ -4,6 +4,7 @@
 
 # Runs a call that saves a file, and keeps that copy if the file is someone else's.
 original() {
+  if [ "$kind $1" = 'shortcut file' ] && list_absent "$2"; then return 0; fi
   item=
   "$@"
   [ -n "$item" ] || return 0
@@ -31,7 +32,7 @@ original_ended() {
   fi
 }
 release_path() {
-  [ -e "$item.claimed" ] || return 0
+  [ -e "$item.claimed" ] || { is_listed && [ -e "${item%.*}.claimed" ]; } || return 0
   forget_original "$path" "$item.was"
   rm -f "$item.claimed"
 }

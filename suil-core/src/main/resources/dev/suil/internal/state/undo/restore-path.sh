@@ -3,8 +3,12 @@
 # shellcheck shell=sh
 
 read_path() {
-  path=$(cat "$item.path" && echo .)
-  path=${path%.}
+  if is_listed; then
+    read_absent
+  else
+    path=$(cat "$item.path" && echo .)
+    path=${path%.}
+  fi
   above=${path%/*} name=${path##*/}
 }
 note() { printf '%s\n' "$*" >>"$undo/notes" || :; }
@@ -26,8 +30,10 @@ put() {
   read_path
   [ -n "$path" ] || return 0 # the host lost its power before the operation started
   [ ! -e "$item.user" ] || keep_owner
-  if [ -e "$item.new" ]; then
-    put_nothing
+  if is_listed; then
+    put_nothing "$first_new"
+  elif [ -e "$item.new" ]; then
+    put_nothing "$(cat "$item.new")"
   elif suil_is "$item.was"; then
     [ -s "$item.was" ] || [ -e "$item.empty" ] || [ -L "$item.was" ] || [ -d "$item.was" ] ||
       suil_fail 'its copy was lost when the host lost its power'
@@ -39,8 +45,9 @@ put() {
   [ ! -e "$item.list" ] || put_files_list || :
 }
 
+# $1 is the shortest part of the path that did not exist.
 put_nothing() {
-  missing=$(cat "$item.new")
+  missing=$1
   if suil_is "$path"; then
     # A file system that was mounted after that has its own files.
     (

@@ -1,5 +1,5 @@
 # A part of undo.sh: restores entries of the journal. The undo restores "all", and going back a list such as " 3 4 ".
-# shellcheck disable=SC2154 # undo.sh sets the variables
+# shellcheck disable=SC2154,SC2030,SC2031 # undo.sh sets the variables, and each loop reads its own
 # shellcheck shell=sh
 
 # ---- Calls before an operation
@@ -30,12 +30,16 @@ is_selected() { case $1 in all | *" $2 "*) ;; *) return 1 ;; esac; }
 # Within an operation, new paths are removed first, a folder after its content. Then old paths are restored, a folder
 # before its content.
 in_order() {
-  saved path | while IFS=. read -r op k; do
-    read -r of <"$undo/$op.$k.entry" || of=
-    if ! is_selected "$1" "$of" || [ -e "$undo/$op.$k.untouched" ]; then :
-    elif [ -e "$undo/$op.$k.new" ]; then echo "$op 0 -$k $op.$k"
-    else echo "$op 1 $k $op.$k"
-    fi
+  {
+    saved path | while IFS=. read -r op k; do
+      read -r of <"$undo/$op.$k.entry" || of=
+      if [ -e "$undo/$op.$k.new" ]; then echo "$op 0 -$k $op.$k $of"; else echo "$op 1 $k $op.$k $of"; fi
+    done
+    for op in $(saved absent); do
+      while next_absent; do echo "$op 0 -$number $op.$number $of"; done <"$undo/$op.absent"
+    done
+  } | while read -r op old k at of; do
+    ! is_selected "$1" "$of" || [ -e "$undo/$at.untouched" ] || echo "$op $old $k $at"
   done | sort -k 1,1nr -k 2,2n -k 3,3n | cut -d ' ' -f 4
 } 2>/dev/null
 
@@ -44,15 +48,14 @@ restore_paths() {
   for at in $(in_order "$1"); do
     [ -n "${2:-}" ] || [ ! -e "$undo/$at.back" ] || continue
     why=$(/bin/sh "$0" put "$at" 2>&1 </dev/null)
-    case $? in
-      0) true >"$undo/$at.back"; continue ;;
-      4) ;;
-      *)
-        left "$(cat "$undo/$at.path"): ${why##*"$nl"}"
-        ! suil_is "$undo/$at.was" || true >"$undo/keep"
-        ;;
-    esac
-    cat "$undo/$at.entry" >>"$undo/unrestored"
+    status=$? item=$undo/$at
+    [ "$status" != 0 ] || { true >"$item.back"; continue; }
+    read_path
+    if [ "$status" != 4 ]; then
+      left "$path: ${why##*"$nl"}"
+      ! suil_is "$item.was" || true >"$undo/keep"
+    fi
+    if is_listed; then echo "$of"; else cat "$item.entry"; fi >>"$undo/unrestored"
   done
 }
 

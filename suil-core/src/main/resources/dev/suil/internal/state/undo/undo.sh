@@ -20,7 +20,7 @@ has_selinux() { [ -e /sys/fs/selinux/enforce ] && has restorecon; }
 # Saves a path. For a folder, only the owner and mode are saved.
 file() {
   # Several edits of one file share its copy.
-  if [ "$1" = "$saved_path" ] && [ "$entry" != "$saved_entry" ]; then
+  if [ "$kind" = shortcut ] && [ "$1" = "$saved_path" ] && [ "$entry" != "$saved_entry" ]; then
     echo "$entry" >>"$undo/$n.$k.entry"
     return
   fi
@@ -30,16 +30,20 @@ file() {
   printf '%s' "$1" >"$item.path"
   echo "$entry" >"$item.entry"
   printf '%s\0' "$1" >>"$undo/$n.paths"
-  missing= above=$1
-  while ! suil_is "${above:-/}"; do
-    missing=$above above=${above%/*}
-  done
+  find_missing "$1"
   if [ -n "$missing" ]; then
     printf '%s' "$missing" >"$item.new"
   else
     copying
     (copy "$1") || rm -rf "$item.was"
   fi
+}
+# Sets $missing to the shortest part of the path $1 that does not exist.
+find_missing() {
+  missing= above=$1
+  while ! suil_is "${above:-/}"; do
+    missing=$above above=${above%/*}
+  done
 }
 # A power failure can cut a copy short. So the copies of an operation count only once its file "saving" has content.
 copying() {
@@ -259,11 +263,13 @@ not_again() { rm -f "$undo/$n.handler"; }
 ended() {
   n=$1
   [ ! -e "$undo/$n.paths" ] || xargs -0 stat -c '%s %Y %n' <"$undo/$n.paths" >"$undo/$n.stats"
+  absent_ended "$2"
   homes_ended
   for item in "$undo/$n".*.tree; do
     [ ! -e "$item" ] || [ -e "${item%.tree}.user" ] || (item=${item%.tree}; folder_ended "$2")
   done
   for item in "$undo/$n".*.path; do
+    [ -e "$item" ] || break
     item=${item%.path}
     [ ! -e "$item.original" ] || original_ended "$2"
     [ ! -e "$item.untouched" ] || rm -f "$item.untouched"
@@ -560,7 +566,7 @@ later= nl='
 '
 case $1 in
   save)
-    n=$2 k=0 entry= unflushed= copied= saved_path= saved_entry= homes= known_homes=
+    n=$2 kind=$3 k=0 entry= unflushed= copied= saved_path= saved_entry= homes= known_homes=
     eval "$(cat)"
     saved_all
     ;;

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Reads a node's facts in as few execs as possible. */
 public final class FactReader {
@@ -34,6 +35,9 @@ public final class FactReader {
     private final Map<FactSource<?, ?>, Unread<?, ?>> unread = new LinkedHashMap<>();
 
     private final Map<Fact<?, ?>, Object> known = new HashMap<>();
+
+    /** A copy of {@link #known}; null after a new answer. */
+    private @Nullable Facts snapshot;
 
     /** The facts that the next exec reads ahead of {@link #again}, and then their answers. */
     private List<FactBatch<?, ?>> ahead = List.of();
@@ -89,7 +93,7 @@ public final class FactReader {
         }
         wanted.removeIf(fact -> FilesSource.answers(known.get(fact), fact));
         readNow(wanted, this::read);
-        return Facts.of(known);
+        return known();
     }
 
     /** Like {@link #facts}, as the planner asks. */
@@ -112,13 +116,16 @@ public final class FactReader {
 
     /** All facts as they were last read. */
     public Facts known() {
-        return Facts.of(known);
+        if (snapshot == null) {
+            snapshot = Facts.of(known);
+        }
+        return snapshot;
     }
 
     /** Rereads {@code asked} and returns all known facts. */
     public Facts again(Set<Fact<?, ?>> asked) throws TransportException, NodeFailure {
         readNow(asked, this::read);
-        return Facts.of(known);
+        return known();
     }
 
     /** Finds out which facts to reread, which may itself take an exec. */
@@ -152,7 +159,7 @@ public final class FactReader {
     /** Rereads {@code asked} through the apply channel, between two operations, and returns all known facts. */
     public Facts again(Set<Fact<?, ?>> asked, ApplyChannel channel) throws TransportException, NodeFailure {
         readNow(asked, sections -> channel.read(sections, limit));
-        return Facts.of(known);
+        return known();
     }
 
     private interface Reader {
@@ -194,6 +201,7 @@ public final class FactReader {
     private void parse(FactBatch<?, ?> batch, Answer answer) throws NodeFailure {
         try {
             known.putAll(batch.parse(answer));
+            snapshot = null;
         } catch (FactException e) {
             String missing = missingPrograms();
             throw new NodeFailure(

@@ -96,7 +96,7 @@ save() {
     printf '%s' "$u" >"$undo/$saves.user"
     printf '%s\n' "$p" >"$undo/$saves.pays"
   fi
-  printf '%s\n' "$b" | /bin/sh "$undo/undo.sh" save "$saves" >/dev/null 9>&-
+  printf '%s\n' "$b" | /bin/sh "$undo/undo.sh" save "$saves" "$k" >/dev/null 9>&-
 } 2>/dev/null
 
 # Whether the last save was for the change that this operation is a part of, and has made the file $1.

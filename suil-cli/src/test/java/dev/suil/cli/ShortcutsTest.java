@@ -1,0 +1,93 @@
+package dev.suil.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.suil.testing.Tier;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Operations that an apply does together end as they would one by one. */
+@Tag(Tier.VERIFY)
+final class ShortcutsTest extends PruningHost {
+    private static final String TREE = "{directory: HOST/tree, source: tree, mode: '0750', file_mode: '0640'%s}";
+    private static final String LINES = "{each: [a, b, c, d, e], line: HOST/conf, text: '{{ item }}'%s}";
+    private static final List<String> NAMES =
+            List.of(".hidden", "-n", "a/it's $x", "a/b/*", "c/plain", "c/" + "long".repeat(40));
+
+    @BeforeEach
+    void usedHost() throws IOException {
+        for (String name : NAMES) {
+            write("modules/m/files/tree/" + name, name);
+        }
+        Files.writeString(host.resolve("conf"), "old\r\n");
+    }
+
+    @Test
+    void newFolderArrivesWithItsNamesAndModesAndIsPruned() throws IOException {
+        resources(TREE.formatted(""), "{each: [1, 2, 3, 4], link: 'HOST/tree/link{{ item }}', target: ../conf}");
+
+        apply();
+
+        for (String name : NAMES) {
+            assertThat(host.resolve("tree/" + name)).hasContent(name);
+        }
+        assertThat(Files.getPosixFilePermissions(host.resolve("tree/a/b")))
+                .isEqualTo(PosixFilePermissions.fromString("rwxr-x---"));
+        assertThat(host.resolve("tree/link4")).isSymbolicLink().hasContent("old");
+        suil(0, "apply --all --dry-run --detailed-exit-code");
+        resources();
+        prune();
+        assertThat(host.resolve("tree")).doesNotExist();
+    }
+
+    @Test
+    void editsOfAFileAreValidatedOnce() throws IOException {
+        resources(LINES.formatted(", validate: 'wc -l <%s >>HOST/validated'"));
+
+        apply();
+
+        assertThat(Files.readString(host.resolve("conf"))).isEqualTo("old\r\na\r\nb\r\nc\r\nd\r\ne\r\n");
+        assertThat(host.resolve("validated")).hasContent("6");
+    }
+
+    @Test
+    void rejectedEditIsNamed() throws IOException {
+        resources(LINES.formatted(", validate: '! grep ^c %s'"));
+
+        assertThat(suil(1, "apply --all --confirm")).contains("line HOST/conf: c (modules/m/module.yaml");
+        assertThat(host.resolve("conf")).hasContent("old\na\nb");
+    }
+
+    @Test
+    void whatOthersWroteAfterThePlanStays() throws IOException {
+        resources(
+                "{file: HOST/first, content: x, validate: 'echo theirs >HOST/conf; mkdir HOST/tree; cp %s HOST/tree/theirs'}",
+                LINES.formatted(""), TREE.formatted(""));
+
+        apply();
+
+        assertThat(host.resolve("conf")).hasContent("theirs\na\nb\nc\nd\ne");
+        assertThat(host.resolve("tree/theirs")).exists();
+        assertThat(host.resolve("tree/c/plain")).exists();
+    }
+
+    @Test
+    void rejectedChangesGoBackButDataStays() throws IOException {
+        String notify = ", notify: load";
+        module(
+                "m",
+                "resources: [" + TREE.formatted(notify) + ", " + LINES.formatted(notify) + "]\n"
+                        + "handlers: {load: {go_back: yes, command: 'touch HOST/tree/c/data; ! grep -q e HOST/conf'}}");
+
+        suil(1, "apply --all --confirm");
+
+        assertThat(host.resolve("conf")).hasContent("old");
+        assertThat(host.resolve("tree").toFile().list()).containsExactly("c");
+        assertThat(host.resolve("tree/c").toFile().list()).containsExactly("data");
+    }
+}
