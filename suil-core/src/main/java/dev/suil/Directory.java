@@ -51,7 +51,12 @@ public interface Directory {
 
     Optional<Node> node(String name);
 
-    /** The phases that have nodes, in order, each with its nodes in order. */
+    /**
+     * The phases that have nodes, in order, each with its nodes in order.
+     *
+     * @deprecated use {@link #phases} and {@link #node}
+     */
+    @Deprecated(since = "0.4.0")
     Map<Phase, List<Node>> plan();
 
     /**

@@ -10,7 +10,7 @@ import java.util.Set;
  * were a file at a path such as {@code data/nodes/web-01.example.com.yaml}. It can also provide the OS of a node, as
  * {@code facts/<node>/suil.yaml}.
  *
- * <p>A workspace asks for each folder and each path once, from several threads, and again when it is
+ * <p>A workspace asks for each folder and each path once, on the calling thread or its executor, and again when it is
  * {@linkplain OpenWorkspace#refresh refreshed}. It sets no timeout. Exceptions other than {@link IOException} propagate
  * to the caller of the workspace.
  */

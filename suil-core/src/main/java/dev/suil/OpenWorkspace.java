@@ -100,7 +100,10 @@ public interface OpenWorkspace {
     /**
      * Returns this workspace with {@code code} as the code of a module. This lets a program supply modules from its own
      * class path. If the module also has a folder, its data, templates and files are used.
+     *
+     * @deprecated use {@link WorkspaceOptions#withModule}
      */
+    @Deprecated(since = "0.4.0")
     OpenWorkspace with(String module, Module<?> code);
 
     /**

@@ -1,8 +1,10 @@
 package dev.suil;
 
 import com.fasterxml.jackson.annotation.JsonValue;
+import dev.suil.data.KeyPath;
 import dev.suil.internal.json.RunJson;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.workspace.yaml.YamlScalars;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
@@ -140,6 +142,23 @@ public record Run(
      */
     public Run set(String assignment) {
         return new Run(kind, name, limits, only, phase, shard, scope, plus(overrides, assignment), where, phases);
+    }
+
+    /**
+     * Adds a layer above all others that sets one value. A string stays that string, whatever it contains, so it may
+     * come from a form. Lists and maps merge with the lower layers. Records and diffs show the value: pass a secret with
+     * {@link WorkspaceOptions#withSecret}.
+     *
+     * @param path a dotted path, such as {@code nginx.port}
+     * @param value a string, a finite number, a boolean, null, or a collection or a map with string keys of these
+     * @throws IllegalArgumentException if the path is invalid or contains {@code =}, or the value has another type
+     * @since 0.4.0
+     */
+    public Run set(String path, @Nullable Object value) {
+        if (path.contains("=") || KeyPath.parse(path).isEmpty()) {
+            throw new IllegalArgumentException(Messages.text("Run.invalidPath", path));
+        }
+        return set(path + "=" + YamlScalars.flow(path, value));
     }
 
     /**

@@ -49,14 +49,17 @@ public final class Suil {
      *
      * @param cache the folder that contains the modules from Git repositories
      * @throws SuilException if {@code data/common.yaml} is missing or invalid
+     * @deprecated use {@link WorkspaceOptions#withCache}
      */
+    @Deprecated(since = "0.4.0")
+    @SuppressWarnings("InlineMeSuggester")
     public static OpenWorkspace open(Path workspace, Path cache) {
         return open(workspace, cache, List.of());
     }
 
     /**
      * @param none leave this out; it only separates the two overloads
-     * @deprecated use {@link #open(Path, Path, List)}
+     * @deprecated use {@link WorkspaceOptions#withSource}
      */
     @Deprecated
     @SuppressWarnings("InlineMeSuggester")
@@ -72,7 +75,9 @@ public final class Suil {
      * @param cache the folder that contains the modules from Git repositories
      * @param sources provide layers in addition to the files
      * @throws SuilException if {@code data/common.yaml} is missing or invalid
+     * @deprecated use {@link WorkspaceOptions#withSource}
      */
+    @Deprecated(since = "0.4.0")
     public static OpenWorkspace open(Path workspace, Path cache, List<LayerSource> sources) {
         WorkspaceOptions options = WorkspaceOptions.defaults().withCache(cache);
         for (LayerSource source : sources) {

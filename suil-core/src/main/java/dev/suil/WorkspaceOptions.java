@@ -149,13 +149,18 @@ public final class WorkspaceOptions {
         return with(copy -> copy.secrets = plus(others, secret));
     }
 
-    /** Gives the module {@code name} its code, like {@link OpenWorkspace#with(String, Module)}. */
+    /**
+     * Gives the module {@code name} its code. If it also has a folder, its data, templates and files are used.
+     *
+     * @since 0.4.0
+     */
     public WorkspaceOptions withModule(String name, Module<?> code) {
         Map<String, Module<?>> more = new LinkedHashMap<>(modules);
         more.put(Objects.requireNonNull(name, "name"), Objects.requireNonNull(code, "code"));
         return with(copy -> copy.modules = more);
     }
 
+    @SuppressWarnings("deprecation") // only for callers
     OpenWorkspace addModules(OpenWorkspace workspace) {
         OpenWorkspace all = workspace;
         for (Map.Entry<String, Module<?>> module : modules.entrySet()) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -69,7 +68,9 @@ class CancellationTest {
     void interruptedThreadStopsWhileMergingNodes() {
         Thread caller = Thread.currentThread();
         Tripwire tripwire = new Tripwire("data/more/", 20, caller::interrupt);
-        OpenWorkspace opened = Suil.open(folder, folder.resolve("cache"), List.of(tripwire));
+        OpenWorkspace opened = Suil.open(
+                folder,
+                WorkspaceOptions.defaults().withCache(folder.resolve("cache")).withSource(tripwire));
 
         assertThatExceptionOfType(CancelledException.class).isThrownBy(() -> opened.resolve(Run.all()));
 
@@ -83,7 +84,9 @@ class CancellationTest {
     void interruptedThreadStopsWhileALookupReadsNodesInScope() {
         Thread caller = Thread.currentThread();
         Tripwire tripwire = new Tripwire("data/more/", 20, caller::interrupt);
-        OpenWorkspace opened = Suil.open(folder, folder.resolve("cache"), List.of(tripwire));
+        OpenWorkspace opened = Suil.open(
+                folder,
+                WorkspaceOptions.defaults().withCache(folder.resolve("cache")).withSource(tripwire));
 
         assertThatExceptionOfType(CancelledException.class)
                 .isThrownBy(() -> opened.resolve(Run.node("n7").scope(Run.Scope.WORKSPACE)));
@@ -106,7 +109,9 @@ class CancellationTest {
     @Test
     void cancelledCallCanBeRepeated() {
         Tripwire tripwire = new Tripwire("data/more/", 20, Thread.currentThread()::interrupt);
-        OpenWorkspace opened = Suil.open(folder, folder.resolve("cache"), List.of(tripwire));
+        OpenWorkspace opened = Suil.open(
+                folder,
+                WorkspaceOptions.defaults().withCache(folder.resolve("cache")).withSource(tripwire));
         assertThatExceptionOfType(CancelledException.class).isThrownBy(() -> opened.resolve(Run.all()));
         assertThat(Thread.interrupted()).isTrue();
 
@@ -133,7 +138,11 @@ class CancellationTest {
             }
         };
         assertThatExceptionOfType(CancelledException.class)
-                .isThrownBy(() -> Suil.open(folder, folder.resolve("cache"), List.of(blocking))
+                .isThrownBy(() -> Suil.open(
+                                folder,
+                                WorkspaceOptions.defaults()
+                                        .withCache(folder.resolve("cache"))
+                                        .withSource(blocking))
                         .resolve(Run.node("n1")));
     }
 

@@ -65,7 +65,8 @@ class GitModulesResolveTest {
     }
 
     private Directory resolve() {
-        return Suil.open(workspace(), cache()).resolve(Run.all());
+        return Suil.open(workspace(), WorkspaceOptions.defaults().withCache(cache()))
+                .resolve(Run.all());
     }
 
     private List<Problem> problems() {

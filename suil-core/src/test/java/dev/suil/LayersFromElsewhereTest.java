@@ -138,7 +138,9 @@ class LayersFromElsewhereTest {
                 "family: alpine\nrelease: 3.20\n",
                 "data/os/alpine/3.20.yaml",
                 "app: {user: nobody}\n"));
-        OpenWorkspace opened = Suil.open(folder, folder.resolve("cache"), List.of(cmdb));
+        OpenWorkspace opened = Suil.open(
+                folder,
+                WorkspaceOptions.defaults().withCache(folder.resolve("cache")).withSource(cmdb));
         assertThat(opened.resolve(Run.all()).nodes()).extracting(Node::name).containsExactly(A, B);
         assertThat(opened.roles()).containsExactly("cache", "web");
         for (Run run : List.of(Run.role("cache"), Run.node(A))) {
@@ -152,7 +154,11 @@ class LayersFromElsewhereTest {
     void aSourceMayHaveFoldersOfNodes() {
         workspace.file("data/common.yaml", "hierarchy: ['roles/{role}.yaml', 'hosts/{node}/main.yaml']\n");
         Cmdb cmdb = new Cmdb(Map.of("data/hosts/" + A + "/main.yaml", "role: web\n"));
-        assertThat(Suil.open(folder, folder.resolve("cache"), List.of(cmdb))
+        assertThat(Suil.open(
+                                folder,
+                                WorkspaceOptions.defaults()
+                                        .withCache(folder.resolve("cache"))
+                                        .withSource(cmdb))
                         .resolve(Run.all())
                         .nodes())
                 .extracting(Node::name)
@@ -162,7 +168,11 @@ class LayersFromElsewhereTest {
     @Test
     void conflictBetweenFileAndSourceNamesBoth() {
         Cmdb cmdb = new Cmdb(Map.of("data/nodes/" + B + ".yaml", "role: web\n"));
-        assertThat(problems(() -> Suil.open(folder, folder.resolve("cache"), List.of(cmdb))
+        assertThat(problems(() -> Suil.open(
+                                folder,
+                                WorkspaceOptions.defaults()
+                                        .withCache(folder.resolve("cache"))
+                                        .withSource(cmdb))
                         .resolve(Run.all())))
                 .singleElement()
                 .satisfies(problem -> {
@@ -174,7 +184,11 @@ class LayersFromElsewhereTest {
     @Test
     void namesFromASourceAreValidatedLikeFileNames() {
         Cmdb cmdb = new Cmdb(Map.of("data/nodes/-x.yaml", "role: web\n"));
-        assertThat(problems(() -> Suil.open(folder, folder.resolve("cache"), List.of(cmdb))
+        assertThat(problems(() -> Suil.open(
+                                folder,
+                                WorkspaceOptions.defaults()
+                                        .withCache(folder.resolve("cache"))
+                                        .withSource(cmdb))
                         .resolve(Run.all())))
                 .extracting(Problem::code)
                 .containsExactly(ProblemCode.WORKSPACE_NAME);
@@ -199,12 +213,20 @@ class LayersFromElsewhereTest {
                 return Optional.empty();
             }
         };
-        assertThat(problems(() -> Suil.open(folder, folder.resolve("cache"), List.of(failing))
+        assertThat(problems(() -> Suil.open(
+                                folder,
+                                WorkspaceOptions.defaults()
+                                        .withCache(folder.resolve("cache"))
+                                        .withSource(failing))
                         .resolve(Run.all())))
                 .extracting(Problem::toString)
                 .containsExactly(
                         "data/nodes: cannot be read from its source: connection refused" + " [workspace.unreadable]");
-        assertThat(problems(() -> Suil.open(folder, folder.resolve("cache"), List.of(failing))
+        assertThat(problems(() -> Suil.open(
+                                        folder,
+                                        WorkspaceOptions.defaults()
+                                                .withCache(folder.resolve("cache"))
+                                                .withSource(failing))
                                 .resolve(Run.node(B)))
                         .get(0))
                 .hasToString("data/nodes/" + B

@@ -8,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -146,7 +145,9 @@ class RefreshTest {
         for (int i = 0; i < 200; i++) {
             cmdb.nodes.put("n" + i + ".yaml", "role: web\n");
         }
-        OpenWorkspace opened = Suil.open(folder, folder.resolve("cache"), List.of(cmdb));
+        OpenWorkspace opened = Suil.open(
+                folder,
+                WorkspaceOptions.defaults().withCache(folder.resolve("cache")).withSource(cmdb));
         assertThat(opened.resolve(Run.all()).nodes()).hasSize(202);
         assertThat(cmdb.atOnce).hasValue(2);
         assertThat(cmdb.single).hasValueLessThan(20);

@@ -177,13 +177,16 @@ class RevisionTest {
                     public void declare(C c, Resources r) { %s }
                 }""";
         write(root, "modules/m/G.java", source.formatted(""));
-        OpenWorkspace opened = Suil.open(root, scratch.resolve("cache"));
+        OpenWorkspace opened = Suil.open(root, WorkspaceOptions.defaults().withCache(scratch.resolve("cache")));
         Suil.preview(opened, Run.all());
 
         write(root, "modules/m/G.java", source.formatted("throw new IllegalStateException(\"discarded\");"));
         assertThat(opened.check().problems()).isEmpty();
         write(root, "modules/m/G.java", source.formatted(""));
 
-        assertThat(Suil.open(root, scratch.resolve("cache")).check().problems()).isEmpty();
+        assertThat(Suil.open(root, WorkspaceOptions.defaults().withCache(scratch.resolve("cache")))
+                        .check()
+                        .problems())
+                .isEmpty();
     }
 }

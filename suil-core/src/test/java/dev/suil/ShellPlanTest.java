@@ -103,7 +103,7 @@ final class ShellPlanTest {
     }
 
     private OpenWorkspace open() {
-        return Suil.open(workspace.root(), folder.resolve("cache"));
+        return Suil.open(workspace.root(), WorkspaceOptions.defaults().withCache(folder.resolve("cache")));
     }
 
     private static byte[] shell(String script) throws IOException {

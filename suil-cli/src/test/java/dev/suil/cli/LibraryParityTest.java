@@ -11,6 +11,7 @@ import dev.suil.Run;
 import dev.suil.Suil;
 import dev.suil.SuilException;
 import dev.suil.WorkspaceJson;
+import dev.suil.WorkspaceOptions;
 import dev.suil.WorkspaceSchema;
 import dev.suil.WorkspaceSecrets;
 import dev.suil.cli.git.Repository;
@@ -57,7 +58,7 @@ final class LibraryParityTest {
                 .module("app", "module.yaml", "resources: [{file: /etc/app, template: app.conf}]")
                 .module("app", "templates/app.conf", "port {{ port }};")
                 .writeTo(scratch.resolve("site"));
-        return Suil.open(folder, scratch.resolve("cache"));
+        return Suil.open(folder, WorkspaceOptions.defaults().withCache(scratch.resolve("cache")));
     }
 
     private void assertPrints(String line, Document document) throws IOException {
@@ -130,7 +131,10 @@ final class LibraryParityTest {
 
         assertThat(modules.update().moved()).extracting(GitModules.Moved::to).containsExactly("v2.0.0");
         assertThat(modules.install().problems()).isEmpty();
-        Node node = Suil.open(folder, cache).resolve(Run.all()).nodes().get(0);
+        Node node = Suil.open(folder, WorkspaceOptions.defaults().withCache(cache))
+                .resolve(Run.all())
+                .nodes()
+                .get(0);
         assertThat(node.get("app.version", int.class)).isEqualTo(2);
     }
 

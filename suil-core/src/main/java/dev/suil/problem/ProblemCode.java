@@ -259,6 +259,8 @@ public enum ProblemCode {
      * {@code --dry-run --out FILE}, and review it.
      */
     PLAN_CHANGED,
+    /** A jar on the class path is older than suil needs. Upgrade or exclude it. */
+    LIBRARY_CONFLICT,
     /** A command has invalid options or arguments. See {@code suil help COMMAND}. */
     COMMAND_USAGE,
     /** A command failed for a reason unrelated to the data. Fix the cause that the message names, and run it again. */

@@ -105,6 +105,8 @@ public interface Resource {
     /**
      * What a change of this resource destroys or cannot take back, as far as its declaration tells. {@code suil diff}
      * shows these, and so does a plan that changes the resource. Use {@link Plan#withRisk} for a risk that depends on facts.
+     *
+     * @since 0.4.0
      */
     default List<String> declaredRisks() {
         return List.of();

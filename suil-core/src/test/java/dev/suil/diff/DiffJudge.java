@@ -6,6 +6,7 @@ import dev.suil.Node;
 import dev.suil.OpenWorkspace;
 import dev.suil.Run;
 import dev.suil.Suil;
+import dev.suil.WorkspaceOptions;
 import dev.suil.data.Entries;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
@@ -84,7 +85,7 @@ final class DiffJudge {
             Files.createDirectories(root.resolve(file.getKey()).getParent());
             Files.writeString(root.resolve(file.getKey()), file.getValue() + "\n");
         }
-        return Suil.open(root, scratch.resolve("cache"));
+        return Suil.open(root, WorkspaceOptions.defaults().withCache(scratch.resolve("cache")));
     }
 
     /** Checks the law for the nodes of {@code run}, and returns the diff. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.OpenWorkspace;
 import dev.suil.Suil;
+import dev.suil.WorkspaceOptions;
 import dev.suil.internal.module.config.TypeRecord;
 import dev.suil.internal.support.text.Bundled;
 import java.io.IOException;
@@ -101,7 +102,7 @@ class EveryFieldTest {
                 write(root + "/facts/" + module + "/suil.yaml", "{family: nixos, release: '25.05'}");
             }
         }
-        return Suil.open(scratch.resolve(root), scratch.resolve("cache"));
+        return Suil.open(scratch.resolve(root), WorkspaceOptions.defaults().withCache(scratch.resolve("cache")));
     }
 
     private void write(String path, String text) throws IOException {

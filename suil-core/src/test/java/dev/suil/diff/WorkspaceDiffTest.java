@@ -8,6 +8,7 @@ import dev.suil.OpenWorkspace;
 import dev.suil.OsFacts;
 import dev.suil.Run;
 import dev.suil.Suil;
+import dev.suil.WorkspaceOptions;
 import dev.suil.WorkspaceSecrets;
 import dev.suil.internal.workspace.ReadyModules;
 import java.io.IOException;
@@ -52,7 +53,7 @@ class WorkspaceDiffTest {
             Files.createDirectories(root.resolve(file.getKey()).getParent());
             Files.writeString(root.resolve(file.getKey()), file.getValue() + "\n");
         }
-        return Suil.open(root, scratch.resolve("cache"));
+        return Suil.open(root, WorkspaceOptions.defaults().withCache(scratch.resolve("cache")));
     }
 
     private List<String> diff(String... edits) throws IOException {

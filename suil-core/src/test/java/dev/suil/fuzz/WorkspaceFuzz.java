@@ -6,6 +6,7 @@ import dev.suil.OpenWorkspace;
 import dev.suil.Run;
 import dev.suil.Suil;
 import dev.suil.SuilException;
+import dev.suil.WorkspaceOptions;
 import dev.suil.data.KeyPath;
 import dev.suil.internal.json.DirectoryJson;
 import dev.suil.internal.json.export.Exports;
@@ -34,7 +35,8 @@ class WorkspaceFuzz {
     private static @Nullable String wrong(Map<String, String> texts, Path workspace) {
         try {
             lay(texts, workspace);
-            OpenWorkspace open = Suil.open(workspace, workspace.resolve("cache"));
+            OpenWorkspace open =
+                    Suil.open(workspace, WorkspaceOptions.defaults().withCache(workspace.resolve("cache")));
             Directory directory = open.resolve(Run.all());
             DirectoryJson.write(directory, OutputStream.nullOutputStream());
             for (Node node : directory.nodes()) {

@@ -1,6 +1,7 @@
 package dev.suil.ssh;
 
 import dev.suil.internal.json.RecordJson;
+import dev.suil.internal.support.problem.Harmless;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.internal.git.WorkspaceCommit;
 import dev.suil.ssh.internal.record.RecordReader;
@@ -28,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param changed up to 100 of these resources, as {@code module: resource}
  * @param handlers the handlers that ran, as {@code module/handler}
  * @param plan the digest of the host's part of the saved plan that was applied; null without one
+ * @param approver as given to {@link RunSettings#withApproval}; null for none. Since 0.4.0
+ * @param reason the reason of the approval; null for none. Since 0.4.0
  */
 public record LogEntry(
         String time,
@@ -41,7 +44,9 @@ public record LogEntry(
         int changes,
         List<String> changed,
         List<String> handlers,
-        @Nullable String plan) {
+        @Nullable String plan,
+        @Nullable String approver,
+        @Nullable String reason) {
 
     /** The maximum number of resources listed in an entry. The log is limited to 1 MiB and should cover a long time. */
     private static final int NAMED = 100;
@@ -70,7 +75,7 @@ public record LogEntry(
             int changes,
             List<String> changed,
             List<String> handlers) {
-        this(time, by, machine, commit, dirty, run, role, result, changes, changed, handlers, null);
+        this(time, by, machine, commit, dirty, run, role, result, changes, changed, handlers, null, null, null);
     }
 
     /** Parses a line of the log; empty if the line is damaged. */
@@ -90,11 +95,16 @@ public record LogEntry(
     /** The line for the host's journal, such as {@code web changed 2 resources, by ann, commit 3f1c9a7}. */
     public String journal() {
         return Messages.text(
-                "LogEntry.journalLine",
-                role,
-                outcome(),
-                by,
-                commit == null ? "" : Messages.text("LogEntry.commit", workspace()));
+                        "LogEntry.journalLine",
+                        role,
+                        outcome(),
+                        by,
+                        commit == null ? "" : Messages.text("LogEntry.commit", workspace()))
+                + (approver == null
+                        ? ""
+                        : ", "
+                                + Harmless.inLine(Messages.text(
+                                        "LogEntry.approved", approver, reason == null ? "" : ": " + reason)));
     }
 
     /** The workspace's commit and whether it had uncommitted changes; empty if there is no commit. */

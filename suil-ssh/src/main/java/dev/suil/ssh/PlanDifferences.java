@@ -7,6 +7,7 @@ import dev.suil.Run;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
+import dev.suil.ssh.internal.run.PlannedRun;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -40,7 +41,14 @@ final class PlanDifferences {
         option("force", plan.force() == settings.force());
         option("prune", plan.prune() == settings.prune());
         option("handlers", plan.handlers().equals("later") == settings.handlersLater());
-        option("set", reviewed.overrides().equals(directory.run().overrides()));
+        List<String> paths = new PlannedRun(plan).paths();
+        if (paths.isEmpty()) {
+            option("set", reviewed.overrides().equals(directory.run().overrides()));
+        } else if (!paths.equals(PlannedRun.pathsOf(directory.run()))) {
+            report(
+                    Messages.text("PlanDifferences.otherPaths", String.join(", ", paths)),
+                    Messages.text("PlanDifferences.otherPathsHint"));
+        }
         order();
         plan.phases().forEach(this::limits);
         directory.run().phases().forEach(this::commands);

@@ -2,6 +2,7 @@ package dev.suil.ssh;
 
 import dev.suil.Directory;
 import dev.suil.PhaseRule;
+import dev.suil.Run;
 import dev.suil.internal.json.RunJson;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.WorkspaceData;
@@ -11,6 +12,7 @@ import dev.suil.internal.workspace.revision.Revision;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.internal.git.WorkspaceCommit;
 import dev.suil.ssh.internal.node.plan.PlanWording;
+import dev.suil.ssh.internal.run.PlannedRun;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,9 +24,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Records the events of a dry run as a plan. Passes every event on to another listener. */
+/**
+ * Records the events of a dry run as a plan. Passes every event on to another listener.
+ *
+ * @deprecated use {@link SuilRun#plan(RunListener)}
+ */
+@Deprecated(since = "0.4.0")
 public final class PlanRecorder implements RunListener {
 
     private final Path workspace;
@@ -68,6 +76,7 @@ public final class PlanRecorder implements RunListener {
         } else if (event instanceof RunEvent.NodePlanned e) {
             keep(e.node(), e);
         } else if (event instanceof RunEvent.NodeEnded e) {
+            keep(e.node(), e);
             nodes.put(e.node(), node(e));
         }
         inner.on(event);
@@ -100,7 +109,12 @@ public final class PlanRecorder implements RunListener {
         } else if (!directory.run().overrides().isEmpty()) {
             throw new IllegalStateException(Messages.text("PlanRecorder.overrides"));
         }
-        return recorded(PlanWording.messages(List.copyOf(nodes.values())));
+        return withoutValues();
+    }
+
+    /** The plan with only the paths of its overrides. */
+    SavedPlan withoutValues() {
+        return recorded(PlanWording.messages(List.copyOf(nodes.values())), PlannedRun::stored);
     }
 
     /**
@@ -108,15 +122,15 @@ public final class PlanRecorder implements RunListener {
      * of overrides.
      */
     public SavedPlan preview() {
-        return recorded(Map.of());
+        return recorded(Map.of(), RunJson::of);
     }
 
-    private SavedPlan recorded(Map<String, String> messages) {
+    private SavedPlan recorded(Map<String, String> messages, Function<Run, Map<String, Object>> selection) {
         Directory whole = Objects.requireNonNull(directory, "the run has not started");
         WorkspaceData data = ResolvedRun.of(whole).workspace();
         Optional<WorkspaceCommit> commit = WorkspaceCommit.of(data == null ? new Revision(workspace) : data.revision());
         return new SavedPlan(
-                RunJson.of(whole.run()),
+                selection.apply(whole.run()),
                 commit.map(WorkspaceCommit::id).orElse(null),
                 commit.map(WorkspaceCommit::dirty).orElse(false),
                 settings.modules().stream().sorted().toList(),

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param leftovers what is no longer declared and still exists
  * @param address the machine that was read: its address and port after the user's ssh configuration, {@code local}, or
  *     the host that a program's {@link Connector} got. If null, as before 0.4.0, the plan binds no machine
+ * @param code the {@link RunResult.FailureCode} of the message, in lower case; null without one. Since 0.4.0
  */
 public record PlannedNode(
         String name,
@@ -32,7 +33,8 @@ public record PlannedNode(
         List<Handler> handlers,
         List<String> risks,
         List<PlannedLeftover> leftovers,
-        @Nullable String address) {
+        @Nullable String address,
+        @Nullable String code) {
 
     public PlannedNode {
         commands = commands == null ? List.of() : List.copyOf(commands); // a plan file may omit these fields
@@ -53,7 +55,7 @@ public record PlannedNode(
             List<Handler> handlers,
             List<String> risks,
             List<PlannedLeftover> leftovers) {
-        this(name, phase, result, message, commands, resources, handlers, risks, leftovers, null);
+        this(name, phase, result, message, commands, resources, handlers, risks, leftovers, null, null);
     }
 
     /** A plan without leftovers. */
@@ -143,10 +145,13 @@ public record PlannedNode(
         List<String> risks = new ArrayList<>();
         List<PlannedLeftover> leftovers = new ArrayList<>();
         @Nullable String address = null;
+        @Nullable String code = null;
         for (RunEvent event : events) {
             if (event instanceof RunEvent.NodePlanned e) {
                 digests.putAll(e.digests());
                 address = e.address();
+            } else if (event instanceof RunEvent.NodeEnded e) {
+                code = Objects.toString(e.code(), null);
             }
         }
         for (RunEvent event : events) {
@@ -174,7 +179,8 @@ public record PlannedNode(
                         digests.get("handler " + e.module() + "/" + e.handler())));
             }
         }
-        return new PlannedNode(name, phase, result, message, commands, resources, handlers, risks, leftovers, address);
+        return new PlannedNode(
+                name, phase, result, message, commands, resources, handlers, risks, leftovers, address, code);
     }
 
     /** Whether nothing would be done on the node. */

@@ -5,6 +5,7 @@ import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.internal.json.DirectoryJson;
 import dev.suil.internal.json.JsonOutput;
+import dev.suil.internal.json.ProblemsJson;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -85,6 +86,9 @@ public final class ProgressJson implements RunListener {
             json.writeNumberField("changes", e.changes());
             json.writeStringField("message", e.message());
             json.writeStringField("hint", e.hint());
+            if (e.code() != null) {
+                json.writeStringField("code", e.code().toString());
+            }
             took(e.took(), json);
         } else if (event instanceof RunEvent.RunEnded e) {
             runEnded(e, json);
@@ -104,15 +108,34 @@ public final class ProgressJson implements RunListener {
         json.writeEndArray();
     }
 
-    private static void runEnded(RunEvent.RunEnded event, JsonGenerator json) throws IOException {
-        json.writeBooleanField("ok", event.result().ok());
-        json.writeBooleanField("interrupted", event.result().interrupted());
+    static void result(RunResult result, JsonGenerator json) throws IOException {
+        outcome(result, json);
+        json.writeBooleanField("changes", result.changes());
+        texts("changed", result.changed(), json);
+        json.writeObjectFieldStart("failures");
+        for (Map.Entry<String, RunResult.Failure> node : result.failures().entrySet()) {
+            json.writeObjectFieldStart(node.getKey());
+            json.writeStringField("code", node.getValue().code().toString());
+            json.writeStringField("message", node.getValue().message());
+            json.writeStringField("hint", node.getValue().hint());
+            json.writeEndObject();
+        }
+        json.writeEndObject();
+        ProblemsJson.write("problems", result.problems(), json);
+    }
+
+    private static void outcome(RunResult result, JsonGenerator json) throws IOException {
+        json.writeBooleanField("ok", result.ok());
+        json.writeBooleanField("interrupted", result.interrupted());
         json.writeObjectFieldStart("nodes");
-        for (Map.Entry<String, RunEvent.NodeResult> node :
-                event.result().nodes().entrySet()) {
+        for (Map.Entry<String, RunEvent.NodeResult> node : result.nodes().entrySet()) {
             json.writeStringField(node.getKey(), lower(node.getValue()));
         }
         json.writeEndObject();
+    }
+
+    private static void runEnded(RunEvent.RunEnded event, JsonGenerator json) throws IOException {
+        outcome(event.result(), json);
         @Nullable Path record = event.record();
         json.writeStringField("record", record == null ? null : record.toString());
         took(event.took(), json);

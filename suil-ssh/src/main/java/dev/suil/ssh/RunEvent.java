@@ -6,6 +6,7 @@ import dev.suil.data.Origin;
 import dev.suil.internal.json.JsonTrees;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.ResourceId;
+import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.internal.node.Reason;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -197,6 +198,7 @@ public sealed interface RunEvent {
      *
      * @param message what failed; null if nothing failed
      * @param hint what the user can do about it
+     * @param code the kind of the failure; null if nothing failed. Since 0.4.0
      */
     record NodeEnded(
             String node,
@@ -204,7 +206,21 @@ public sealed interface RunEvent {
             int changes,
             @Nullable String message,
             @Nullable String hint,
-            Duration took) implements RunEvent {}
+            Duration took,
+            @Nullable FailureCode code)
+            implements RunEvent {
+
+        /** A failure gets the code {@link FailureCode#OTHER}. */
+        public NodeEnded(
+                String node,
+                NodeResult result,
+                int changes,
+                @Nullable String message,
+                @Nullable String hint,
+                Duration took) {
+            this(node, result, changes, message, hint, took, message == null ? null : FailureCode.OTHER);
+        }
+    }
 
     /**
      * The run ended, with a result or with an exception.

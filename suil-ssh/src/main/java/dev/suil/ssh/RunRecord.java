@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param ended null while the run is in progress, or if it was killed
  * @param phases the names of the phases and their nodes, in order
  * @param nodes the result of each node, in run order; {@code not_reached} until the node finishes
+ * @param approver as given to {@link RunSettings#withApproval}; null for none. Since 0.4.0
+ * @param reason the reason of the approval; null for none. Since 0.4.0
  */
 public record RunRecord(
         Map<String, Object> run,
@@ -30,7 +33,23 @@ public record RunRecord(
         @Nullable String ended,
         boolean interrupted,
         List<Phase> phases,
-        Map<String, String> nodes) {
+        Map<String, String> nodes,
+        @Nullable String approver,
+        @Nullable String reason) {
+
+    /** A run without an approval. */
+    public RunRecord(
+            Map<String, Object> run,
+            String by,
+            @Nullable String commit,
+            @Nullable Boolean dirty,
+            String started,
+            @Nullable String ended,
+            boolean interrupted,
+            List<Phase> phases,
+            Map<String, String> nodes) {
+        this(run, by, commit, dirty, started, ended, interrupted, phases, nodes, null, null);
+    }
 
     /** A phase and its nodes. */
     public record Phase(String name, List<String> nodes) {}
@@ -41,7 +60,7 @@ public record RunRecord(
     }
 
     RunRecord withNodes(Map<String, String> results) {
-        return new RunRecord(run, by, commit, dirty, started, ended, interrupted, phases, results);
+        return new RunRecord(run, by, commit, dirty, started, ended, interrupted, phases, results, approver, reason);
     }
 
     /** Returns a copy in which unchanged nodes count as changed if the earlier attempt changed them. */
@@ -94,6 +113,13 @@ public record RunRecord(
                                 .orElseThrow(),
                 parts.stream().anyMatch(RunRecord::interrupted),
                 joined,
-                ordered);
+                ordered,
+                all(parts.stream().map(RunRecord::approver)),
+                all(parts.stream().map(RunRecord::reason)));
+    }
+
+    private static @Nullable String all(Stream<@Nullable String> values) {
+        String all = values.filter(Objects::nonNull).distinct().collect(Collectors.joining(", "));
+        return all.isEmpty() ? null : all;
     }
 }

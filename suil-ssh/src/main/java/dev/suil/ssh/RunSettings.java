@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RunSettings {
 
+    /** A host's log is limited, and should cover a long time. */
+    private static final int APPROVAL_LENGTH = 1000;
+
     private boolean dryRun;
     private boolean force;
     private boolean handlersLater;
@@ -42,6 +45,8 @@ public final class RunSettings {
     private Duration timeout = Duration.ofMinutes(10);
     private @Nullable SavedPlan plan;
     private int keep;
+    private @Nullable String approver;
+    private @Nullable String reason;
     private int nixWorkers;
     private boolean nixTests = true;
     private @Nullable Connector connector;
@@ -75,6 +80,8 @@ public final class RunSettings {
         copy.timeout = timeout;
         copy.plan = plan;
         copy.keep = keep;
+        copy.approver = approver;
+        copy.reason = reason;
         copy.nixWorkers = nixWorkers;
         copy.nixTests = nixTests;
         copy.connector = connector;
@@ -177,6 +184,24 @@ public final class RunSettings {
         return with(copy -> copy.plan = reviewed);
     }
 
+    /**
+     * Names who approved the run and why, in its record and in the log of each host that it changes. suil stores both as
+     * they are, so they must not contain secrets.
+     *
+     * @param why null or blank for no reason
+     * @throws IllegalArgumentException if {@code who} is blank, or either is longer than 1,000 characters
+     * @since 0.4.0
+     */
+    public RunSettings withApproval(String who, @Nullable String why) {
+        if (who.isBlank() || who.length() > APPROVAL_LENGTH || (why != null && why.length() > APPROVAL_LENGTH)) {
+            throw new IllegalArgumentException(Messages.text("RunSettings.invalidApproval", APPROVAL_LENGTH));
+        }
+        return with(copy -> {
+            copy.approver = who;
+            copy.reason = why == null || why.isBlank() ? null : why;
+        });
+    }
+
     /** Keeps records for only this many runs, plus each node's last successful run; 0 keeps all records. */
     public RunSettings withKeep(int runs) {
         return with(copy -> copy.keep = notNegative("withKeep", runs));
@@ -212,12 +237,18 @@ public final class RunSettings {
     /**
      * Logs in with the {@code ssh} program if a node sets no {@code connector}, and the built-in client lacks an
      * algorithm or cannot use the key. ssh may then ask for a passphrase on the terminal. This is off by default.
+     *
+     * @since 0.4.0
      */
     public RunSettings withOpenSshFallback(boolean on) {
         return with(copy -> copy.openSshFallback = on);
     }
 
-    /** Whether the {@code ssh} program logs in if the built-in client cannot. */
+    /**
+     * Whether the {@code ssh} program logs in if the built-in client cannot.
+     *
+     * @since 0.4.0
+     */
     public boolean openSshFallback() {
         return openSshFallback;
     }
@@ -290,6 +321,24 @@ public final class RunSettings {
     /** The reviewed plan to apply; null for none. */
     public @Nullable SavedPlan plan() {
         return plan;
+    }
+
+    /**
+     * Who approved the run; null for none.
+     *
+     * @since 0.4.0
+     */
+    public @Nullable String approver() {
+        return approver;
+    }
+
+    /**
+     * The reason of the approval; null for none.
+     *
+     * @since 0.4.0
+     */
+    public @Nullable String reason() {
+        return reason;
     }
 
     /** The number of runs whose records are kept; 0 for all. */

@@ -7,10 +7,12 @@ import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.json.RunJson;
 import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.internal.record.RecordReader;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,14 +24,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The changes that a dry run found. The user can review them and then apply exactly those changes. A plan contains no
- * secrets. A {@link PlanRecorder} creates it:
+ * secrets.
  *
  * <pre>{@code
- * OpenWorkspace workspace = Suil.open(Path.of("/srv/infra"));
- * PlanRecorder recorder = new PlanRecorder(workspace.root(), settings, listener);
- * SuilRun.of(workspace, run, settings.withDryRun(true)).apply(recorder);
- * SavedPlan plan = recorder.plan();
- * SuilRun.of(workspace, plan.applied(), plan.settings(settings)).apply(listener);
+ * SavedPlan plan = SuilRun.of(workspace, run, settings).plan();
+ * RunResult result = SuilRun.of(workspace, run, settings).apply(plan);
  * }</pre>
  *
  * @param run the selection, as {@code config --json} prints it
@@ -211,7 +210,10 @@ public record SavedPlan(
         return new PhaseRule(rule.name(), rule.when(), parallel, phase.failures(), null, null, rule.origin());
     }
 
-    /** Returns a copy of {@code others} that is set up to apply this plan. */
+    /**
+     * Returns a copy of {@code others} with this plan and its options. A dry run stays a dry run, which tells whether the
+     * plan is still valid. To apply the plan, use {@link SuilRun#apply(SavedPlan)}.
+     */
     public RunSettings settings(RunSettings others) {
         return (modules.isEmpty() ? others.withAllModules() : others.withModules(Set.copyOf(modules)))
                 .withPlan(this)
@@ -219,6 +221,39 @@ public record SavedPlan(
                 .withPrune(prune)
                 .withPruneAnyway(pruneAnyway)
                 .withHandlersLater(handlers.equals("later"));
+    }
+
+    /**
+     * Whether every node could be planned. A plan without nodes is not OK, except for a shard.
+     *
+     * @since 0.4.0
+     */
+    public boolean ok() {
+        return failures().isEmpty() && (!nodes.isEmpty() || run.containsKey("shard"));
+    }
+
+    /**
+     * Whether applying the plan would do anything.
+     *
+     * @since 0.4.0
+     */
+    public boolean changes() {
+        return nodes.stream().anyMatch(node -> node.message() == null && !node.isEmpty());
+    }
+
+    /**
+     * Why nodes could not be planned, by node. An apply leaves them out. A plan stores no hints.
+     *
+     * @since 0.4.0
+     */
+    public Map<String, RunResult.Failure> failures() {
+        Map<String, RunResult.Failure> failures = new LinkedHashMap<>();
+        for (PlannedNode node : nodes) {
+            if (node.message() != null) {
+                failures.put(node.name(), new RunResult.Failure(node.message(), null, FailureCode.named(node.code())));
+            }
+        }
+        return Collections.unmodifiableMap(failures);
     }
 
     /** The plan for one node. */

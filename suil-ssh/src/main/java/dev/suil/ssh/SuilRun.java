@@ -4,6 +4,7 @@ import dev.suil.CancelledException;
 import dev.suil.Directory;
 import dev.suil.OpenWorkspace;
 import dev.suil.Run;
+import dev.suil.internal.support.problem.OldLibrary;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.threads.CallerThread;
 import dev.suil.plan.HandlerRef;
@@ -13,6 +14,7 @@ import dev.suil.ssh.internal.nix.NixRun;
 import dev.suil.ssh.internal.nix.NixosDelivery;
 import dev.suil.ssh.internal.node.Interruption;
 import dev.suil.ssh.internal.run.EachHost;
+import dev.suil.ssh.internal.run.PlannedRun;
 import dev.suil.ssh.internal.run.RunEngine;
 import dev.suil.ssh.internal.run.RunInputs;
 import java.time.Instant;
@@ -24,11 +26,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run on the nodes of a workspace. Each instance can be used only once.
+ * A run on the nodes of a workspace. Use an instance for one call, or to plan and then apply that plan.
  *
  * <pre>{@code
  * OpenWorkspace workspace = Suil.open(Path.of("/srv/infra"));
- * RunResult result = SuilRun.of(workspace, Run.role("web"), RunSettings.defaults()).apply(System.out::println);
+ * SuilRun web = SuilRun.of(workspace, Run.role("web"), RunSettings.defaults());
+ * SavedPlan plan = web.plan();
+ * RunResult result = web.apply(plan);
  * }</pre>
  *
  * <p>{@link #stop} and {@link #stopNow} end a run early. If the thread that waits for the result is interrupted, as
@@ -44,9 +48,10 @@ public final class SuilRun {
     private final OpenWorkspace workspace;
     private final Run run;
     private final RunSettings settings;
-    private final Interruption interruption = new Interruption();
+    private final Interruption interruption;
 
-    private SuilRun(OpenWorkspace workspace, Run run, RunSettings settings) {
+    private SuilRun(OpenWorkspace workspace, Run run, RunSettings settings, Interruption interruption) {
+        this.interruption = interruption;
         this.workspace = Objects.requireNonNull(workspace, "workspace");
         this.run = Objects.requireNonNull(run, "run");
         this.settings = Objects.requireNonNull(settings, "settings");
@@ -58,7 +63,7 @@ public final class SuilRun {
      * @param workspace the workspace, with its files as they were when it was opened
      */
     public static SuilRun of(OpenWorkspace workspace, Run run, RunSettings settings) {
-        return new SuilRun(workspace, run, settings);
+        return new SuilRun(workspace, run, settings, new Interruption());
     }
 
     /**
@@ -69,6 +74,61 @@ public final class SuilRun {
      */
     public RunResult apply(RunListener listener) {
         return finish(() -> engine(listener, false).run(NixosDelivery.preparer(workspace)));
+    }
+
+    /**
+     * Like {@link #apply(SavedPlan, RunListener)}, without a listener.
+     *
+     * @since 0.4.0
+     */
+    public RunResult apply(SavedPlan plan) {
+        return apply(plan, event -> {});
+    }
+
+    /**
+     * Makes exactly the changes of a reviewed plan. A node whose changes would differ fails, and is left as it is. A node
+     * that {@linkplain SavedPlan#failures could not be planned} is not contacted, and the result is not OK.
+     *
+     * @throws dev.suil.SuilException if the data is invalid, or the selection, phases or options differ from the plan
+     * @throws IllegalArgumentException if the settings ask for a dry run
+     * @since 0.4.0
+     */
+    public RunResult apply(SavedPlan plan, RunListener listener) {
+        refuseDryRun("apply(plan)");
+        PlannedRun planned = new PlannedRun(plan);
+        return planned.whole(new SuilRun(workspace, planned.run(run), planned.settings(settings), interruption)
+                .apply(event -> listener.on(
+                        event instanceof RunEvent.RunEnded end
+                                ? new RunEvent.RunEnded(planned.whole(end.result()), end.record(), end.took())
+                                : event)));
+    }
+
+    /**
+     * Like {@link #plan(RunListener)}, without a listener.
+     *
+     * @since 0.4.0
+     */
+    public SavedPlan plan() {
+        return plan(event -> {});
+    }
+
+    /**
+     * Reads the hosts in a dry run, and returns what an apply would change. Check {@link SavedPlan#ok}: a node that fails
+     * causes no exception.
+     *
+     * @throws dev.suil.SuilException if the workspace's data is invalid
+     * @throws CancelledException if the run is stopped
+     * @since 0.4.0
+     */
+    @SuppressWarnings("deprecation") // only for callers
+    public SavedPlan plan(RunListener listener) {
+        PlanRecorder recorder = new PlanRecorder(workspace.root(), settings, listener);
+        if (new SuilRun(workspace, run, settings.withDryRun(true), interruption)
+                .apply(recorder)
+                .interrupted()) {
+            throw new CancelledException();
+        }
+        return recorder.withoutValues();
     }
 
     /** Reads and caches every node's OS and facts. Changes nothing on the nodes. */
@@ -180,6 +240,8 @@ public final class SuilRun {
                         return work.get();
                     } catch (CancelledException e) {
                         return new RunResult(run, Map.of(), true, List.of());
+                    } catch (LinkageError e) {
+                        throw OldLibrary.JACKSON.conflict().orElseThrow(() -> e);
                     }
                 },
                 this::stop);

@@ -3,6 +3,7 @@ package dev.suil.testkit;
 import dev.suil.OpenWorkspace;
 import dev.suil.Run;
 import dev.suil.Suil;
+import dev.suil.WorkspaceOptions;
 import dev.suil.internal.module.tests.ModuleTests;
 import dev.suil.internal.module.tests.TestResult;
 import dev.suil.internal.workspace.FileTrees;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a module's tests inside a JUnit test. Every failure throws an {@link AssertionError}. */
@@ -31,8 +33,11 @@ public final class ModuleTest {
     private final String module;
     /** The module's code from the class path; null if the module's folder contains everything. */
     private final @Nullable Module<?> code;
+    /** The folder that the module was read from; null if it comes from a {@link TestWorkspace}. */
+    private final @Nullable Path source;
 
-    private ModuleTest(TestWorkspace workspace, String module, @Nullable Module<?> code) {
+    private ModuleTest(TestWorkspace workspace, String module, @Nullable Module<?> code, @Nullable Path source) {
+        this.source = source;
         this.workspace = workspace;
         this.module = module;
         this.code = code;
@@ -44,7 +49,7 @@ public final class ModuleTest {
      * @param workspace a workspace that contains the module
      */
     public static ModuleTest of(TestWorkspace workspace, String module) {
-        return new ModuleTest(workspace, module, null);
+        return new ModuleTest(workspace, module, null, null);
     }
 
     /** Creates tests for the module in {@code folder}, such as {@code modules/nginx} in a real workspace. */
@@ -65,17 +70,52 @@ public final class ModuleTest {
 
     private static ModuleTest of(Path folder, @Nullable Module<?> code) {
         String name = String.valueOf(folder.getFileName());
-        return new ModuleTest(TestWorkspace.empty().folder("modules/" + name, folder), name, code);
+        return new ModuleTest(TestWorkspace.empty().folder("modules/" + name, folder), name, code, folder);
     }
 
     /**
      * Runs the test cases in the module's {@code tests/*.yaml} and returns their number. There must be at least one.
      */
     public int check() {
-        List<TestResult> results = in(folder -> {
-            ModuleHomes homes = ModuleHomes.read(folder, folder.resolve("cache"));
-            return ModuleTests.run(code == null ? homes : homes.with(module, code), module, false);
+        return passed(in(workspace, folder -> cases(folder, false)));
+    }
+
+    /**
+     * Writes {@code tests/*.golden} in the module's folder, as {@code suil test --update} does.
+     *
+     * @return the tests with the new files; {@link #check} compares the cases without {@code want} with them
+     * @throws IllegalStateException if the module was not read from a folder
+     * @since 0.4.0
+     */
+    public ModuleTest updateGoldenFiles() {
+        Path target = source;
+        if (target == null) {
+            throw new IllegalStateException("golden files need the module's folder: use ModuleTest.of(folder)");
+        }
+        return in(workspace, folder -> {
+            passed(cases(folder, true));
+            String home = "modules/" + module + "/";
+            for (String path : workspace.paths()) {
+                String golden = path.replaceFirst("\\.ya?ml$", ".golden");
+                if (path.startsWith(home + "tests/") && !golden.equals(path)) {
+                    Path file = target.resolve(golden.substring(home.length()));
+                    if (Files.exists(folder.resolve(golden))) {
+                        Files.write(file, Files.readAllBytes(folder.resolve(golden)));
+                    } else {
+                        Files.deleteIfExists(file);
+                    }
+                }
+            }
+            return of(target, code);
         });
+    }
+
+    private List<TestResult> cases(Path folder, boolean update) {
+        ModuleHomes homes = ModuleHomes.read(folder, folder.resolve("cache"));
+        return ModuleTests.run(code == null ? homes : homes.with(module, code), module, update);
+    }
+
+    private int passed(List<TestResult> results) {
         if (results.isEmpty()) {
             throw new AssertionError("module " + module + " has no cases in tests/*.yaml, or no code");
         }
@@ -100,18 +140,32 @@ public final class ModuleTest {
      * @return the resources that were changed
      */
     public List<String> apply(EmbeddedNode node, String... config) {
-        List<String> lines = new ArrayList<>(List.of("role: test", "deployment:"));
-        node.deployment().forEach((key, value) -> lines.add("  " + key + ": '" + value + "'"));
-        Collections.addAll(lines, config);
-        TestWorkspace whole =
-                workspace.role("test", "modules: [" + module + "]").node(NODE, lines.toArray(String[]::new));
-        return new ModuleTest(whole, module, code).in(folder -> {
-            List<String> planned = run(folder, true);
-            List<String> done = run(folder, false);
+        return converge(node, module, RunSettings.defaults(), config);
+    }
+
+    /**
+     * Takes the module from a node to which it was {@linkplain #apply applied}, and prunes, with the same checks. To
+     * remove only a part, apply other data with the line <code>deployment: {prune: yes}</code>.
+     *
+     * @return the removals, such as {@code leftover file /etc/motd}. A leftover that stays is not among them
+     * @since 0.4.0
+     */
+    public List<String> remove(EmbeddedNode node) {
+        return converge(node, "", RunSettings.defaults().withPrune(true));
+    }
+
+    private List<String> converge(EmbeddedNode node, String modules, RunSettings settings, String... config) {
+        TestWorkspace whole = workspace
+                .role("test", "modules: [" + modules + "]", "deployment: {workspace: module-test}")
+                .node(NODE, "role: test", String.join("\n", config));
+        Run run = on(node);
+        return in(whole, folder -> {
+            List<String> planned = run(folder, run, settings.withDryRun(true));
+            List<String> done = run(folder, run, settings);
             if (!planned.equals(done)) {
                 throw new AssertionError("the dry run planned " + planned + ", but the apply changed " + done);
             }
-            List<String> again = run(folder, false);
+            List<String> again = run(folder, run, settings);
             if (!again.isEmpty()) {
                 throw new AssertionError("a second apply changed " + again);
             }
@@ -119,20 +173,27 @@ public final class ModuleTest {
         });
     }
 
-    private List<String> run(Path folder, boolean dryRun) {
+    /** The connection overrides all layers, so that no data can send a test to another host. */
+    private static Run on(EmbeddedNode node) {
+        Run run = Run.node(NODE);
+        for (Map.Entry<String, String> setting : node.deployment().entrySet()) {
+            run = run.set("deployment." + setting.getKey(), setting.getValue());
+        }
+        return run;
+    }
+
+    private List<String> run(Path folder, Run run, RunSettings settings) {
         List<String> changed = Collections.synchronizedList(new ArrayList<>());
         List<String> problems = Collections.synchronizedList(new ArrayList<>());
-        OpenWorkspace files = Suil.open(folder, folder.resolve("cache"));
-        OpenWorkspace opened = code == null ? files : files.with(module, code);
-        RunResult result = SuilRun.of(
-                        opened, Run.node(NODE), RunSettings.defaults().withDryRun(dryRun))
-                .apply(event -> {
-                    if (event instanceof RunEvent.ResourcePlanned planned) {
-                        changed.add(planned.resource().toString());
-                    } else if (event instanceof RunEvent.NodeEnded ended) {
-                        problems.add(ended.toString());
-                    }
-                });
+        WorkspaceOptions options = WorkspaceOptions.defaults().withCache(folder.resolve("cache"));
+        OpenWorkspace opened = Suil.open(folder, code == null ? options : options.withModule(module, code));
+        RunResult result = SuilRun.of(opened, run, settings).apply(event -> {
+            if (event instanceof RunEvent.ResourcePlanned planned) {
+                changed.add(planned.resource().toString());
+            } else if (event instanceof RunEvent.NodeEnded ended) {
+                problems.add(ended.toString());
+            }
+        });
         if (!result.ok()) {
             throw new AssertionError("the apply failed: " + problems);
         }
@@ -143,7 +204,7 @@ public final class ModuleTest {
         T run(Path folder) throws IOException;
     }
 
-    private <T> T in(Step<T> step) {
+    private static <T> T in(TestWorkspace workspace, Step<T> step) {
         try {
             Path folder = Files.createTempDirectory("suil-module");
             try {

@@ -111,4 +111,40 @@ class ModuleTestTest {
                     .isInstanceOf(AssertionError.class);
         }
     }
+
+    @Test
+    void goldenFilesAreWrittenAndCompared(@TempDir Path folder) throws IOException {
+        Path module = greeting(folder);
+        Files.writeString(module.resolve("tests/main.yaml"), "one: {config: {path: /srv/hello}}");
+        ModuleTest test = ModuleTest.of(new Greeting(), module);
+        assertThatThrownBy(test::check).hasMessageContaining("updateGoldenFiles");
+
+        assertThat(test.updateGoldenFiles().check()).isEqualTo(1);
+
+        assertThat(module.resolve("tests/main.golden")).content().contains("+hello");
+        Files.writeString(module.resolve("data/main.yaml"), "greeting: {text: other}");
+        assertThatThrownBy(ModuleTest.of(new Greeting(), module)::check)
+                .hasMessageContaining("differs from main.golden");
+    }
+
+    @Test
+    @Tag(Tier.VERIFY)
+    void removalsOfAnAllowedTypeCanBeTested(@TempDir Path outside) throws IOException {
+        ModuleTest test = ModuleTest.of(
+                TestWorkspace.empty()
+                        .module(
+                                "m",
+                                "module.yaml",
+                                "resources: [{file: '" + outside + "/{{ item }}', content: x, each: names}]"),
+                "m");
+        try (EmbeddedNode node =
+                EmbeddedNode.builder().confined().allowType("file").start()) {
+            test.apply(node, "m: {names: [a, b]}");
+
+            assertThat(test.apply(node, "m: {names: [a]}", "deployment: {prune: yes}"))
+                    .containsExactly("leftover file " + outside + "/b");
+            assertThat(test.remove(node)).containsExactly("leftover file " + outside + "/a");
+        }
+        assertThat(outside).isEmptyDirectory();
+    }
 }

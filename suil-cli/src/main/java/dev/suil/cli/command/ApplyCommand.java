@@ -1,5 +1,6 @@
 package dev.suil.cli.command;
 
+import dev.suil.CancelledException;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.OpenWorkspace;
@@ -15,20 +16,21 @@ import dev.suil.cli.render.ReportFormat;
 import dev.suil.cli.render.RunText;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.ssh.PlanRecorder;
+import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SavedPlan;
-import dev.suil.ssh.SuilRun;
 import dev.suil.ssh.report.Diffs;
 import dev.suil.ssh.report.Report;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 /** {@code suil apply}: shows a run, shows what it would change, or applies it. */
@@ -135,17 +137,25 @@ final class ApplyCommand implements Subcommand {
         PrintStream results =
                 document.isPresent() ? new PrintStream(OutputStream.nullOutputStream()) : invocation.out();
         RunListener text = HostCommands.text(invocation, results, false, diffs);
-        PlanRecorder recorder = new PlanRecorder(
-                invocation.workspace(),
-                settings,
-                document.isPresent() ? text : HostCommands.listener(invocation, text));
-        RunResult result = HostCommands.runWithListener(invocation, run, settings, recorder, SuilRun::apply);
-        if (result.interrupted()) {
-            throw new CommandException(ExitCode.INTERRUPTED, Messages.text("ApplyCommand.interrupted"), null);
-        }
-        document.ifPresent(format ->
-                invocation.out().print(ReportOptions.text(invocation, format, Report.of(recorder.preview()))));
-        out.ifPresent(file -> PlanOptions.save(recorder.plan(), file));
+        AtomicReference<RunResult> ended = new AtomicReference<>();
+        AtomicReference<SavedPlan> made = new AtomicReference<>();
+        RunListener shown = document.isPresent() ? text : HostCommands.listener(invocation, text);
+        RunResult result = HostCommands.runWithListener(invocation, run, settings, shown, (hosts, listener) -> {
+            try {
+                made.set(hosts.plan(event -> {
+                    if (event instanceof RunEvent.RunEnded end) {
+                        ended.set(end.result());
+                    }
+                    listener.on(event);
+                }));
+            } catch (CancelledException e) {
+                throw new CommandException(ExitCode.INTERRUPTED, Messages.text("ApplyCommand.interrupted"), null);
+            }
+            return Objects.requireNonNull(ended.get());
+        });
+        SavedPlan plan = Objects.requireNonNull(made.get());
+        document.ifPresent(format -> invocation.out().print(ReportOptions.text(invocation, format, Report.of(plan))));
+        out.ifPresent(file -> PlanOptions.save(plan, file));
         return result;
     }
 

@@ -96,7 +96,8 @@ public final class InteractiveCommand implements Subcommand {
         Run run = apply.contains("--scope") ? Run.role(role).scope(Run.Scope.WORKSPACE) : Run.role(role);
         if (Suil.preview(invocation.open(), run).nodes().stream()
                 .anyMatch(node -> node.find("deployment.prune", Object.class)
-                        .filter("reviewed"::equals)
+                        .map(String::valueOf)
+                        .filter("reviewed"::equalsIgnoreCase)
                         .isPresent())) {
             try (TemporaryPlan plan = new TemporaryPlan()) {
                 int ignored = suil(

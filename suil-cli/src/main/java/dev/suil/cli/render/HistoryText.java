@@ -56,6 +56,7 @@ public final class HistoryText {
 
     private static String changes(LogEntry entry, int most) {
         StringBuilder text = new StringBuilder();
+        RunsText.approval(entry.approver(), entry.reason()).ifPresent(approval -> line(approval, text));
         List<String> listed =
                 entry.changed().subList(0, Math.min(most, entry.changed().size()));
         listed.forEach(resource -> line(resource, text));

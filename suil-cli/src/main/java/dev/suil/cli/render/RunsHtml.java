@@ -52,7 +52,12 @@ public final class RunsHtml {
                 .append(escaped(RunsText.counts(record)));
         String end = RunsText.end(record);
         page.append(end.isEmpty() ? "" : "; " + escaped(end)).append("</p>\n<dl>\n");
-        fact(Messages.text("RunsHtml.by"), RunsText.who(record));
+        fact(
+                Messages.text("RunsHtml.by"),
+                RunsText.who(record)
+                        + RunsText.approval(record.approver(), record.reason())
+                                .map(line -> ", " + line)
+                                .orElse(""));
         fact(
                 Messages.text("RunsHtml.commit"),
                 record.commit() == null ? Messages.text("RunsHtml.noCommit") : record.workspace());

@@ -1,5 +1,6 @@
 package dev.suil.cli.render;
 
+import dev.suil.internal.support.problem.Harmless;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.Titles;
 import dev.suil.ssh.NodeRecord;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +56,9 @@ public final class RunsText {
                 .append(what(record))
                 .append("\nby ")
                 .append(who(record))
+                .append(approval(record.approver(), record.reason())
+                        .map(line -> "\n" + line)
+                        .orElse(""))
                 .append(record.commit() == null ? "" : "\ncommit " + record.workspace())
                 .append("\nfrom ")
                 .append(times.exact(record.started()))
@@ -198,5 +203,11 @@ public final class RunsText {
 
     static String words(@Nullable String result) {
         return result == null ? Messages.text("RunsText.notInRun") : result.replace('_', ' ');
+    }
+
+    static Optional<String> approval(@Nullable String approver, @Nullable String reason) {
+        return Optional.ofNullable(approver)
+                .map(name ->
+                        Harmless.inLine(Messages.text("LogEntry.approved", name, reason == null ? "" : ": " + reason)));
     }
 }

@@ -42,6 +42,7 @@ final class JavaInDocumentsTest {
             import dev.suil.data.*;
             import dev.suil.diff.*;
             import dev.suil.ssh.*;
+            import dev.suil.ssh.report.*;
             import dev.suil.testkit.*;
             import java.io.*;
             import java.nio.file.Path;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.OpenWorkspace.Checked;
 import dev.suil.Suil;
+import dev.suil.WorkspaceOptions;
 import dev.suil.testkit.TestWorkspace;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -64,7 +65,8 @@ final class MigrationTableTest {
                 .module("m", "module.yaml", module.toArray(String[]::new))
                 .writeTo(scratch.resolve("workspace"));
 
-        Checked checked = Suil.open(workspace, scratch.resolve("cache")).check();
+        Checked checked = Suil.open(workspace, WorkspaceOptions.defaults().withCache(scratch.resolve("cache")))
+                .check();
 
         assertThat(checked.problems()).as(String.join("\n", module)).isEmpty();
         assertThat(checked.nodes()).isEqualTo(1);

@@ -6,6 +6,7 @@ import dev.suil.Directory;
 import dev.suil.OpenWorkspace;
 import dev.suil.Run;
 import dev.suil.Suil;
+import dev.suil.WorkspaceOptions;
 import dev.suil.internal.resolve.NodeMistakes;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.problem.Problem;
@@ -57,7 +58,8 @@ final class LayerTyposTest {
                 .with("data/nodes/a.yaml", "role: web\nlabels: {" + Objects.toString(own, "") + "}\n")
                 .with("data/nodes/b.yaml", "role: mail\nlabels: {" + Objects.toString(others, "") + "}\n")
                 .with(path, "m: {x: 1}\n");
-        OpenWorkspace workspace = Suil.open(site.root(), folder.resolve("cache"));
+        OpenWorkspace workspace =
+                Suil.open(site.root(), WorkspaceOptions.defaults().withCache(folder.resolve("cache")));
         Directory run = Suil.preview(workspace, Run.node("a"));
 
         for (List<Problem> warnings : List.of(workspace.check().warnings(), run.warnings())) {

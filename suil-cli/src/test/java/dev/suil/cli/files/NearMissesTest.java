@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.suil.OpenWorkspace;
 import dev.suil.Run;
 import dev.suil.Suil;
+import dev.suil.WorkspaceOptions;
 import dev.suil.problem.Problem;
 import dev.suil.testing.Tier;
 import dev.suil.testkit.ssh.EmbeddedNode;
@@ -37,7 +38,7 @@ final class NearMissesTest {
     }
 
     private OpenWorkspace open() {
-        return Suil.open(site.root(), folder.resolve("cache"));
+        return Suil.open(site.root(), WorkspaceOptions.defaults().withCache(folder.resolve("cache")));
     }
 
     private List<String> warnings(Run run) {

@@ -11,12 +11,14 @@ import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Claim;
+import dev.suil.resource.Resource;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -60,14 +62,19 @@ public record SimulatedHost(boolean refuses, List<String> allowed) {
                         .collect(Collectors.joining());
     }
 
-    /** One problem for each change in {@code plan} that would reach the machine of the test. */
-    public List<Problem> outside(NodePlan plan) {
+    /**
+     * One problem for each change in {@code plan} that would reach the machine of the test.
+     *
+     * @param typeOf gives a removal the type of the resource that made its thing
+     */
+    public List<Problem> outside(NodePlan plan, Function<Resource, String> typeOf) {
         List<Problem> problems = new ArrayList<>();
         for (ModulePlan module : plan.modules()) {
             for (PlannedResource resource : module.resources()) {
-                String type = resource.id().type();
+                String type = typeOf.apply(resource.declared().resource());
                 if (!allowed.contains(type)
-                        && !OWN.contains(type)
+                        && !allowed.contains(resource.id().type())
+                        && !OWN.contains(resource.id().type())
                         && !isInside(resource.declared().resource().footprint().claims())) {
                     problems.add(problem(resource.id(), resource.place(), type));
                 }

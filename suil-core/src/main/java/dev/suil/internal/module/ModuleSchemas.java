@@ -14,6 +14,7 @@ import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.support.data.Truth;
+import dev.suil.internal.support.problem.OldLibrary;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.ModuleHomes;
@@ -106,7 +107,8 @@ public final class ModuleSchemas {
         Origin place = folder.place(ConfigSchema.FILE);
         try {
             return folder.read(".", ConfigSchema.FILE)
-                    .flatMap(bytes -> ConfigSchema.read(folder.name(), bytes, place.file(), folder.ready(), problems));
+                    .flatMap(bytes -> OldLibrary.VALIDATOR.using(
+                            () -> ConfigSchema.read(folder.name(), bytes, place.file(), folder.ready(), problems)));
         } catch (IOException e) {
             problems.add(Problem.of(
                     ProblemCode.WORKSPACE_UNREADABLE,

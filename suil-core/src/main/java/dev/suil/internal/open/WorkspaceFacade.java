@@ -75,6 +75,7 @@ public final class WorkspaceFacade implements OpenWorkspace {
     }
 
     @Override
+    @Deprecated
     public OpenWorkspace with(String module, Module<?> code) {
         return new WorkspaceFacade(layered.with(module, code));
     }

@@ -112,6 +112,7 @@ public final class ResolvedRun implements Directory {
     }
 
     @Override
+    @Deprecated
     public Map<Phase, List<Node>> plan() {
         Map<Phase, List<Node>> plan = new LinkedHashMap<>();
         for (Phase phase : phases) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.suil.OpenWorkspace;
 import dev.suil.Suil;
 import dev.suil.SuilException;
+import dev.suil.WorkspaceOptions;
 import dev.suil.internal.workspace.FileTrees;
 import dev.suil.problem.Problem;
 import java.io.IOException;
@@ -53,7 +54,9 @@ class IncompleteCheckoutTest {
 
     private List<Problem> problems() {
         try {
-            return Suil.open(site.root(), site.cache()).check().problems();
+            return Suil.open(site.root(), WorkspaceOptions.defaults().withCache(site.cache()))
+                    .check()
+                    .problems();
         } catch (SuilException e) {
             return e.problems();
         }
@@ -149,7 +152,7 @@ class IncompleteCheckoutTest {
     @ValueSource(strings = {"data/modules", "modules/m/files/www/theme"})
     void refreshSeesThatASubmoduleWasCheckedOut(String path) throws IOException {
         submodule(path);
-        OpenWorkspace open = Suil.open(site.root(), site.cache());
+        OpenWorkspace open = Suil.open(site.root(), WorkspaceOptions.defaults().withCache(site.cache()));
         assertThat(open.check().problems()).isNotEmpty();
 
         site.file(path + "/README.md", "text");

@@ -6,6 +6,7 @@ import dev.suil.Node;
 import dev.suil.OpenWorkspace;
 import dev.suil.Run;
 import dev.suil.Suil;
+import dev.suil.WorkspaceOptions;
 import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
@@ -70,8 +71,9 @@ class ReadyModulesTest {
                     "facts/" + node + "/suil.yaml",
                     "family: debian\nrelease: \"" + release + "\"\ndistribution: debian\narch: x86_64\n");
         }
-        OpenWorkspace.Checked checked =
-                Suil.open(folder, folder.resolve("cache")).check();
+        OpenWorkspace.Checked checked = Suil.open(
+                        folder, WorkspaceOptions.defaults().withCache(folder.resolve("cache")))
+                .check();
         assertThat(checked.problems()).isEmpty();
         assertThat(checked.warnings()).isEmpty();
     }
@@ -115,7 +117,7 @@ class ReadyModulesTest {
             write("data/nodes/" + node.getKey() + ".yaml", "role: r\n" + node.getValue() + "\n");
             write("facts/" + node.getKey() + "/suil.yaml", "family: debian\nrelease: '12'\n");
         }
-        OpenWorkspace workspace = Suil.open(folder, folder.resolve("cache"));
+        OpenWorkspace workspace = Suil.open(folder, WorkspaceOptions.defaults().withCache(folder.resolve("cache")));
         Map<String, LoadedModule> loaded =
                 new ModuleLoader(WorkspaceFacade.layered(workspace)).loadAll(List.of("logs", "restic"));
         List<Node> nodes = workspace.resolve(Run.all()).nodes();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.OpenWorkspace;
 import dev.suil.Suil;
+import dev.suil.WorkspaceOptions;
 import dev.suil.diff.WorkspaceDiff;
 import dev.suil.internal.types.base.CommandOutput;
 import dev.suil.module.Module;
@@ -48,7 +49,7 @@ class SecretInFactTest {
                   f: {%s}
                 resources: [{file: /etc/m, content: "{{ facts.f }}"}]
                 """.formatted(SECRET, fact));
-        return Suil.open(site.root(), site.cache());
+        return Suil.open(site.root(), WorkspaceOptions.defaults().withCache(site.cache()));
     }
 
     @ParameterizedTest
@@ -132,7 +133,7 @@ class SecretInFactTest {
     @Test
     void aSecretInAProbeOfAJavaModuleIsAnError() {
         Workspace site = site("w");
-        OpenWorkspace open = Suil.open(site.root(), site.cache());
+        OpenWorkspace open = Suil.open(site.root(), WorkspaceOptions.defaults().withCache(site.cache()));
 
         assertThat(open.with("m", new Asking(Account::login)).check().problems())
                 .isEmpty();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.OpenWorkspace;
 import dev.suil.Suil;
+import dev.suil.WorkspaceOptions;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.problem.Problem;
@@ -108,7 +109,8 @@ class SupportsTest {
     void everyReadyModuleListsItsSystems() throws IOException {
         ReadyModulesTest.modules().forEach(name -> {
             ready(name);
-            LoadedModule module = new ModuleLoader(WorkspaceFacade.layered(Suil.open(folder, folder.resolve("cache"))))
+            LoadedModule module = new ModuleLoader(WorkspaceFacade.layered(
+                            Suil.open(folder, WorkspaceOptions.defaults().withCache(folder.resolve("cache")))))
                     .load(name)
                     .orElseThrow();
             assertThat(module.supports().systems()).as(name).contains("debian/13", "ubuntu/24.04");
@@ -142,6 +144,7 @@ class SupportsTest {
                         "facts/n/suil.yaml",
                         "family: " + part[0] + "\nrelease: '" + part[2] + "'\n"
                                 + (part[1].equals("-") ? "" : "distribution: " + part[1] + "\n"));
-        return Suil.open(folder, folder.resolve("cache")).check();
+        return Suil.open(folder, WorkspaceOptions.defaults().withCache(folder.resolve("cache")))
+                .check();
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.suil.Run;
 import dev.suil.Suil;
 import dev.suil.SuilException;
+import dev.suil.WorkspaceOptions;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeEnded;
 import dev.suil.ssh.RunEvent.NodeResult;
@@ -240,7 +241,10 @@ final class ApplyTest {
     private RunResult run(RunSettings settings, BiFunction<SuilRun, RunListener, RunResult> work) {
         events.clear();
         Path written = workspace.writeTo(folder.resolve("workspace"));
-        SuilRun run = SuilRun.of(Suil.open(written, folder.resolve("cache")), Run.all(), settings);
+        SuilRun run = SuilRun.of(
+                Suil.open(written, WorkspaceOptions.defaults().withCache(folder.resolve("cache"))),
+                Run.all(),
+                settings);
         return work.apply(run, event -> {
             events.add(event);
             watcher.accept(event);

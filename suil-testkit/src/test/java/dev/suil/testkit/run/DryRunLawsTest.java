@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.suil.OpenWorkspace;
 import dev.suil.Run;
 import dev.suil.Suil;
+import dev.suil.WorkspaceOptions;
 import dev.suil.internal.host.LinuxTools;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.HandlerPlanned;
@@ -214,7 +215,7 @@ final class DryRunLawsTest {
 
     private List<RunEvent> run(Path folder, boolean dryRun) {
         List<RunEvent> events = new ArrayList<>();
-        OpenWorkspace workspace = Suil.open(folder, scratch.resolve("cache"));
+        OpenWorkspace workspace = Suil.open(folder, WorkspaceOptions.defaults().withCache(scratch.resolve("cache")));
         SuilRun.of(workspace, Run.all(), RunSettings.defaults().withDryRun(dryRun))
                 .apply(events::add);
         return events;

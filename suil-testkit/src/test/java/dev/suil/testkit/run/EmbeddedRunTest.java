@@ -106,7 +106,7 @@ class EmbeddedRunTest {
         String before = System.setProperty("user.home", home.toString());
         try {
             assertThat(failure(SshCredentials.none().withKnownHosts(known)))
-                    .contains("SshCredentials.withKey")
+                    .contains("SshCredentials.withKey", "code=login")
                     .doesNotContain("id_ed25519");
         } finally {
             System.setProperty("user.home", before);
@@ -118,7 +118,7 @@ class EmbeddedRunTest {
         String line = key.lines().skip(2).findFirst().orElseThrow();
         SshCredentials keyed = SshCredentials.none().withKey(key);
 
-        assertThat(failure(keyed)).contains("is not known", "withKnownHosts");
+        assertThat(failure(keyed)).contains("is not known", "withKnownHosts", "code=host_key");
         assertThat(failure(SshCredentials.none().withKnownHosts(known).withKey(key.replace("\n", " "))))
                 .contains("number 1 of withKey")
                 .doesNotContain(line);

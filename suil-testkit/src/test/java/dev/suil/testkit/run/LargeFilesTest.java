@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.Run;
 import dev.suil.Suil;
+import dev.suil.WorkspaceOptions;
 import dev.suil.resource.Bytes;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeEnded;
@@ -109,7 +110,12 @@ final class LargeFilesTest {
 
     private NodeEnded apply() {
         events.clear();
-        SuilRun.of(Suil.open(folder.resolve("workspace"), folder.resolve("cache")), Run.all(), RunSettings.defaults())
+        SuilRun.of(
+                        Suil.open(
+                                folder.resolve("workspace"),
+                                WorkspaceOptions.defaults().withCache(folder.resolve("cache"))),
+                        Run.all(),
+                        RunSettings.defaults())
                 .apply(event -> {
                     events.add(event);
                     watcher.accept(event);

@@ -16,6 +16,7 @@ import dev.suil.internal.module.template.Variables;
 import dev.suil.internal.module.yaml.YamlModules;
 import dev.suil.internal.plan.Declarations;
 import dev.suil.internal.resolve.LayeredWorkspace;
+import dev.suil.internal.support.problem.OldLibrary;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.YamlFiles;
@@ -404,11 +405,11 @@ public final class ModuleLoader {
         Optional<byte[]> bytes = folder.read(".", ConfigSchema.FILE);
         return bytes.isEmpty()
                 ? Optional.empty()
-                : ConfigSchema.read(
+                : OldLibrary.VALIDATOR.using(() -> ConfigSchema.read(
                         folder.name(),
                         bytes.get(),
                         folder.place(ConfigSchema.FILE).file(),
                         folder.ready(),
-                        problems);
+                        problems));
     }
 }

@@ -12,6 +12,7 @@ import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
+import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType;
 import java.util.List;
@@ -25,6 +26,13 @@ public record Removing(Holding holding, Removable thing, Past past) implements B
 
     public static boolean is(Desired.Item item) {
         return item.applied() instanceof Removing;
+    }
+
+    /** The type of a resource; for a removal, that of the resource that made its thing. */
+    public static String typeOf(Resource resource) {
+        return resource instanceof Removing removal
+                ? removal.holding.resource().split(" ", 2)[0]
+                : resource.id().type();
     }
 
     @Override

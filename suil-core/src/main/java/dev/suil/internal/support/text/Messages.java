@@ -89,7 +89,11 @@ public final class Messages {
             if (template == null) {
                 throw new IllegalArgumentException("no message has the key " + key);
             }
-            return template;
+            // A user of the command line calls no Java.
+            int java = LINES.containsKey("ApplyCommand.summary") ? template.indexOf(" (in Java: ") : -1;
+            return java < 0
+                    ? template
+                    : template.substring(0, java) + template.substring(template.indexOf(')', java) + 1);
         }
     }
 

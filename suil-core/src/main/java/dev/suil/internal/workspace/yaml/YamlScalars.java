@@ -1,7 +1,13 @@
 package dev.suil.internal.workspace.yaml;
 
+import dev.suil.internal.support.text.Messages;
+import java.math.BigDecimal;
+import java.util.Collection;
 import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Writes strings as YAML scalars that both YAML 1.1 and 1.2 parsers read back unchanged. */
 public final class YamlScalars {
@@ -34,6 +40,26 @@ public final class YamlScalars {
      */
     public static String of(String text, int indent) {
         return wantsBlock(text) ? literal(text, indent) : text(text);
+    }
+
+    /** A program's value for {@code path} on one line, with each string in quotes. */
+    public static String flow(String path, @Nullable Object value) {
+        if (value instanceof CharSequence) {
+            // Without the tag, a string of several lines can be read as an encrypted value.
+            return (value.toString().contains("!ENC") ? "!!str " : "") + quoted(value.toString());
+        } else if (value == null || value instanceof Boolean) {
+            return String.valueOf(value);
+        } else if (value instanceof Number number && Double.isFinite(number.doubleValue())) {
+            return new BigDecimal(number.toString()).toPlainString();
+        } else if (value instanceof Collection<?> items) {
+            return items.stream().map(item -> flow(path, item)).collect(Collectors.joining(", ", "[", "]"));
+        } else if (value instanceof Map<?, ?> map && map.keySet().stream().allMatch(String.class::isInstance)) {
+            return map.entrySet().stream()
+                    .map(entry -> quoted((String) entry.getKey()) + ": " + flow(path, entry.getValue()))
+                    .collect(Collectors.joining(", ", "{", "}"));
+        }
+        throw new IllegalArgumentException(
+                Messages.text("Run.invalidValue", path, value.getClass().getName()));
     }
 
     private static boolean wantsBlock(String text) {

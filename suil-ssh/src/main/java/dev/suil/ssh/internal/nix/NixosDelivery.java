@@ -15,6 +15,7 @@ import dev.suil.internal.types.nixos.NixosResource;
 import dev.suil.resource.Facts;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
+import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.nix.NixProgram.NixException;
 import dev.suil.ssh.internal.node.FactReader;
@@ -81,7 +82,7 @@ public final class NixosDelivery implements PreparedBuild {
                 new FactReader(link, limit).facts(resource.reads()).get(resource.host());
         Optional<String> obstacle = resource.obstacle(host);
         if (obstacle.isPresent()) {
-            throw new NodeFailure(obstacle.get(), Messages.text("NixosDelivery.nothingCopied"));
+            throw new NodeFailure(FailureCode.WOULD_FAIL, obstacle.get(), Messages.text("NixosDelivery.nothingCopied"));
         } else if (host.profile().equals(resource.system().path())) {
             return;
         }
@@ -95,6 +96,7 @@ public final class NixosDelivery implements PreparedBuild {
             new NixCopy(nix, shell, notice).copy(resource, host.missing(), limit);
         } catch (NixException | TransportException e) {
             throw new NodeFailure(
+                    FailureCode.STEP_FAILED,
                     Messages.text("NixosDelivery.copyFailed", e.getMessage()),
                     Messages.text("NixosDelivery.copyAgain"));
         }

@@ -11,6 +11,7 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.FactException;
 import dev.suil.resource.FactSource;
 import dev.suil.resource.Facts;
+import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.remote.ApplyChannel;
 import java.time.Duration;
@@ -205,6 +206,7 @@ public final class FactReader {
         } catch (FactException e) {
             String missing = missingPrograms();
             throw new NodeFailure(
+                    FailureCode.UNREADABLE,
                     Messages.text("FactReader.cannotRead", answer.section().name(), e.getMessage()),
                     missing.isEmpty()
                             ? Messages.text("FactReader.cannotReadHint")

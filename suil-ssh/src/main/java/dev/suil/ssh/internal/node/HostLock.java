@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.node;
 import dev.suil.internal.host.Section;
 import dev.suil.internal.state.StateFolder;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.remote.ApplyChannel;
 import dev.suil.ssh.internal.remote.ApplyRefusedException;
@@ -54,7 +55,10 @@ public final class HostLock {
         // Taking the lock confirms the last apply, which only the ordinary login may do.
         if (link.bootstrapped().isPresent()
                 && !link.read(List.of(WAITING), PATIENCE).get(0).text().isEmpty()) {
-            throw new NodeFailure(Messages.text("HostLock.unconfirmed"), Messages.text("HostLock.unconfirmedHint"));
+            throw new NodeFailure(
+                    FailureCode.LOCKED_OUT,
+                    Messages.text("HostLock.unconfirmed"),
+                    Messages.text("HostLock.unconfirmedHint"));
         }
         long end = System.nanoTime() + PATIENCE.toNanos();
         boolean waiting = false;
@@ -68,7 +72,7 @@ public final class HostLock {
                 }
                 String locked = Messages.text("HostLock.staleLock", holder);
                 if (System.nanoTime() > end || interruption.asked()) {
-                    throw new NodeFailure(locked, Messages.text("HostLock.staleLockHint"));
+                    throw new NodeFailure(FailureCode.LOCKED, locked, Messages.text("HostLock.staleLockHint"));
                 } else if (!waiting) {
                     notice.accept(Messages.text("HostLock.waiting", locked, PATIENCE.toMinutes()));
                     waiting = true;
@@ -106,7 +110,7 @@ public final class HostLock {
             Thread.sleep(PAUSE.toMillis());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new NodeFailure(Messages.text("HostLock.interrupted"), null);
+            throw new NodeFailure(FailureCode.INTERRUPTED, Messages.text("HostLock.interrupted"), null);
         }
     }
 }

@@ -1,8 +1,11 @@
 package dev.suil.ssh.internal.node;
 
 import dev.suil.SuilException;
+import dev.suil.internal.support.problem.OldLibrary;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
+import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.remote.ApplyRefusedException;
 import java.util.List;
@@ -15,17 +18,28 @@ public final class NodeFailure extends Exception {
 
     private static final long serialVersionUID = 1L;
 
+    private final FailureCode code;
     private final @Nullable String hint;
     private final transient List<Problem> problems;
 
+    /** For a sentence that is {@linkplain #and added} to a failure, or a cause without a code. */
     public NodeFailure(String message, @Nullable String hint) {
-        this(message, hint, List.of());
+        this(FailureCode.OTHER, message, hint);
     }
 
-    public NodeFailure(String message, @Nullable String hint, List<Problem> problems) {
+    public NodeFailure(FailureCode code, String message, @Nullable String hint) {
+        this(code, message, hint, List.of());
+    }
+
+    public NodeFailure(FailureCode code, String message, @Nullable String hint, List<Problem> problems) {
         super(message);
+        this.code = code;
         this.hint = hint;
         this.problems = List.copyOf(problems);
+    }
+
+    public FailureCode code() {
+        return code;
     }
 
     @Nullable
@@ -39,12 +53,12 @@ public final class NodeFailure extends Exception {
 
     /** Returns a failure that combines this one with {@code next}. */
     public NodeFailure and(NodeFailure next) {
-        return new NodeFailure(getMessage() + "\n" + next.getMessage(), next.hint, problems);
+        return new NodeFailure(code, getMessage() + "\n" + next.getMessage(), next.hint, problems);
     }
 
     /** Returns a copy with secrets redacted by {@code safe}. */
     public NodeFailure safe(SafeText safe) {
-        return new NodeFailure(safe.of(String.valueOf(getMessage())), safe.ofNullable(hint), problems);
+        return new NodeFailure(code, safe.of(String.valueOf(getMessage())), safe.ofNullable(hint), problems);
     }
 
     /** Converts the exception that ended a node's run into a message and a hint for the user. */
@@ -53,13 +67,24 @@ public final class NodeFailure extends Exception {
             return failure;
         } else if (cause instanceof TransportException transport) {
             String hint = transport.hint();
-            return new NodeFailure(message(transport), hint.isEmpty() ? null : hint);
+            return new NodeFailure(codeOf(transport), message(transport), hint.isEmpty() ? null : hint);
         } else if (cause instanceof ApplyRefusedException refused) {
-            return new NodeFailure(message(refused), refused.hint());
+            return new NodeFailure(
+                    refused.holder() == null ? FailureCode.WOULD_FAIL : FailureCode.LOCKED,
+                    message(refused),
+                    refused.hint());
         } else if (cause instanceof SuilException data) {
             String text = data.problems().isEmpty() ? message(data) : data.getMessage();
             return new NodeFailure(
-                    Objects.requireNonNullElse(text, Messages.text("NodeFailure.invalidData")), null, data.problems());
+                    data.problems().stream().anyMatch(one -> one.code() == ProblemCode.LIBRARY_CONFLICT)
+                            ? FailureCode.LIBRARY_CONFLICT
+                            : FailureCode.INVALID_DATA,
+                    Objects.requireNonNullElse(text, Messages.text("NodeFailure.invalidData")),
+                    null,
+                    data.problems());
+        } else if (cause instanceof LinkageError
+                && OldLibrary.JACKSON.conflict().isPresent()) {
+            return of(OldLibrary.JACKSON.conflict().orElseThrow());
         } else if (cause instanceof OutOfMemoryError) {
             return new NodeFailure(
                     Messages.text("NodeFailure.outOfMemory"), Messages.text("NodeFailure.outOfMemoryHint"));
@@ -70,6 +95,19 @@ public final class NodeFailure extends Exception {
                     Messages.text("NodeFailure.bugHint"));
         }
         return new NodeFailure(message(cause), null);
+    }
+
+    private static FailureCode codeOf(TransportException transport) {
+        if (transport.getCause() instanceof NodeFailure reason) {
+            return reason.code;
+        }
+        return switch (transport.kind()) {
+            case UNREACHABLE -> FailureCode.UNREACHABLE;
+            case HOST_KEY_UNKNOWN, HOST_KEY_CHANGED -> FailureCode.HOST_KEY;
+            case AUTHENTICATION, KEY -> FailureCode.LOGIN;
+            case LOST -> FailureCode.CONNECTION_LOST;
+            case SUDO -> FailureCode.SUDO;
+        };
     }
 
     /** Whether {@code cause} is an exception that only a bug in suil causes. Its message would not help the user. */

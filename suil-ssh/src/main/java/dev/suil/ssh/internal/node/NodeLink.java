@@ -8,6 +8,7 @@ import dev.suil.internal.workspace.Deployment;
 import dev.suil.internal.workspace.Deployment.Credential;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.PlannedNode;
+import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
@@ -104,7 +105,7 @@ public final class NodeLink implements AutoCloseable {
                     Kind.UNREACHABLE,
                     Messages.text("NodeLink.otherMachine", reviewed, address()),
                     Messages.text("NodeLink.otherMachineHint"),
-                    null);
+                    new NodeFailure(FailureCode.PLAN_DIFFERS, reviewed, null));
         }
     }
 

@@ -6,6 +6,7 @@ import dev.suil.internal.state.memory.Probe;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Operation;
 import dev.suil.ssh.RunListener;
+import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.TransportException;
@@ -72,6 +73,7 @@ public record RunContext(
         } catch (IOException e) {
             if (!settings.dryRun()) {
                 throw new NodeFailure(
+                        FailureCode.NOT_RECORDED,
                         Messages.text(
                                 "RunContext.cannotSaveFacts", NodeFailure.of(e).getMessage()),
                         Messages.text("RunContext.cannotSaveFactsHint"));

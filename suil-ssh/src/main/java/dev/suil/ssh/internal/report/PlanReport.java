@@ -1,10 +1,12 @@
 package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.json.RunJson;
+import dev.suil.internal.support.problem.Harmless;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.SavedPlan;
+import dev.suil.ssh.internal.run.PlannedRun;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -62,6 +64,10 @@ public final class PlanReport {
                     plan.dirty()
                             ? Messages.text("PlanReport.dirty", plan.commit())
                             : Messages.text("PlanReport.commit", plan.commit()));
+        }
+        List<String> paths = new PlannedRun(plan).paths();
+        if (!paths.isEmpty()) {
+            facts.add(Messages.text("PlanReport.overrides", Harmless.inLine(String.join(", ", paths))));
         }
         List<String> machines = plan.nodes().stream()
                 .filter(node -> node.message() == null

@@ -107,7 +107,7 @@ public final class ReportMarkdown {
     private void add(ChangeReport report) {
         text.append("### ").append(plain(report.title())).append("\n\n");
         report.facts()
-                .forEach(fact -> text.append(fact.replaceAll("\\b[0-9a-f]{40,64}\\b", "`$0`"))
+                .forEach(fact -> text.append(html(fact).replaceAll("\\b[0-9a-f]{40,64}\\b", "`$0`"))
                         .append("\n\n"));
         report.risks()
                 .forEach(risk -> text.append(Messages.text("PlanMarkdown.risk", names(risk.nodes()), code(risk.text())))

@@ -1,5 +1,7 @@
 package dev.suil.ssh.internal.run;
 
+import dev.suil.SuilException;
+import dev.suil.internal.support.problem.OldLibrary;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.Connection;
@@ -111,9 +113,17 @@ final class Connectors implements Transport {
     }
 
     private Connection logIn(Deployment deployment, OpenSshFallback.Call call) throws TransportException {
-        return fallback == null || deployment.connectorSet() || !suitsProgram(deployment)
-                ? call.with(ssh(deployment))
-                : fallback.connect(ssh, deployment, call);
+        try {
+            return fallback == null || deployment.connectorSet() || !suitsProgram(deployment)
+                    ? call.with(ssh(deployment))
+                    : fallback.connect(ssh, deployment, call);
+        } catch (TransportException | RuntimeException | LinkageError e) {
+            Optional<SuilException> conflict = OldLibrary.MINA.conflict();
+            if (deployment.connector() == Deployment.Connector.SSH && conflict.isPresent()) {
+                throw conflict.get();
+            }
+            throw e;
+        }
     }
 
     /** The ssh program takes keys only from files and the agent, and would use the user's own without a word. */

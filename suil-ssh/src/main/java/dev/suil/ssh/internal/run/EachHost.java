@@ -18,6 +18,7 @@ import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult;
+import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.HostLock;
@@ -98,10 +99,12 @@ public final class EachHost {
                     new RunEvent.CommandEnded(host, outcome.status(), safe.ofOutput(outcome.output()), outcome.took()));
             if (outcome.status() == Outcome.TIMED_OUT) {
                 throw new NodeFailure(
+                        FailureCode.TIMED_OUT,
                         Messages.text("EachHost.timedOut", settings.timeout().toSeconds()),
                         Messages.text("EachHost.timeoutHint"));
             } else if (outcome.status() != 0) {
-                throw new NodeFailure(Messages.text("EachHost.commandFailed", outcome.status()), null);
+                throw new NodeFailure(
+                        FailureCode.STEP_FAILED, Messages.text("EachHost.commandFailed", outcome.status()), null);
             }
         });
     }
@@ -117,7 +120,8 @@ public final class EachHost {
             Answer answer = Reading.read(link.connection(), link.elevation(), section, settings.timeout())
                     .get(0);
             if (answer.status() != 0) {
-                throw new NodeFailure(Messages.text("EachHost.scriptFailed", answer.status()), null);
+                throw new NodeFailure(
+                        FailureCode.STEP_FAILED, Messages.text("EachHost.scriptFailed", answer.status()), null);
             }
             listener.report(() -> outputs.accept(host, answer.output()));
         });
@@ -247,6 +251,7 @@ public final class EachHost {
                 0,
                 failure == null ? null : failure.getMessage(),
                 failure == null ? null : failure.hint(),
-                Duration.ofNanos(System.nanoTime() - start))));
+                Duration.ofNanos(System.nanoTime() - start),
+                failure == null ? null : failure.code())));
     }
 }

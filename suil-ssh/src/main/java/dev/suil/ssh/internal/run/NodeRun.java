@@ -7,6 +7,7 @@ import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunEvent.Step;
+import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.FactReader;
 import dev.suil.ssh.internal.node.NodeFailure;
@@ -155,8 +156,13 @@ final class NodeRun {
                 record.changes(),
                 failure == null ? null : failure.getMessage(),
                 failure == null ? null : failure.hint(),
-                session.timeline().took()));
+                session.timeline().took(),
+                failure == null ? null : failure.code()));
         return result;
+    }
+
+    boolean hasChanges() {
+        return record.hasChanges();
     }
 
     /** Whether all stages have succeeded. The node can still have failed for a removal that waits, which stops no other. */
@@ -169,6 +175,7 @@ final class NodeRun {
         NodeLock lock = NodeLock.take(
                         source.state(), node.name(), source.operator().holder())
                 .orElseThrow(() -> new NodeFailure(
+                        FailureCode.LOCKED,
                         Messages.text("ApplyChannel.locked", NodeLock.holder(source.state(), node.name())),
                         Messages.text("ApplyChannel.lockedHint")));
         try (lock) {
@@ -185,6 +192,7 @@ final class NodeRun {
             });
         } catch (NodeFailure | IOException | RuntimeException | Error e) {
             return Optional.of(new NodeFailure(
+                    FailureCode.NOT_RECORDED,
                     Messages.text("NodeRun.cannotRecord", NodeFailure.of(e).getMessage()),
                     Messages.text("NodeRun.cannotRecordHint")));
         }

@@ -4,9 +4,11 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult;
+import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.internal.node.Interruption;
 import java.lang.System.Logger.Level;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
@@ -28,7 +30,12 @@ final class Reports implements RunListener {
     @Override
     public void on(RunEvent event) {
         if (event instanceof RunEvent.NodeEnded ended && ended.message() != null) {
-            failures.put(ended.node(), new RunResult.Failure(ended.message(), ended.hint()));
+            failures.put(
+                    ended.node(),
+                    new RunResult.Failure(
+                            ended.message(),
+                            ended.hint(),
+                            Objects.requireNonNullElse(ended.code(), FailureCode.OTHER)));
         }
         report(() -> listener.on(event));
     }

@@ -102,7 +102,7 @@ public final class RunEngine {
             transport.close();
             throw e;
         }
-        RunLog log = new RunLog(run, operator.holder(), started, directory);
+        RunLog log = new RunLog(run, settings, operator.holder(), started, directory);
         listener.on(new RunEvent.RunStarted(directory, settings.dryRun()));
         Stream.ofNullable(settings.plan())
                 .flatMap(plan -> plan.nodes().stream())
@@ -224,7 +224,7 @@ public final class RunEngine {
             } finally {
                 once.ended(name);
             }
-            log.ended(name, result);
+            log.ended(name, result, started.filter(NodeRun::hasChanges).isPresent());
             if (result == NodeResult.FAILED
                     && started.filter(NodeRun::isComplete).isEmpty()
                     && failures.incrementAndGet() > phase.maxFailures()

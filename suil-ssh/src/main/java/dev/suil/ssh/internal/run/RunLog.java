@@ -7,11 +7,13 @@ import dev.suil.problem.Problem;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunRecord;
 import dev.suil.ssh.RunResult;
+import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.internal.git.WorkspaceCommit;
 import dev.suil.ssh.internal.record.RunFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -22,14 +24,17 @@ import org.jspecify.annotations.Nullable;
 final class RunLog {
 
     private final Run run;
+    private final RunSettings settings;
     private final String by;
     private final Instant started;
     private final Map<String, NodeResult> results = new LinkedHashMap<>();
+    private final List<String> changed = new ArrayList<>();
     private Directory directory;
     private @Nullable RunFolder folder;
 
-    RunLog(Run run, String by, Instant started, Directory directory) {
+    RunLog(Run run, RunSettings settings, String by, Instant started, Directory directory) {
         this.run = run;
+        this.settings = settings;
         this.by = by;
         this.started = started;
         this.directory = directory;
@@ -53,7 +58,10 @@ final class RunLog {
         write(null, false, null);
     }
 
-    synchronized void ended(String node, NodeResult result) {
+    synchronized void ended(String node, NodeResult result, boolean changes) {
+        if (changes) {
+            changed.add(node);
+        }
         results.put(node, result);
     }
 
@@ -78,7 +86,7 @@ final class RunLog {
 
     synchronized RunResult result(
             boolean interrupted, List<Problem> problems, Map<String, RunResult.Failure> failures) {
-        return new RunResult(run, results, interrupted, problems, failures);
+        return new RunResult(run, results, interrupted, problems, failures, changed);
     }
 
     private void write(@Nullable Instant ended, boolean interrupted, @Nullable WorkspaceCommit commit)
@@ -100,6 +108,8 @@ final class RunLog {
                 ended == null ? null : ended.toString(),
                 interrupted,
                 phases,
-                nodes));
+                nodes,
+                settings.approver(),
+                settings.reason()));
     }
 }

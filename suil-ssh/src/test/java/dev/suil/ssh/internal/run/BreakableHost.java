@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.Run;
 import dev.suil.Suil;
+import dev.suil.WorkspaceOptions;
 import dev.suil.resource.Sh;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.Connector;
@@ -96,7 +97,7 @@ final class BreakableHost implements Connector {
         events.clear();
         operations = 0;
         return SuilRun.of(
-                        Suil.open(workspace, folder.resolve("cache")),
+                        Suil.open(workspace, WorkspaceOptions.defaults().withCache(folder.resolve("cache"))),
                         Run.all(),
                         RunSettings.defaults().withConnector(this))
                 .apply(events::add);

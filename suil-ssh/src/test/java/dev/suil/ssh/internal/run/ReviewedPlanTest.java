@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A plan is saved by a dry run, and applied exactly as it was reviewed. */
 @Tag(Tier.VERIFY)
+@SuppressWarnings("deprecation") // the released calls keep working
 final class ReviewedPlanTest extends WorkspaceFixture {
 
     private static final PhaseRule CANARY =

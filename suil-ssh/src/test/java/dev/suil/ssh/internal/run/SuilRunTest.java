@@ -10,6 +10,7 @@ import dev.suil.Run;
 import dev.suil.Shard;
 import dev.suil.Suil;
 import dev.suil.SuilException;
+import dev.suil.WorkspaceOptions;
 import dev.suil.internal.module.template.Text;
 import dev.suil.ssh.PastRuns;
 import dev.suil.ssh.RunEvent;
@@ -78,7 +79,9 @@ final class SuilRunTest extends WorkspaceFixture {
 
     @Test
     void nodesFromALayerSourceAreApplied() {
-        OpenWorkspace opened = Suil.open(workspace, folder.resolve("cache"), List.of(new Inventory("c", "d")));
+        OpenWorkspace opened = Suil.open(
+                workspace,
+                WorkspaceOptions.defaults().withCache(folder.resolve("cache")).withSource(new Inventory("c", "d")));
 
         RunResult result = SuilRun.of(opened, Run.all(), settings).apply(events::add);
 

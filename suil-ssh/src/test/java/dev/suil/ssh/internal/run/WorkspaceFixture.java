@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.run;
 import dev.suil.OpenWorkspace;
 import dev.suil.Run;
 import dev.suil.Suil;
+import dev.suil.WorkspaceOptions;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SuilRun;
@@ -20,7 +21,7 @@ abstract class WorkspaceFixture extends RunEngineFixture {
     }
 
     OpenWorkspace open() {
-        return Suil.open(workspace, folder.resolve("cache"));
+        return Suil.open(workspace, WorkspaceOptions.defaults().withCache(folder.resolve("cache")));
     }
 
     RunResult apply(Run run) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.suil.OpenWorkspace;
 import dev.suil.Run;
 import dev.suil.Suil;
+import dev.suil.WorkspaceOptions;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SuilRun;
@@ -15,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.h2.jdbcx.JdbcDataSource;
@@ -43,7 +43,7 @@ class DatabaseTest {
             insert.setString(2, "{role: web, site: {root: " + host.root() + "}, deployment: " + deployment + "}");
             insert.execute();
 
-            OpenWorkspace workspace = Suil.open(folder, folder.resolve("cache"), List.of(new Database(source)));
+            OpenWorkspace workspace = Suil.open(folder, WorkspaceOptions.defaults().withSource(new Database(source)));
             RunResult result =
                     SuilRun.of(workspace, Run.all(), RunSettings.defaults()).apply(event -> {});
 

@@ -8,6 +8,7 @@ import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
+import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.SuilRun;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -21,15 +22,14 @@ public final class Rollout {
         OpenWorkspace workspace = Suil.open(folder);
         RunSettings settings = RunSettings.defaults().withParallel(5);
 
-        RunResult planned = SuilRun.of(workspace, Run.role("web"), settings.withDryRun(true))
-                .apply(progress());
-        if (!planned.ok() || !planned.changes()) {
+        SuilRun run = SuilRun.of(workspace, Run.role("web"), settings);
+        SavedPlan plan = run.plan(progress());
+        if (!plan.ok() || !plan.changes()) {
             return;
         }
-        SuilRun run = SuilRun.of(workspace, Run.role("web"), settings);
         // After an hour, running operations finish and nothing more starts.
         CompletableFuture.delayedExecutor(1, TimeUnit.HOURS).execute(run::stop);
-        RunResult result = run.apply(progress());
+        RunResult result = run.apply(plan, progress());
         System.out.println(
                 result.ok()
                         ? "done"

@@ -9,6 +9,7 @@ import dev.suil.plan.Titles;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.NoticeCode;
+import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.node.journal.Journal;
@@ -74,6 +75,7 @@ final class AfterApply {
 
     ApplyFailure failure() {
         NodeFailure cause = new NodeFailure(
+                FailureCode.CHECK_FAILED,
                 Messages.text("NodeApply.stillDiffersAfterApply", String.join("; ", texts)),
                 Messages.text("NodeApply.stillDiffersHint"));
         return ApplyFailure.ofResources(cause, changedBack(), false, null);

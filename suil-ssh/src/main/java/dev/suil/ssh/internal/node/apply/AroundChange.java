@@ -6,6 +6,7 @@ import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.Reason;
@@ -78,7 +79,8 @@ public final class AroundChange {
             done.add(host);
         }
         return context.interruption().asked()
-                ? new NodeFailure(Messages.text("AroundChange.interruptedBeforeNodeChanged"), null)
+                ? new NodeFailure(
+                        FailureCode.INTERRUPTED, Messages.text("AroundChange.interruptedBeforeNodeChanged"), null)
                 : null;
     }
 
@@ -149,6 +151,7 @@ public final class AroundChange {
 
     private static NodeFailure failure(String when, String message) {
         return new NodeFailure(
+                FailureCode.STEP_FAILED,
                 message,
                 when.equals("before")
                         ? Messages.text("AroundChange.unchangedHint")

@@ -4,6 +4,7 @@ import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.Section;
 import dev.suil.internal.state.memory.Probe;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.node.Interruption;
@@ -133,6 +134,7 @@ public final class Confirmation {
         undoneAlone = true;
         context.stop();
         throw new NodeFailure(
+                FailureCode.LOCKED_OUT,
                 Messages.text(
                         "Confirmation.undoneByHost",
                         limit.toSeconds(),
@@ -156,6 +158,7 @@ public final class Confirmation {
 
     private NodeFailure alone(String why) {
         return new NodeFailure(
+                FailureCode.LOCKED_OUT,
                 Messages.text("Confirmation.undoPending", why, limit.toSeconds(), TIME.format(noticed.plus(limit))),
                 Messages.text("Confirmation.retryHint"));
     }
@@ -175,6 +178,7 @@ public final class Confirmation {
         @Nullable String still = login(true).refusal();
         return still == null
                 ? new NodeFailure(
+                        FailureCode.LOCKED_OUT,
                         Messages.text("Confirmation.loginWorksAgain", first.stripTrailing()),
                         link.bootstrapped()
                                 .map(login -> Messages.text(
@@ -183,6 +187,7 @@ public final class Confirmation {
                                         String.valueOf(login.next().port())))
                                 .orElseGet(() -> Messages.text("Confirmation.changeLoginHint")))
                 : new NodeFailure(
+                        FailureCode.LOCKED_OUT,
                         Messages.text("Confirmation.loginStillFails", first.stripTrailing(), still),
                         Messages.text("Confirmation.consoleHint"));
     }

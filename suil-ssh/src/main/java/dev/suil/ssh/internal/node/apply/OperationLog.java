@@ -5,6 +5,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeSession;
@@ -81,6 +82,7 @@ final class OperationLog {
         String reason = Reason.in(output).map(line -> ": " + line).orElse("");
         if (status == Outcome.TIMED_OUT) {
             return new NodeFailure(
+                    FailureCode.TIMED_OUT,
                     Messages.text(
                             "Applier.timedOut",
                             where,
@@ -90,6 +92,7 @@ final class OperationLog {
                     Messages.text("Applier.timeoutHint"));
         }
         return new NodeFailure(
+                FailureCode.STEP_FAILED,
                 Messages.text("Applier.failed", where, task.summary(), status, reason),
                 hint(task.module(), reason).orElse(Reason.advice(output)));
     }
@@ -134,6 +137,7 @@ final class OperationLog {
                 .flatMap(task -> task.planned().stream())
                 .forEach(task -> keep(task, "unknown", null, "", Duration.ZERO));
         return new NodeFailure(
+                FailureCode.CONNECTION_LOST,
                 Messages.text("Applier.unknownOutcome", cause.getMessage(), first.summary(), first.titled()),
                 cause.hint());
     }

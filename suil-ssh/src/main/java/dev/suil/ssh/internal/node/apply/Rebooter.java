@@ -7,6 +7,7 @@ import dev.suil.plan.HandlerRef;
 import dev.suil.resource.Operation;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.FactReader;
 import dev.suil.ssh.internal.node.NodeFailure;
@@ -88,6 +89,7 @@ final class Rebooter {
             journal.ran(
                     new NodeRecord.Operation(module, resource, handler.name(), "failed", 1, refusal, took.toMillis()));
             throw new NodeFailure(
+                    FailureCode.STEP_FAILED,
                     Messages.text("Rebooter.refused", refusal.replace("\n", "; ")),
                     Messages.text("Rebooter.refusedHint"));
         }
@@ -97,6 +99,7 @@ final class Rebooter {
                 module, resource, handler.name(), back ? "done" : "timed out", back ? 0 : null, "", took.toMillis()));
         if (!back) {
             throw new NodeFailure(
+                    FailureCode.UNREACHABLE,
                     Messages.text("Rebooter.notBack", took.toSeconds(), lastTry),
                     Messages.text("Rebooter.notBackHint"));
         }

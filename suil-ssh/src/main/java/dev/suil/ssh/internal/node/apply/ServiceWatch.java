@@ -16,6 +16,7 @@ import dev.suil.plan.PlannedHandler;
 import dev.suil.resource.Facts;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.NoticeCode;
+import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeSession;
@@ -164,6 +165,7 @@ public record ServiceWatch(NodeSession session, CheckedPlan plan, OperationRunne
                 .map(line -> "\n  | " + line)
                 .collect(Collectors.joining());
         return new NodeFailure(
+                FailureCode.CHECK_FAILED,
                 Messages.text("ServiceWatch.crashed", step, crash.part(), log),
                 Messages.text("ServiceWatch.crashedHint", crash.part()));
     }

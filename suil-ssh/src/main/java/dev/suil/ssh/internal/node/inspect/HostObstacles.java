@@ -10,6 +10,7 @@ import dev.suil.internal.types.base.Locks;
 import dev.suil.plan.NodePlan;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Need;
+import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.internal.node.NodeFailure;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +66,9 @@ public final class HostObstacles {
     public static void refuseLockedState(Facts facts) throws NodeFailure {
         if (!STATE.isMet(facts, Set.of())) {
             throw new NodeFailure(
-                    Messages.text("HostObstacles.lockedState", STATE.message(facts)), Messages.text("Reason.fixCause"));
+                    FailureCode.WOULD_FAIL,
+                    Messages.text("HostObstacles.lockedState", STATE.message(facts)),
+                    Messages.text("Reason.fixCause"));
         }
     }
 }

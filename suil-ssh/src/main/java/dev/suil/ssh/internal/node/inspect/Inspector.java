@@ -23,6 +23,7 @@ import dev.suil.resource.NodeContext;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.RunEvent.Step;
+import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.FactReader;
 import dev.suil.ssh.internal.node.NodeFailure;
@@ -163,6 +164,7 @@ public final class Inspector {
             Node node = context.directory().probed(listed.name(), os);
             if (!node.phase().equals(listed.phase())) {
                 throw new NodeFailure(
+                        FailureCode.INVALID_DATA,
                         Messages.text(
                                 "NodeModules.phaseChanged", os.family(), os.release(), listed.phase(), node.phase()),
                         Messages.text("NodeModules.phaseChangedHint"));

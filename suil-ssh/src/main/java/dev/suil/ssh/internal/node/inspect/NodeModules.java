@@ -12,6 +12,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.NodeContext;
+import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeSession;
@@ -98,6 +99,9 @@ public final class NodeModules {
     }
 
     static NodeFailure otherSystem() {
-        return new NodeFailure(Messages.text("NodeModules.otherSystem"), Messages.text("NodeModules.buildAgain"));
+        return new NodeFailure(
+                FailureCode.INVALID_DATA,
+                Messages.text("NodeModules.otherSystem"),
+                Messages.text("NodeModules.buildAgain"));
     }
 }

@@ -9,6 +9,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.FactReader;
 import dev.suil.ssh.internal.node.NodeFailure;
@@ -108,7 +109,8 @@ public final class NodeSteps {
         }
         String message = Messages.text("NodeSteps.notDone", item.id(), job.runner());
         if (!item.declared().optional()) {
-            throw new NodeFailure(message, Messages.text("NodeSteps.notDoneHint", job.runner()));
+            throw new NodeFailure(
+                    FailureCode.STEP_FAILED, message, Messages.text("NodeSteps.notDoneHint", job.runner()));
         }
         notice(context, item, NoticeCode.OPTIONAL_FAILED, Messages.text("Applier.optionalFailed", message));
         return false;

@@ -11,6 +11,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.NodeContext;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.FactReader;
 import dev.suil.ssh.internal.node.Interruption;
@@ -104,6 +105,7 @@ final class OncePeers {
 
     private static NodeFailure unknown(StepItem item, Node node, String failure) {
         return new NodeFailure(
+                FailureCode.UNREADABLE,
                 Messages.text("OncePeers.unknown", item.id(), node.name(), failure),
                 Messages.text("OncePeers.unknownHint", node.name(), item.role()));
     }

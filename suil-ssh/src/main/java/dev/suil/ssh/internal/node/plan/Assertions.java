@@ -10,6 +10,7 @@ import dev.suil.plan.ModulePlan;
 import dev.suil.plan.Titles;
 import dev.suil.resource.Bytes;
 import dev.suil.ssh.NoticeCode;
+import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.node.inspect.Inspection;
@@ -148,7 +149,10 @@ public final class Assertions {
                 .map(Assertions::text)
                 .collect(Collectors.joining("\n"));
         return new Judgement(
-                remembered, failed.isEmpty() ? null : new NodeFailure(failed, Messages.text("Assertions.hint")));
+                remembered,
+                failed.isEmpty()
+                        ? null
+                        : new NodeFailure(FailureCode.CHECK_FAILED, failed, Messages.text("Assertions.hint")));
     }
 
     private boolean fails(Verdict verdict, Set<String> affected) {

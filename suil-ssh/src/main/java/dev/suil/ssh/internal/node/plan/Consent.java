@@ -7,6 +7,7 @@ import dev.suil.plan.NodePlan;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunEvent.NodeResult;
+import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.internal.git.WorkspaceCommit;
@@ -92,7 +93,7 @@ public record Consent(NodeSession session, Inspection found, NodePlanner.Result 
 
     private void refuse(String message, String hint) throws NodeFailure {
         if (session.context().applies()) {
-            throw new NodeFailure(message, Messages.text("Consent.unchanged", hint));
+            throw new NodeFailure(FailureCode.NEEDS_REVIEW, message, Messages.text("Consent.unchanged", hint));
         }
         session.notice(NoticeCode.NEEDS_REVIEW, Messages.text("Consent.dryRun", hint));
     }
@@ -114,6 +115,7 @@ public record Consent(NodeSession session, Inspection found, NodePlanner.Result 
             return result;
         }
         throw new NodeFailure(
+                FailureCode.REMOVAL_WAITS,
                 Messages.text("Consent.accessStays", String.join(", ", overdue)),
                 Messages.text("Consent.accessStaysHint", command("", overdue)));
     }

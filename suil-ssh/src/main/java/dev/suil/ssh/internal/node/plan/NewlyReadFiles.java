@@ -9,6 +9,7 @@ import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.RunContext;
 import java.util.List;
@@ -51,7 +52,7 @@ final class NewlyReadFiles {
                 String.join(", ", files.subList(0, Math.min(SHOWN, files.size()))),
                 more > 0 ? Messages.text("PlanReview.more", more) : "");
         if (context.applies()) {
-            throw new NodeFailure(message, Messages.text("NewlyReadFiles.hint"));
+            throw new NodeFailure(FailureCode.NEEDS_REVIEW, message, Messages.text("NewlyReadFiles.hint"));
         }
         context.listener()
                 .on(new RunEvent.Notice(

@@ -18,6 +18,7 @@ import dev.suil.resource.Operation;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.NodeFailure;
@@ -95,6 +96,7 @@ final class PlanReview {
             int more = differences.size() - SHOWN;
             String hint = Messages.text("PlanReview.newPlanHint");
             throw new NodeFailure(
+                    FailureCode.PLAN_DIFFERS,
                     Messages.text(
                             "PlanReview.nodeNoLongerMatches",
                             String.join("; ", differences.subList(0, Math.min(SHOWN, differences.size()))),

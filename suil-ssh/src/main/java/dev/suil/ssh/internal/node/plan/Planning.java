@@ -5,6 +5,7 @@ import dev.suil.internal.check.UpgradeWarnings;
 import dev.suil.internal.host.SimulatedHost;
 import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.resolve.ResolvedRun;
+import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.NodePlan;
 import dev.suil.problem.Problem;
@@ -13,6 +14,7 @@ import dev.suil.resource.ResourceId;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.Step;
+import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeSession;
@@ -84,7 +86,8 @@ public final class Planning {
         try {
             return planner.plan(elsewhere, found.build()::toPlan, session.reader()::answer);
         } catch (FactException e) {
-            throw new NodeFailure(String.valueOf(e.getMessage()), Messages.text("FactReader.cannotReadHint"));
+            throw new NodeFailure(
+                    FailureCode.UNREADABLE, String.valueOf(e.getMessage()), Messages.text("FactReader.cannotReadHint"));
         }
     }
 
@@ -114,7 +117,7 @@ public final class Planning {
         List<Problem> problems = new ArrayList<>(work.problems());
         SimulatedHost simulated = found.probe().machine().simulated();
         if (simulated != null && context.applies()) {
-            for (Problem outside : simulated.outside(work)) {
+            for (Problem outside : simulated.outside(work, Removing::typeOf)) {
                 if (simulated.refuses()) {
                     problems.add(outside);
                 } else {
@@ -127,6 +130,7 @@ public final class Planning {
             problems.forEach(problem ->
                     session.report(new RunEvent.ResourceFails(session.name(), problem.place(), problem.message())));
             throw new NodeFailure(
+                    FailureCode.WOULD_FAIL,
                     Messages.text(
                             "NodeRun.wouldFail",
                             problems.size() == 1 ? "1 resource" : problems.size() + " resources",

@@ -26,8 +26,10 @@ import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.ssh.LogEntry;
+import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent.NodeResult;
+import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.git.WorkspaceCommit;
 import dev.suil.ssh.internal.node.NodeFailure;
@@ -186,7 +188,9 @@ public final class HostRecorder {
                         ? Messages.text("NodeRun.interrupted")
                         : Messages.text("NodeRun.allChangesMade");
                 throw new NodeFailure(
-                        Messages.text("NodeRun.hostRecordFailed", done, cause.getMessage()), cause.hint());
+                        FailureCode.NOT_RECORDED,
+                        Messages.text("NodeRun.hostRecordFailed", done, cause.getMessage()),
+                        cause.hint());
             }
         }
         if (failure != null) {
@@ -332,6 +336,8 @@ public final class HostRecorder {
     private LogEntry entry(String result, List<String> changed, List<String> handlers) {
         Optional<WorkspaceCommit> commit = context.source().checkout().commit();
         @Nullable String id = commit.map(WorkspaceCommit::id).orElse(null);
+        boolean accessStays = NodeRecord.SUCCESS.contains(result)
+                && !plan.planned().leftovers().overdue().isEmpty();
         return new LogEntry(
                 session.timeline().started().truncatedTo(ChronoUnit.MILLIS).toString(),
                 context.source().operator().name(),
@@ -340,11 +346,16 @@ public final class HostRecorder {
                 commit.map(WorkspaceCommit::dirty).orElse(false),
                 selection(),
                 node.role(),
-                result,
+                accessStays ? "failed" : result,
                 changed.size(),
                 session.safe().all(changed),
                 session.safe().all(handlers),
-                UnfinishedPlan.digest(session).orElse(null));
+                // The plan itself is finished, and must not be resumed.
+                accessStays && !memory.after()
+                        ? null
+                        : UnfinishedPlan.digest(session).orElse(null),
+                context.settings().approver(),
+                session.safe().ofNullable(context.settings().reason()));
     }
 
     /** The selection, without parts that may be long or secret: the list of nodes, and the values of {@code --set}. */

@@ -111,6 +111,16 @@ public final class NodeRecorder {
                         : plan.work().certain().size();
     }
 
+    /** Whether the node is changed, may be, or would be. A handler that ran only to go back does not count. */
+    public boolean hasChanges() {
+        return changes() > 0
+                || !journal.isComplete()
+                || (journal.with(ChangeStatus.RESTORED).isEmpty()
+                        && journal.handlers().stream()
+                                .anyMatch(run ->
+                                        run.status() == ChangeStatus.DONE || run.status() == ChangeStatus.UNKNOWN));
+    }
+
     /** Whether the phase's {@code after} command waits for a later apply. */
     public boolean isAfterPending() {
         return host != null

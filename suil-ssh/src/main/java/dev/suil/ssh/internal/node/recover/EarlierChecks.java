@@ -7,6 +7,7 @@ import dev.suil.internal.state.prune.Removing;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
+import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.Interruption;
 import dev.suil.ssh.internal.node.NodeFailure;
@@ -71,7 +72,9 @@ record EarlierChecks(
                             .findFirst();
             if (failing.isEmpty() || tries == Assertions.TRIES || !Interruption.pause()) {
                 return failing.map(verdict -> new NodeFailure(
-                        Assertions.text(verdict), stopped.cause().hint()));
+                        FailureCode.CHECK_FAILED,
+                        Assertions.text(verdict),
+                        stopped.cause().hint()));
             }
         }
         return Optional.empty();

@@ -1,0 +1,71 @@
+package com.example;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.suil.Suil;
+import dev.suil.ssh.PastRuns;
+import dev.suil.ssh.RunSettings;
+import dev.suil.testkit.TestWorkspace;
+import dev.suil.testkit.ssh.EmbeddedNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PortalTest {
+
+    private static final String TEXT = "<b>Order #5</b> is late";
+
+    private final List<String> pages = new ArrayList<>();
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void onlyAWholeAndApprovedPlanIsApplied() throws IOException {
+        try (EmbeddedNode one = EmbeddedNode.confined();
+                EmbeddedNode two = EmbeddedNode.confined()) {
+            TestWorkspace.empty()
+                    .role("web", "modules: [site]")
+                    .node("web-01", node(one))
+                    .node("web-02", node(two))
+                    .module("site", "schema.yaml", "properties: {root: {type: string}, banner: {type: string}}")
+                    .module("site", "module.yaml", "resources: [{file: '{{ root }}/banner', content: '{{ banner }}'}]")
+                    .writeTo(folder);
+            Path banner = one.root().resolve("banner");
+
+            assertEquals("rejected", submit(TEXT, Optional.empty()));
+            assertTrue(pages.get(0).contains("+&lt;b&gt;Order #5"), pages.get(0));
+            assertFalse(Files.exists(banner));
+
+            assertEquals("done", submit(TEXT, Optional.of("ann")));
+            assertEquals("ann", PastRuns.of(folder).list().get(0).record().approver());
+            assertEquals("nothing to do", submit(TEXT, Optional.of("ann")));
+
+            two.changeHostKeys();
+            String answer = submit("other", Optional.of("ann"));
+            assertTrue(answer.startsWith("cannot plan: {web-02=") && answer.contains("host_key"), answer);
+            assertEquals(TEXT, Files.readString(banner));
+        }
+    }
+
+    private String submit(String text, Optional<String> approver) {
+        Portal portal = new Portal(Suil.open(folder), RunSettings.defaults(), page -> {
+            pages.add(page);
+            return approver;
+        });
+        return portal.setBanner(text, "OPS-7");
+    }
+
+    private static String[] node(EmbeddedNode host) {
+        List<String> node = new ArrayList<>(List.of("role: web", "site: {root: " + host.root() + "}", "deployment:"));
+        host.deployment().forEach((key, value) -> node.add("  " + key + ": '" + value + "'"));
+        return node.toArray(String[]::new);
+    }
+}
