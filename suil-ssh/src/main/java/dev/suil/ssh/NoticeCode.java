@@ -57,7 +57,9 @@ public enum NoticeCode {
     /** The records in the workspace cannot be updated. */
     NOT_RECORDED(Severity.WARNING),
     /** The {@code ssh} program logs in, because the built-in client cannot. */
-    OPENSSH_FALLBACK(Severity.INFO);
+    OPENSSH_FALLBACK(Severity.INFO),
+    /** A part of the output of a command is left out. */
+    OUTPUT_CUT(Severity.WARNING);
 
     /** Every format of a plan shows the warnings. */
     public enum Severity {

@@ -9,7 +9,6 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.threads.CallerThread;
 import dev.suil.plan.HandlerRef;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.Operation;
 import dev.suil.ssh.internal.nix.NixRun;
 import dev.suil.ssh.internal.nix.NixosDelivery;
 import dev.suil.ssh.internal.node.Interruption;
@@ -160,12 +159,17 @@ public final class SuilRun {
      * @throws dev.suil.SuilException if the connection settings are invalid
      */
     public RunResult exec(String script, @Nullable String user, RunListener listener) {
+        return exec(HostCommand.of(script).as(user), listener);
+    }
+
+    /**
+     * Like {@link #exec(String, String, RunListener)}, for a command with input, or with output of any length.
+     *
+     * @throws dev.suil.SuilException also if several nodes would write to one stream
+     */
+    public RunResult exec(HostCommand command, RunListener listener) {
         refuseDryRun("exec");
-        if (user != null && (user.isBlank() || user.startsWith("-"))) {
-            throw new IllegalArgumentException(Messages.text("SuilRun.invalidUser", user));
-        }
-        Operation command = Operation.of(Messages.text("SuilRun.commandTitle"), "set +e\n" + script);
-        return finish(() -> eachHost(listener).exec(user == null ? command : command.as(user)));
+        return finish(() -> eachHost(listener).exec(command));
     }
 
     /**

@@ -4,10 +4,13 @@ import dev.suil.Run;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
+import dev.suil.cli.process.PipedInput;
 import dev.suil.cli.render.ExecText;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Sh;
+import dev.suil.ssh.HostCommand;
 import dev.suil.ssh.RunSettings;
+import dev.suil.ssh.SuilRun;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -15,6 +18,9 @@ import java.util.stream.Collectors;
 final class ExecCommand implements Subcommand {
 
     private static final String AS = "--as";
+    private static final String STDIN = "--stdin";
+    private static final String RAW = "--raw";
+    private static final String OUTPUT = "--output";
 
     @Override
     public Definition definition() {
@@ -22,6 +28,10 @@ final class ExecCommand implements Subcommand {
                 .takingAll("COMMAND", Messages.text("ExecCommand.command"))
                 .with(RunOptions.ALL)
                 .with(Option.value(AS, "USER", Messages.text("ExecCommand.asOption")))
+                .with(
+                        Option.flag(STDIN, Messages.text("ExecCommand.stdinOption")),
+                        Option.flag(RAW, Messages.text("ExecCommand.rawOption")),
+                        Option.value(OUTPUT, "DIR", Messages.text("ExecCommand.outputOption")))
                 .with(HostCommands.OPTIONS)
                 .example("suil exec --role web uptime", Messages.text("ExecCommand.roleExample"))
                 .example(
@@ -44,9 +54,44 @@ final class ExecCommand implements Subcommand {
                 invocation.colours(),
                 invocation.errColours(),
                 invocation.verbosity());
-        String script = script(invocation.arguments().positionals());
+        HostCommand command = withOutput(
+                withInput(
+                        HostCommand.of(script(invocation.arguments().positionals()))
+                                .as(user),
+                        invocation),
+                invocation,
+                text);
+        HostCommands.Job job = HostCommands.Job.of(
+                SuilRun.of(invocation.open(), run, settings), (started, listener) -> started.exec(command, listener));
+        // Live progress would overwrite the output, and the sections of a CI log would become a part of raw output.
         return HostCommands.exitCode(HostCommands.run(
-                invocation, run, settings, text, (started, listener) -> started.exec(script, user, listener)));
+                invocation, job, invocation.has(RAW) ? text : HostCommands.listener(invocation, text), Runnable::run));
+    }
+
+    private static HostCommand withInput(HostCommand command, Invocation invocation) {
+        if (invocation.has(STDIN)) {
+            return command.withInput(PipedInput.of(invocation.context()));
+        } else if (PipedInput.isWaiting(invocation.context())) {
+            invocation.err().println(Messages.text("ExecCommand.unusedInput"));
+            invocation.err().flush();
+        }
+        return command;
+    }
+
+    private static HostCommand withOutput(HostCommand command, Invocation invocation, ExecText text) {
+        if (invocation.has(RAW)) {
+            if (invocation.json() || invocation.has(OUTPUT)) {
+                throw CommandException.usage(
+                        Messages.text("ExecCommand.rawConflicts", invocation.json() ? Options.JSON : OUTPUT), null);
+            }
+            return command.withOutput(invocation.context().out()).withLines(text::errors);
+        }
+        HostCommand shown =
+                invocation.json() ? command : command.withLines(invocation.has(OUTPUT) ? text::errors : text::output);
+        return invocation
+                .option(OUTPUT)
+                .map(folder -> shown.withOutputFolder(FileArguments.path(invocation, folder)))
+                .orElse(shown);
     }
 
     private static String script(List<String> words) {

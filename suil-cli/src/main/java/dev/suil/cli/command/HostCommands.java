@@ -206,7 +206,7 @@ final class HostCommands {
     }
 
     /** @param reporter runs an action that prints, so that it does not mix with other output */
-    private static RunResult run(Invocation invocation, Job job, RunListener listener, Consumer<Runnable> reporter) {
+    static RunResult run(Invocation invocation, Job job, RunListener listener, Consumer<Runnable> reporter) {
         AtomicBoolean again = new AtomicBoolean();
         return SignalHandling.calling(
                 () -> {

@@ -34,16 +34,30 @@ public final class ExecText implements RunListener {
 
     @Override
     public void on(RunEvent event) {
-        if (event instanceof RunEvent.CommandEnded e) {
-            e.output().lines().forEach(line -> out.print(colours.faint(e.node() + ": ") + line + "\n"));
-            out.flush();
-        } else if (event instanceof RunEvent.NodeEnded e) {
+        if (event instanceof RunEvent.NodeEnded e) {
             ended(e);
         } else if (event instanceof RunEvent.Notice e && e.code() == NoticeCode.OPENSSH_FALLBACK) {
             report(e.message());
+        } else if (event instanceof RunEvent.Notice e) {
+            report((e.node() == null ? "" : e.node() + ": ") + e.message());
         } else if (event instanceof RunEvent.RunEnded e) {
             summary(e);
         }
+    }
+
+    /** Prints lines of a node on standard output. */
+    public void output(String node, String lines) {
+        print(out, colours.faint(node + ": "), lines);
+    }
+
+    /** Prints lines of a node on standard error. */
+    public void errors(String node, String lines) {
+        print(err, errColours.faint(node + ": "), lines);
+    }
+
+    private static void print(PrintStream stream, String prefix, String lines) {
+        lines.lines().forEach(line -> stream.print(prefix + line + "\n"));
+        stream.flush();
     }
 
     private void ended(RunEvent.NodeEnded event) {

@@ -20,6 +20,7 @@ public final class Interruption {
     /** Connection attempts that only {@link #stopNow} cancels. */
     private final Set<CompletableFuture<Connection>> last = ConcurrentHashMap.newKeySet();
 
+    private final Set<Runnable> hooks = ConcurrentHashMap.newKeySet();
     private volatile boolean asked;
     private volatile boolean now;
     /** The thread that is resolving the run and can safely be interrupted; null if there is none. */
@@ -29,6 +30,7 @@ public final class Interruption {
     public synchronized void stop() {
         asked = true;
         waiting.forEach(Interruption::giveUp);
+        hooks.forEach(Runnable::run);
         if (computing != null) {
             computing.interrupt();
         }
@@ -40,6 +42,21 @@ public final class Interruption {
         stop();
         last.forEach(Interruption::giveUp);
         open.forEach(Connection::close);
+    }
+
+    /** An action that waits for a stop, until it is closed. */
+    public interface Hook extends AutoCloseable {
+        @Override
+        void close();
+    }
+
+    /** Runs {@code action} at each {@link #stop}, and at once if there was one. */
+    public Hook onStop(Runnable action) {
+        hooks.add(action);
+        if (asked) {
+            action.run();
+        }
+        return () -> hooks.remove(action);
     }
 
     /** Whether a stop has been requested. */

@@ -178,6 +178,10 @@ public final class ApplyChannel implements AutoCloseable {
         return unconfirmed;
     }
 
+    RootShell shell() {
+        return shell;
+    }
+
     /** Whether the connection was lost, so that nothing more can be sent. */
     public boolean isLost() {
         return lost;

@@ -30,6 +30,8 @@ final class Errors implements Runnable {
     private volatile boolean endless;
     private final CountDownLatch end = new CountDownLatch(1);
     private int prompts;
+    private volatile Frames.@Nullable Sink diverted;
+    private volatile Runnable ended = () -> {};
 
     /**
      * @param prompt matches the password prompt
@@ -50,6 +52,11 @@ final class Errors implements Runnable {
         int length = 0;
         try {
             for (int n = stream.read(buffer); n >= 0; n = stream.read(buffer)) {
+                Frames.Sink sink = diverted;
+                if (sink != null) {
+                    sink.add(buffer, n);
+                    continue;
+                }
                 length += n;
                 if (length > Frames.ANSWER) {
                     endless = true;
@@ -66,6 +73,7 @@ final class Errors implements Runnable {
             // The connection is lost. The thread that reads standard output reports it.
         } finally {
             end.countDown();
+            ended.run();
         }
     }
 
@@ -83,6 +91,14 @@ final class Errors implements Runnable {
             stdin.flush();
         }
         recent.delete(0, Math.max(read, recent.length() - LONGEST_PROMPT));
+    }
+
+    void divert(Frames.Sink sink, Runnable atEnd) {
+        diverted = sink;
+        ended = atEnd;
+        if (end.getCount() == 0) {
+            atEnd.run();
+        }
     }
 
     /** Call this when the shell is ready: later output is never a prompt. */

@@ -147,6 +147,11 @@ public final class RootShell implements AutoCloseable {
         return exec.stdin();
     }
 
+    /** Passes the rest of standard error to {@code sink}, without a limit, and calls {@code ended} at its end. */
+    void divertErrors(Frames.Sink sink, Runnable ended) {
+        errors.divert(sink, ended);
+    }
+
     /** Sends a part of the script. Thread-safe. */
     public synchronized void send(String script) throws TransportException {
         try {

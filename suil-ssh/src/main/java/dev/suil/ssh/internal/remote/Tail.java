@@ -45,4 +45,8 @@ final class Tail {
                 ? text.substring(newline + 1)
                 : Messages.text("Tail.longLine", size / 1024);
     }
+
+    synchronized boolean isCut() {
+        return total > size;
+    }
 }

@@ -10,8 +10,9 @@ import dev.suil.internal.secret.Secrets;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.HandlerRef;
 import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.Operation;
+import dev.suil.ssh.HostCommand;
 import dev.suil.ssh.LogEntry;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent;
@@ -30,10 +31,10 @@ import dev.suil.ssh.internal.node.Operator;
 import dev.suil.ssh.internal.node.SafeText;
 import dev.suil.ssh.internal.remote.ApplyChannel;
 import dev.suil.ssh.internal.remote.ApplyRefusedException;
-import dev.suil.ssh.internal.remote.Outcome;
 import dev.suil.ssh.internal.remote.Reading;
 import dev.suil.ssh.internal.remote.StateFiles;
 import dev.suil.ssh.internal.transport.Transport;
+import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -52,8 +53,6 @@ public final class EachHost {
 
     /** The default parallelism. */
     private static final int AT_ONCE = 10;
-    /** How many bytes to keep from the end of a command's output (1 MiB). */
-    private static final int OUTPUT = 1 << 20;
 
     private final RunInputs inputs;
     private final Directory directory;
@@ -64,7 +63,7 @@ public final class EachHost {
     private final Map<String, NodeResult> results = new LinkedHashMap<>();
 
     /** The task to run on one host. An exception marks that host as failed. */
-    private interface Visit {
+    interface Visit {
         void host(String node, NodeLink link, SafeText safe)
                 throws NodeFailure, TransportException, ApplyRefusedException;
     }
@@ -89,24 +88,17 @@ public final class EachHost {
      * @throws SuilException if an age key is not valid, or cannot decrypt a host's credential. This is checked before
      *     connecting
      */
-    public RunResult exec(Operation command) {
-        return visit((host, link, safe) -> {
-            Outcome outcome;
-            try (ApplyChannel channel = ApplyChannel.unlocked(link.connection(), link.elevation(), OUTPUT)) {
-                outcome = channel.run(command, settings.timeout());
-            }
-            listener.on(
-                    new RunEvent.CommandEnded(host, outcome.status(), safe.ofOutput(outcome.output()), outcome.took()));
-            if (outcome.status() == Outcome.TIMED_OUT) {
-                throw new NodeFailure(
-                        FailureCode.TIMED_OUT,
-                        Messages.text("EachHost.timedOut", settings.timeout().toSeconds()),
-                        Messages.text("EachHost.timeoutHint"));
-            } else if (outcome.status() != 0) {
-                throw new NodeFailure(
-                        FailureCode.STEP_FAILED, Messages.text("EachHost.commandFailed", outcome.status()), null);
-            }
-        });
+    public RunResult exec(HostCommand command) {
+        int nodes = directory.nodes().size();
+        if (nodes > 1 && command.output() != null) {
+            throw new SuilException(
+                    List.of(Problem.of(ProblemCode.SELECTOR_NOTHING, null, Messages.text("EachHost.oneStream", nodes))
+                            .withHint(Messages.text("EachHost.oneStreamHint"))));
+        }
+        InputStream input = command.input();
+        try (@Nullable SharedInput shared = nodes > 1 && input != null ? new SharedInput(input) : null) {
+            return visit(new CommandVisit(command, shared, settings.timeout(), listener, interruption));
+        }
     }
 
     /**

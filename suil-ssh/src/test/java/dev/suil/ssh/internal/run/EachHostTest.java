@@ -3,7 +3,7 @@ package dev.suil.ssh.internal.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.Run;
-import dev.suil.resource.Operation;
+import dev.suil.ssh.HostCommand;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.CommandEnded;
 import dev.suil.ssh.RunEvent.NodeEnded;
@@ -116,8 +116,7 @@ final class EachHostTest {
     }
 
     private RunResult run(String script, Interruption interruption) {
-        Operation command = Operation.of("the command", "set +e\n" + script);
-        return hosts(interruption).exec(command);
+        return hosts(interruption).exec(HostCommand.of(script));
     }
 
     private EachHost hosts(Interruption interruption) {
