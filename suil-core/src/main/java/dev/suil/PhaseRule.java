@@ -28,6 +28,8 @@ public record PhaseRule(
 
     /** A number or a percentage of nodes. */
     public record Amount(int number, boolean percent) {
+        /** This instance stands for no number: an apply changes one node at a time, and a dry run reads eight. */
+        public static final Amount UNSET = new Amount(1, false);
         /** Converts this amount to a node count for a phase with {@code nodes} nodes. Returns at least 1. */
         public int of(int nodes) {
             return Math.max(1, percent ? (int) ((long) nodes * number / 100) : number);
@@ -36,12 +38,12 @@ public record PhaseRule(
 
     /** Creates a phase that selects the nodes for which {@code when} is true. Its nodes run one at a time. */
     public static PhaseRule of(String name, Predicate<? super NodeView> when) {
-        return new PhaseRule(name, when, new Amount(1, false), 0, null, null, PROGRAM);
+        return new PhaseRule(name, when, Amount.UNSET, 0, null, null, PROGRAM);
     }
 
     /** Creates a phase for the nodes that no other phase selects. Its nodes run one at a time. */
     public static PhaseRule rest(String name) {
-        return new PhaseRule(name, null, new Amount(1, false), 0, null, null, PROGRAM);
+        return new PhaseRule(name, null, Amount.UNSET, 0, null, null, PROGRAM);
     }
 
     /**

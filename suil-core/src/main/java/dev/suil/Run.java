@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * {@link #node} or {@link #all}; the other methods return a modified copy.
  *
  * @param kind the meaning of {@code name}
- * @param name the role or the node; empty for all nodes
+ * @param name the role, or the nodes with commas between them; empty for all nodes
  * @param limits each is a glob over names, or {@code label.X=V}; a leading {@code !} excludes nodes
  * @param only the names of the nodes to select from those that match the other criteria; empty for all
  * @param phase the name of the phase whose nodes to select; null for all
@@ -31,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * @param overrides {@code PATH=VALUE} layers above all others, lowest first
  * @param where must be true for each selected node; null for all
  * @param phases used instead of the phases in common.yaml; empty to use those
+ * @param job the module that is applied as a job; null for none
+ * @param skipped the modules that are not applied
  */
 public record Run(
         Kind kind,
@@ -42,9 +45,11 @@ public record Run(
         @Nullable Scope scope,
         List<String> overrides,
         @Nullable Predicate<? super Node> where,
-        List<PhaseRule> phases) {
+        List<PhaseRule> phases,
+        @Nullable String job,
+        List<String> skipped) {
 
-    /** What a run covers: one role, one node, or all nodes. */
+    /** What a run covers: one role, named nodes, or all nodes. */
     public enum Kind {
         ROLE,
         NODE,
@@ -53,7 +58,7 @@ public record Run(
 
     /** The nodes that lookups search. This does not change which nodes are selected. */
     public enum Scope {
-        /** The run's own nodes: the role's nodes, the single node, or all nodes. */
+        /** The run's own nodes: the role's nodes, the named nodes, or all nodes. */
         RUN,
         /** Every node in the workspace. */
         WORKSPACE;
@@ -76,6 +81,22 @@ public record Run(
         only = List.copyOf(only);
         overrides = List.copyOf(overrides);
         phases = List.copyOf(phases);
+        skipped = List.copyOf(skipped);
+    }
+
+    /** Creates a run that has no job and skips no module. */
+    public Run(
+            Kind kind,
+            String name,
+            List<String> limits,
+            List<String> only,
+            @Nullable String phase,
+            @Nullable Shard shard,
+            @Nullable Scope scope,
+            List<String> overrides,
+            @Nullable Predicate<? super Node> where,
+            List<PhaseRule> phases) {
+        this(kind, name, limits, only, phase, shard, scope, overrides, where, phases, null, List.of());
     }
 
     /** Selects every node of {@code role}. */
@@ -86,6 +107,11 @@ public record Run(
     /** Selects one node. */
     public static Run node(String node) {
         return of(Kind.NODE, node);
+    }
+
+    /** Selects these nodes. Each must exist. */
+    public static Run nodes(Collection<String> nodes) {
+        return node(String.join(",", new TreeSet<>(nodes)));
     }
 
     /** Selects every node in the workspace. */
@@ -100,7 +126,8 @@ public record Run(
      * @param limit a glob over names, or {@code label.X=V}
      */
     public Run limit(String limit) {
-        return new Run(kind, name, plus(limits, limit), only, phase, shard, scope, overrides, where, phases);
+        return new Run(
+                kind, name, plus(limits, limit), only, phase, shard, scope, overrides, where, phases, job, skipped);
     }
 
     /**
@@ -114,7 +141,8 @@ public record Run(
             throw new SuilException(List.of(Problem.of(ProblemCode.SELECTOR_NOTHING, null, Messages.text("Run.noNodes"))
                     .withHint(Messages.text("Run.noNodesHint"))));
         }
-        return new Run(kind, name, limits, List.copyOf(nodes), phase, shard, scope, overrides, where, phases);
+        return new Run(
+                kind, name, limits, List.copyOf(nodes), phase, shard, scope, overrides, where, phases, job, skipped);
     }
 
     /**
@@ -122,17 +150,17 @@ public record Run(
      * phase.
      */
     public Run phase(@Nullable String phase) {
-        return new Run(kind, name, limits, only, phase, shard, scope, overrides, where, phases);
+        return new Run(kind, name, limits, only, phase, shard, scope, overrides, where, phases, job, skipped);
     }
 
     /** Selects only one shard of each phase's nodes; null selects all nodes. Each node is in exactly one shard. */
     public Run shard(@Nullable Shard part) {
-        return new Run(kind, name, limits, only, phase, part, scope, overrides, where, phases);
+        return new Run(kind, name, limits, only, phase, part, scope, overrides, where, phases, job, skipped);
     }
 
     /** Sets which nodes lookups search, instead of the value in common.yaml. */
     public Run scope(Scope scope) {
-        return new Run(kind, name, limits, only, phase, shard, scope, overrides, where, phases);
+        return new Run(kind, name, limits, only, phase, shard, scope, overrides, where, phases, job, skipped);
     }
 
     /**
@@ -141,7 +169,19 @@ public record Run(
      * @param assignment a dotted path and a value in YAML, such as {@code nginx.port=8080}
      */
     public Run set(String assignment) {
-        return new Run(kind, name, limits, only, phase, shard, scope, plus(overrides, assignment), where, phases);
+        return new Run(
+                kind,
+                name,
+                limits,
+                only,
+                phase,
+                shard,
+                scope,
+                plus(overrides, assignment),
+                where,
+                phases,
+                job,
+                skipped);
     }
 
     /**
@@ -172,7 +212,7 @@ public record Run(
     public Run where(Predicate<? super Node> condition) {
         Predicate<? super Node> before = where;
         Predicate<Node> both = node -> (before == null || before.test(node)) && condition.test(node);
-        return new Run(kind, name, limits, only, phase, shard, scope, overrides, both, phases);
+        return new Run(kind, name, limits, only, phase, shard, scope, overrides, both, phases, job, skipped);
     }
 
     /**
@@ -185,7 +225,26 @@ public record Run(
         if (phases.stream().map(PhaseRule::name).distinct().count() < phases.size()) {
             throw new IllegalArgumentException("two phases have one name");
         }
-        return new Run(kind, name, limits, only, phase, shard, scope, overrides, where, phases);
+        return new Run(kind, name, limits, only, phase, shard, scope, overrides, where, phases, job, skipped);
+    }
+
+    /**
+     * Applies only {@code module} and the modules that it requires, even if the nodes do not list it; null for no job.
+     * Nothing is pruned. Of what an unlisted module does, only access becomes a leftover.
+     */
+    public Run job(@Nullable String module) {
+        return new Run(kind, name, limits, only, phase, shard, scope, overrides, where, phases, module, skipped);
+    }
+
+    /** Leaves out a module. Nothing is pruned. */
+    public Run skip(String module) {
+        return new Run(
+                kind, name, limits, only, phase, shard, scope, overrides, where, phases, job, plus(skipped, module));
+    }
+
+    /** The names given to {@link #node} or {@link #nodes}, sorted; empty for another kind of run. */
+    public List<String> namedNodes() {
+        return kind == Kind.NODE ? List.copyOf(new TreeSet<>(List.of(name.split(",", -1)))) : List.of();
     }
 
     /** The selected role; null if this run does not select by role. */

@@ -60,7 +60,7 @@ public final class WorkspaceJson {
         }
         if (values.isEmpty()) {
             throw Rejections.usage(Messages.text("WorkspaceJson.noValue", path), null);
-        } else if (directory.run().kind() == Run.Kind.NODE) {
+        } else if (directory.run().namedNodes().size() == 1) {
             Value value = values.values().iterator().next();
             JsonOutput.document(out, json -> PublicJson.write(value, json));
         } else {

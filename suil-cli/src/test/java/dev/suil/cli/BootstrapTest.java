@@ -67,6 +67,13 @@ final class BootstrapTest {
     }
 
     @Test
+    void execWarnsOfTheBootstrapLogin() throws IOException {
+        write("data/nodes/a.yaml", node());
+
+        assertThat(suil.run("exec", "--all", "true").err()).contains("bootstrap", "1 node: OK");
+    }
+
+    @Test
     void managedHostCostsOneConnectionAndOneExec() throws IOException {
         ordinary.put("ssh_key", host.key().toString());
         bootstrap.put("ssh_port", String.valueOf(other.port()));

@@ -11,6 +11,7 @@ import dev.suil.ssh.internal.run.PlannedRun;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,10 @@ final class PlanDifferences {
             changed(Messages.text("PlanDifferences.noNode"));
         }
         option("modules", Set.copyOf(plan.modules()).equals(settings.modules()));
+        option("job", Objects.equals(reviewed.job(), directory.run().job()));
+        option(
+                "skip",
+                Set.copyOf(reviewed.skipped()).equals(Set.copyOf(directory.run().skipped())));
         option("force", plan.force() == settings.force());
         option("prune", plan.prune() == settings.prune());
         option("handlers", plan.handlers().equals("later") == settings.handlersLater());

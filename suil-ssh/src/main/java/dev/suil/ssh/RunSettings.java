@@ -368,6 +368,11 @@ public final class RunSettings {
      */
     public List<Problem> problems(Directory directory) {
         List<Problem> problems = new ArrayList<>();
+        if ((prune || !pruneAnyway.isEmpty())
+                && (directory.run().job() != null || !directory.run().skipped().isEmpty())) {
+            problems.add(Problem.of(ProblemCode.SELECTOR_NOTHING, null, Messages.text("RunSettings.partialPrune"))
+                    .withHint(Messages.text("RunSettings.partialPruneHint")));
+        }
         if (plan != null) {
             problems.addAll(new PlanDifferences(plan, this, directory).problems());
         }

@@ -34,6 +34,7 @@ public final class OtherTools {
             case "--check", "--noop", "--dry", "-n" -> "--dry-run";
             case "--yes", "-y", "--auto-approve", "-auto-approve" -> "--confirm";
             case "--tags", "-t" -> "--module";
+            case "--skip-tags" -> "--skip";
             case "--extra-vars", "-e" -> "--set";
             case "--forks", "-f", "--serial" -> "--parallel";
             case "-l" -> "--limit";

@@ -42,7 +42,6 @@ final class ApplyCommand implements Subcommand {
     private static final String FORCE = "--force";
     private static final String PRUNE = "--prune";
     private static final String PRUNE_ANYWAY = "--prune-anyway";
-    private static final String MODULE = "--module";
     private static final String TESTS = "--tests";
     private static final String NO_NIX_TESTS = "--no-nix-tests";
     private static final String HANDLERS = "--handlers";
@@ -64,7 +63,9 @@ final class ApplyCommand implements Subcommand {
                         Option.value(HANDLERS, "later", Messages.text("ApplyCommand.handlersOption")),
                         Option.flag(KEEP_GOING, Messages.text("ApplyCommand.keepGoingOption")),
                         Option.value(KEEP, "N", Messages.text("ApplyCommand.keepRunsOption")),
-                        Option.values(MODULE, "MODULE", Messages.text("ApplyCommand.moduleOption")),
+                        Option.values(ModuleOptions.MODULE, "MODULE", Messages.text("ApplyCommand.moduleOption")),
+                        Option.values(ModuleOptions.SKIP, "MODULE", Messages.text("ApplyCommand.skipOption")),
+                        Option.value(ModuleOptions.JOB, "MODULE", Messages.text("ApplyCommand.jobOption")),
                         Option.flag(TESTS, Messages.text("ApplyCommand.testOption")),
                         Option.flag(NO_NIX_TESTS, Messages.text("ApplyCommand.noNixTestsOption")))
                 .with(PlanOptions.ALL)
@@ -85,8 +86,17 @@ final class ApplyCommand implements Subcommand {
                 invocation,
                 Stream.concat(
                         RunOptions.ALL.stream().map(Option::name),
-                        Stream.of(FORCE, PRUNE, PRUNE_ANYWAY, HANDLERS, MODULE)));
-        Run run = plan.map(SavedPlan::applied).orElseGet(() -> RunOptions.of(invocation));
+                        Stream.of(
+                                FORCE,
+                                PRUNE,
+                                PRUNE_ANYWAY,
+                                HANDLERS,
+                                ModuleOptions.MODULE,
+                                ModuleOptions.SKIP,
+                                ModuleOptions.JOB)));
+        ModuleOptions selected =
+                ModuleOptions.of(invocation, plan.map(SavedPlan::applied).orElseGet(() -> RunOptions.of(invocation)));
+        Run run = selected.run();
         RunSettings given = HostCommands.settings(invocation)
                 .withDryRun(dryRun)
                 .withForce(invocation.has(FORCE))
@@ -96,7 +106,7 @@ final class ApplyCommand implements Subcommand {
                 .withNixTests(!invocation.has(NO_NIX_TESTS))
                 .withKeepGoing(invocation.has(KEEP_GOING))
                 .withKeep(HostCommands.number(invocation, KEEP));
-        Set<String> modules = Set.copyOf(invocation.options(MODULE));
+        Set<String> modules = selected.modules();
         RunSettings settings =
                 plan.map(saved -> saved.settings(given)).orElse(modules.isEmpty() ? given : given.withModules(modules));
         Diffs diffs = ReportOptions.diffs(invocation);
@@ -166,8 +176,9 @@ final class ApplyCommand implements Subcommand {
             node.modules().forEach(module -> modules.add(module.name()));
         }
         if (!only.isEmpty()) {
-            modules.retainAll(only);
+            modules.removeIf(module -> !only.contains(module) && !module.equals(run.job()));
         }
+        modules.removeAll(run.skipped());
         TestCommand.before(invocation, workspace, run, modules);
     }
 

@@ -73,7 +73,7 @@ final class ConfigCommand implements Subcommand {
     }
 
     private static void part(OpenWorkspace workspace, Directory directory, KeyPath path, Invocation invocation) {
-        boolean one = directory.run().kind() == Run.Kind.NODE;
+        boolean one = directory.run().namedNodes().size() == 1;
         Map<String, Value> values = new LinkedHashMap<>();
         directory.nodes().forEach(node -> node.get(path).ifPresent(value -> values.put(node.name(), value)));
         if (values.isEmpty()) {

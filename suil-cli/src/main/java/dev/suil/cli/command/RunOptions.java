@@ -24,7 +24,7 @@ final class RunOptions {
 
     static final List<Option> ALL = List.of(
             Option.value("--role", "ROLE", Messages.text("RunOptions.roleOption")),
-            Option.value("--node", "NODE", Messages.text("RunOptions.nodeOption")),
+            Option.values("--node", "NODE", Messages.text("RunOptions.nodeOption")),
             Option.flag("--all", Messages.text("RunOptions.allOption")),
             Option.values("--limit", "PATTERN", Messages.text("RunOptions.limitOption")),
             Option.value(FAILED_OF, "last", Messages.text("RunOptions.failedOfOption")),
@@ -52,7 +52,7 @@ final class RunOptions {
         Optional<String> node = invocation.option("--node");
         boolean all = invocation.has("--all");
         int given = (role.isPresent() ? 1 : 0) + (node.isPresent() ? 1 : 0) + (all ? 1 : 0);
-        Optional<PastRun> failedOf = invocation.option(FAILED_OF).map(name -> past(invocation, name));
+        Optional<PastRun> failedOf = failedOf(invocation);
         if (given > 1) {
             throw CommandException.usage(
                     Messages.text("RunOptions.conflictingSelectors"), Messages.text("RunOptions.keepOne"));
@@ -65,7 +65,9 @@ final class RunOptions {
         }
         Run run = role.isPresent()
                 ? Run.role(role.get())
-                : node.isPresent() ? Run.node(node.get()) : all ? Run.all() : again(failedOf.orElseThrow());
+                : node.isPresent()
+                        ? Run.nodes(invocation.options("--node"))
+                        : all ? Run.all() : again(failedOf.orElseThrow());
         if (!run.overrides().isEmpty()) {
             List<String> paths =
                     run.overrides().stream().map(set -> set.split("=", 2)[0]).toList();
@@ -107,6 +109,10 @@ final class RunOptions {
         return limited;
     }
 
+    static Optional<PastRun> failedOf(Invocation invocation) {
+        return invocation.option(FAILED_OF).map(name -> past(invocation, name));
+    }
+
     private static PastRun past(Invocation invocation, String name) {
         PastRuns runs = PastRuns.of(invocation.workspace());
         return runs.find(name)
@@ -117,10 +123,10 @@ final class RunOptions {
                         Messages.text("RunOptions.listRunsHint")));
     }
 
-    /** Repeats a past run without its shard, because the failed nodes can be in any shard. */
+    /** Repeats a past run without its shard, because the failed nodes can be in any shard. {@link ModuleOptions} repeats its modules. */
     private static Run again(PastRun past) {
         Map<String, Object> selection = new HashMap<>(past.record().run());
-        selection.remove("shard");
+        selection.keySet().removeAll(List.of("shard", "job", "skip"));
         return RunJson.read(selection)
                 .orElseThrow(() -> CommandException.usage(
                         Messages.text("RunOptions.selectionNotRecorded", FAILED_OF, past.name()),

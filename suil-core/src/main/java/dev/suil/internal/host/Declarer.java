@@ -1,6 +1,7 @@
 package dev.suil.internal.host;
 
 import dev.suil.Node;
+import dev.suil.Run;
 import dev.suil.SuilException;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
@@ -25,6 +26,7 @@ import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.NodeContext;
+import dev.suil.resource.ResourceType.BadResource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -34,6 +36,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +47,7 @@ public final class Declarer {
     private static final Mapping NOTHING = new Mapping(Entries.empty(), Origin.file(""));
 
     private final Map<String, LoadedModule> modules;
-    private final Set<String> only;
+    private final AppliedModules only;
     private final Consumer<List<Problem>> refuse;
     private final UnaryOperator<PreparedResource> building;
 
@@ -53,12 +56,16 @@ public final class Declarer {
      * @param only the modules to include; empty for all
      */
     public Declarer(Map<String, LoadedModule> modules, Set<String> only) {
+        this(modules, new AppliedModules(Run.all(), only));
+    }
+
+    public Declarer(Map<String, LoadedModule> modules, AppliedModules only) {
         this(modules, only, SuilException::throwIfAny, resource -> resource);
     }
 
     private Declarer(
             Map<String, LoadedModule> modules,
-            Set<String> only,
+            AppliedModules only,
             Consumer<List<Problem>> refuse,
             UnaryOperator<PreparedResource> building) {
         this.modules = modules;
@@ -126,11 +133,11 @@ public final class Declarer {
 
     /** Whether the run includes all modules. */
     public boolean isWhole() {
-        return only.isEmpty();
+        return only.isWhole();
     }
 
     public boolean isTouched(String module) {
-        return only.isEmpty() || only.contains(module);
+        return only.contains(module);
     }
 
     /** The secrets needed to apply {@code node}. */
@@ -172,7 +179,12 @@ public final class Declarer {
             if (context.facts().all().containsAll(probes(module, node, context))) {
                 boolean touched = isTouched(module.name());
                 Function<Secret, String> how = reveal == null ? StandInSecrets::otherDigest : reveal;
-                desired.add(declare(module, node, context, touched ? how : null, force)
+                Desired declared = declare(module, node, context, touched ? how : null, force);
+                desired.add((touched || reveal == null
+                                ? declared
+                                : withSecretEdits(
+                                        declared,
+                                        () -> declare(module, node, context, StandInSecrets::otherDigest, force)))
                         .with(touched, force));
             }
         });
@@ -184,10 +196,24 @@ public final class Declarer {
                             revealHandlers(module, desired, reveal, how -> declare(module, node, context, how, force)));
         }
         DeclarationChecks.Checked checked = DeclarationChecks.check(desired);
-        refuse.accept(checked.problems().stream()
+        refuse.accept(Stream.concat(
+                        checked.problems().stream(),
+                        only.hasJob() ? DeclarationChecks.undoneEdits(desired).stream() : Stream.empty())
                 .map(problem -> problem.withNode(node.name()))
                 .toList());
         return checked.modules();
+    }
+
+    /** A module that the run leaves out is not decrypted, but the run must know which shared files hold its secrets. */
+    private static Desired withSecretEdits(Desired open, Supplier<Desired> withStandIns) {
+        try {
+            return open.resources().stream()
+                            .allMatch(item -> item.applied().edits().isEmpty())
+                    ? open
+                    : open.with(withStandIns.get().resources(), open.handlers());
+        } catch (SuilException | BadResource e) {
+            return open; // a run that applies the module reports it
+        }
     }
 
     /** A module that the run leaves out is decrypted only if the run notifies one of its handlers with a secret. */

@@ -40,6 +40,12 @@ public final class RunJson {
         if (!run.overrides().isEmpty()) {
             map.put("set", run.overrides());
         }
+        if (run.job() != null) {
+            map.put("job", run.job());
+        }
+        if (!run.skipped().isEmpty()) {
+            map.put("skip", run.skipped());
+        }
         return map;
     }
 
@@ -76,14 +82,20 @@ public final class RunJson {
         for (String assignment : texts(map.get("set"))) {
             run = run.set(assignment);
         }
+        if (map.get("job") instanceof String job) {
+            run = run.job(job);
+        }
+        for (String module : texts(map.get("skip"))) {
+            run = run.skip(module);
+        }
         return Optional.of(run);
     }
 
     /** Skipping a damaged field would select more nodes. */
     private static boolean isValid(String key, @Nullable Object value) {
         return switch (key) {
-            case "limit", "only", "set" -> !texts(value).isEmpty();
-            case "role", "node", "phase" -> value instanceof String;
+            case "limit", "only", "set", "skip" -> !texts(value).isEmpty();
+            case "role", "node", "phase", "job" -> value instanceof String;
             case "shard" -> Shard.parse(String.valueOf(value)).isPresent();
             case "scope" -> Run.Scope.parse(String.valueOf(value)).isPresent();
             default -> true;
@@ -110,6 +122,10 @@ public final class RunJson {
         if (run.scope() != null) {
             text.append(Messages.text("RunText.scope", run.scope().word()));
         }
+        if (run.job() != null) {
+            text.append(Messages.text("RunText.job", run.job()));
+        }
+        run.skipped().forEach(module -> text.append(Messages.text("RunText.skipped", module)));
         run.overrides().forEach(assignment -> text.append(", with ").append(assignment));
         return text.toString();
     }

@@ -1,6 +1,8 @@
 package dev.suil.internal.plan;
 
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.edit.EditResource;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Claim;
@@ -50,6 +52,29 @@ public final class DeclarationChecks {
             }
         }
         return new Checked(combination.modules(), problems);
+    }
+
+    /**
+     * Finds the edits of applied modules that another module would undo, whatever their names. A whole apply notices that
+     * when it checks its result, but a job does not check the node's own modules.
+     */
+    public static List<Problem> undoneEdits(List<Desired> modules) {
+        List<Problem> problems = new ArrayList<>();
+        for (Desired applied : modules.stream().filter(Desired::touched).toList()) {
+            for (Desired.Item item : applied.resources()) {
+                if (BuiltInResource.innermost(item.declared().resource()) instanceof EditResource edit) {
+                    modules.stream()
+                            .filter(module -> !module.touched())
+                            .flatMap(module -> module.resources().stream())
+                            .filter(other -> !other.id().equals(item.id())
+                                    && edit.disturbs(BuiltInResource.innermost(
+                                            other.declared().resource())))
+                            .forEach(other -> problems.add(undone(item.declared(), other.declared())
+                                    .withHint(Messages.text("DeclarationChecks.jobHint"))));
+                }
+            }
+        }
+        return problems;
     }
 
     /** Reports resources that undo each other: one claims a whole thing that the other claims too. */

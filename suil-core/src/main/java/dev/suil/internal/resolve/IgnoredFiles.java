@@ -82,7 +82,7 @@ final class IgnoredFiles {
         warnings.addAll(readers.missed(nodes).stream()
                 .filter(missed -> warnings.stream().noneMatch(other -> Objects.equals(other.place(), missed.place())))
                 .toList());
-        if (run.kind() == Run.Kind.NODE && values.has("node", run.name())) {
+        if (run.namedNodes().size() == 1 && values.has("node", run.name())) {
             files.hidden(data.nodeFile(run.name())).ifPresent(warnings::add);
         }
     }
@@ -100,7 +100,7 @@ final class IgnoredFiles {
         List<LayerPattern> inside = hierarchy.patterns().stream()
                 .filter(pattern -> (DATA + pattern.text()).startsWith(folder + "/"))
                 .toList();
-        boolean ofOtherNodes = run.kind() == Run.Kind.NODE
+        boolean ofOtherNodes = run.namedNodes().size() == 1
                 && !inside.isEmpty()
                 && inside.stream().allMatch(pattern -> startsWithNode(pattern, folder));
         if (ofOtherNodes && inside.size() == 1 && isNodes(inside.get(0))) {

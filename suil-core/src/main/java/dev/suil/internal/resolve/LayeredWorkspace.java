@@ -188,8 +188,9 @@ public final class LayeredWorkspace {
         try (Cancellation cancellation = new Cancellation()) {
             ProblemCollector reported = new ProblemCollector();
             reported.addAll(data.modules().problems());
-            NodeLoader loader = new NodeLoader(data, probed, overrides, cancellation);
+            NodeLoader loader = new NodeLoader(data, probed, overrides, cancellation, run.job());
             Selection selection = new Selection(data, loader, reported);
+            selection.checkModules(run, this::moduleNames);
             Selection.Nodes nodes = selection.of(run);
             List<PhaseRule> rules = run.phases().isEmpty() ? phases() : run.phases();
             Map<PhaseRule, List<ResolvedNode>> byPhase = new Resolution(

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Loads nodes for one call, reading each node's file, role, OS and modules. Thread-safe. */
 final class NodeLoader {
@@ -31,12 +32,24 @@ final class NodeLoader {
     private final Map<String, OsFacts> probed;
     private final List<Layer> overrides;
     private final Cancellation cancellation;
+    private final @Nullable String job;
 
     /**
      * @param probed each node's OS, as just detected on its host; used instead of the cached OS
      * @param overrides the layers above all others
      */
     NodeLoader(WorkspaceData data, Map<String, OsFacts> probed, List<Layer> overrides, Cancellation cancellation) {
+        this(data, probed, overrides, cancellation, null);
+    }
+
+    /** @param job a module that each node gets after its own; null for none */
+    NodeLoader(
+            WorkspaceData data,
+            Map<String, OsFacts> probed,
+            List<Layer> overrides,
+            Cancellation cancellation,
+            @Nullable String job) {
+        this.job = job;
         this.data = data;
         this.layers = data.layers();
         this.probed = probed;
@@ -119,6 +132,9 @@ final class NodeLoader {
         lists.addAll(data.nodeLayers().modulesOfLabels(texts));
         lists.add(own.modules());
         Map<String, Origin> listed = ModuleNames.join(lists);
+        if (job != null && data.modules().has(job)) {
+            listed.putIfAbsent(job, Origin.file("--job"));
+        }
         List<NodeModule> order = data.modules().order(listed, os, name, texts, problems);
         checkLabelsInPaths(labels, name, problems);
         NodeFiles files = new NodeFiles(name, role, texts, os, order);

@@ -134,7 +134,7 @@ public final class ResolvedRun implements Directory {
         if (node == null) {
             throw new IllegalArgumentException("the run has no node '" + name + "'");
         }
-        return data == null ? ResolvedNode.of(node).on(os) : data.probed(name, os);
+        return data == null ? ResolvedNode.of(node).on(os) : data.probed(name, os, run.job());
     }
 
     /**
@@ -188,6 +188,31 @@ public final class ResolvedRun implements Directory {
     /** The workspace that the run was resolved from; null if the run was built by hand. */
     public @Nullable WorkspaceData workspace() {
         return data == null ? null : data.data();
+    }
+
+    /** The modules that {@code node} has only because of the run's job. */
+    public Set<String> addedByJob(Node node) {
+        OsFacts os = node.os();
+        if (run.job() == null || data == null || os == null) {
+            return Set.of();
+        }
+        Set<String> added = new HashSet<>(node.moduleNames());
+        try (Cancellation cancellation = new Cancellation()) {
+            new NodeLoader(data.data(), Map.of(node.name(), os), List.of(), cancellation)
+                    .load(node.name())
+                    .modules()
+                    .forEach(own -> added.remove(own.name()));
+        }
+        return added;
+    }
+
+    /** Whether the phase says how many of its nodes run at once. */
+    @SuppressWarnings("ReferenceEquality") // a stated 1 equals the default
+    public boolean setsParallel(Phase phase) {
+        return data == null
+                || data.rules().stream()
+                        .anyMatch(
+                                rule -> rule.name().equals(phase.name()) && rule.parallel() != PhaseRule.Amount.UNSET);
     }
 
     /** Returns a copy with other warnings. */

@@ -49,9 +49,9 @@ record RunData(
      *
      * @throws SuilException if the node's data is invalid on {@code os}
      */
-    Node probed(String name, OsFacts os) {
+    Node probed(String name, OsFacts os, @Nullable String job) {
         try (Cancellation cancellation = new Cancellation()) {
-            LoadedNode probed = new NodeLoader(data, Map.of(name, os), overrides, cancellation).load(name);
+            LoadedNode probed = new NodeLoader(data, Map.of(name, os), overrides, cancellation, job).load(name);
             ProblemCollector reported = new ProblemCollector();
             List<ResolvedNode> resolved = new Resolution(
                             rules, lookups.with(probed), reported, Tolerance.NONE, cancellation, Workers.CALLER)

@@ -13,6 +13,7 @@ import dev.suil.internal.workspace.Limit;
 import dev.suil.internal.workspace.Names;
 import dev.suil.internal.workspace.NearNames;
 import dev.suil.internal.workspace.OsCache;
+import dev.suil.internal.workspace.ReadyModules;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the nodes that a run selects, and the nodes that its lookups search. */
@@ -51,7 +53,8 @@ final class Selection {
         // A single-node run needs the others only if it has a lookup.
         List<LoadedNode> all = run.kind() == Run.Kind.NODE ? List.of() : load(names());
         List<LoadedNode> ofRun = switch (run.kind()) {
-            case NODE -> one(run.name());
+            case NODE ->
+                run.namedNodes().stream().flatMap(name -> one(name).stream()).toList();
             case ROLE -> ofRole(run.name(), all);
             case ALL -> all;
         };
@@ -66,6 +69,28 @@ final class Selection {
                 touched.stream().filter(Selection::isKnown).toList(),
                 wide ? namesLeniently() : ofRun.stream().map(LoadedNode::name).toList(),
                 wide ? ofWorkspace : ofWorkspace.ofRun(ofRun));
+    }
+
+    /**
+     * Checks the job and the skipped modules.
+     *
+     * @param known the names of all modules, also of those that have only data
+     */
+    void checkModules(Run run, Supplier<Set<String>> known) {
+        String job = run.job();
+        if (job != null && !data.modules().has(job)) {
+            reportNothing(
+                    Messages.text("Selection.unknownModule", job),
+                    ReadyModules.hint(job)
+                            .orElseGet(() -> Suggest.hint(job, data.modules().names())));
+        }
+        for (String module : run.skipped()) {
+            if (module.equals(job)) {
+                reportNothing(Messages.text("Selection.skipsJob", module), Messages.text("Selection.skipsJobHint"));
+            } else if (!data.modules().has(module) && !known.get().contains(module)) {
+                reportNothing(Messages.text("Selection.unknownModule", module), Suggest.hint(module, known.get()));
+            }
+        }
     }
 
     /** Keeps only the nodes in {@code phase}. Keeps all nodes if {@code phase} is null. */

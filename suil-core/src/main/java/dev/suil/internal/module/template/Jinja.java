@@ -17,6 +17,7 @@ final class Jinja {
     static Optional<String> filter(String name) {
         return Optional.ofNullable(
                 switch (name) {
+                    case "ipaddr", "ansible.utils.ipaddr", "ansible.netcommon.ipaddr" -> Messages.text("Jinja.ipaddr");
                     case "version" -> Messages.text("Jinja.versionCompare");
                     case "random", "shuffle", "strftime" -> Messages.text("Jinja.sameEachTime");
                     default -> name.contains(".") ? Messages.text("Jinja.collection") : null;

@@ -16,6 +16,16 @@ final class AnsibleTasks {
 
     /** The suil equivalent of an Ansible module. */
     static Optional<String> type(String module) {
+        return switch (shortName(module)) {
+            case "debug" -> Optional.of(Messages.text("AnsibleTasks.debug"));
+            case "fetch" -> Optional.of(Messages.text("AnsibleTasks.fetch"));
+            case "reboot" -> Optional.of(Messages.text("AnsibleTasks.reboot"));
+            case "pip" -> Optional.of(Messages.text("AnsibleTasks.pip"));
+            default -> sameType(module);
+        };
+    }
+
+    private static Optional<String> sameType(String module) {
         return Optional.ofNullable(
                         switch (shortName(module)) {
                             case "apt", "dnf", "yum", "apk", "zypper" -> "package: NAME";
@@ -25,6 +35,8 @@ final class AnsibleTasks {
                             case "get_url" -> "{file: PATH, url: URL}";
                             case "shell", "raw", "script", "exec" -> "command: COMMAND";
                             case "lineinfile" -> "line: PATH";
+                            case "ini_file" ->
+                                "{line: PATH, section: SECTION, text: KEY = VALUE, match: ^KEY *=, create: yes}";
                             case "blockinfile" -> "block: PATH";
                             case "unarchive" -> "archive: FOLDER";
                             case "apt_repository", "apt_key", "deb822_repository" -> "repository: NAME";

@@ -130,4 +130,9 @@ final class NodeCircumstances implements Circumstances {
     public Revisions checkout() {
         return scope.checkout();
     }
+
+    @Override
+    public Set<String> addedByJob() {
+        return ResolvedRun.of(scope.directory()).addedByJob(declared.node());
+    }
 }

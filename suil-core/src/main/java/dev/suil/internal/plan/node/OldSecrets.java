@@ -1,8 +1,11 @@
 package dev.suil.internal.plan.node;
 
+import dev.suil.internal.plan.Desired;
 import dev.suil.plan.NodePlan;
+import dev.suil.resource.Claim;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -12,11 +15,14 @@ public final class OldSecrets {
     private OldSecrets() {}
 
     /**
-     * Adds the other changes of each file in which a secret is about to be replaced.
+     * Adds the other changes of each file in which a secret is about to be replaced, or which has a secret of a module that the run does not apply.
      *
      * @param hadSecret the resources that had a secret when they were last applied
      */
-    public static Set<String> withNeighbours(Set<String> hadSecret, NodePlan plan) {
+    public static Set<String> withNeighbours(Set<String> hadSecret, List<Desired> desired, NodePlan plan) {
+        if (plan.isEmpty()) {
+            return hadSecret;
+        }
         Set<String> files = plan.resources().stream()
                 .filter(change -> hadSecret.contains(change.id().toString()))
                 .flatMap(change -> change.declared().resource().edits().stream())
@@ -27,6 +33,28 @@ public final class OldSecrets {
                         && !Collections.disjoint(
                                 files, change.declared().resource().edits()))
                 .forEach(change -> all.add(change.id().toString()));
+        List<String> unknown = unknown(hadSecret, desired);
+        plan.resources().stream()
+                .filter(change -> !unknown.isEmpty()
+                        && change.declared().resource().footprint().claims().stream()
+                                .anyMatch(claim -> claim.kind().equals(Claim.PATH)
+                                        && unknown.stream().anyMatch(name -> name.startsWith(claim.name() + ": "))))
+                .forEach(change -> all.add(change.id().toString()));
         return all;
+    }
+
+    /** The names of the resources whose secrets the run has not decrypted. Those of files and edits start with the path and a colon. */
+    private static List<String> unknown(Set<String> hadSecret, List<Desired> desired) {
+        Set<String> ids = new HashSet<>(hadSecret);
+        for (Desired module : desired) {
+            for (Desired.Item item : module.resources()) {
+                if (module.touched()) {
+                    ids.remove(item.id().toString());
+                } else if (item.hasSecret()) {
+                    ids.add(item.id().toString());
+                }
+            }
+        }
+        return ids.stream().map(id -> id.substring(id.indexOf(' ') + 1) + ": ").toList();
     }
 }

@@ -6,6 +6,7 @@ import dev.suil.Run;
 import dev.suil.Shell;
 import dev.suil.SuilException;
 import dev.suil.internal.host.Answer;
+import dev.suil.internal.host.AppliedModules;
 import dev.suil.internal.host.Declarer;
 import dev.suil.internal.host.FactBatch;
 import dev.suil.internal.host.Section;
@@ -78,12 +79,14 @@ public final class ShellPlanner {
             Probe probe = Probe.parse(read(Probe.sections()));
             SuilException.throwIfAny(probe.machine().changes(listed));
             Node node = directory.probed(name, probe.os());
+            AppliedModules applied = new AppliedModules(run, Set.of());
+            applied.addRequired(node);
             Declarer declarer = new Declarer(
                     new ModuleLoader(workspace)
                             .loadAll(node.modules().stream()
                                     .map(Node.NodeModule::code)
                                     .toList()),
-                    Set.of());
+                    applied);
             SuilException.throwIfAny(Secrets.check(
                     declarer.secrets(node), identities, workspace.surroundings().workers()));
             NodeContext host = probe.context(node).with(facts(declarer.probes(node, probe.context(node))));
@@ -101,7 +104,7 @@ public final class ShellPlanner {
                     directory);
             return new SafePlan(
                             Redactor.of(revealer.texts()),
-                            OldSecrets.withNeighbours(probe.memory().secrets(), plan))
+                            OldSecrets.withNeighbours(probe.memory().secrets(), declared.desired(), plan))
                     .of(plan);
         } catch (FactException e) {
             throw new IOException(e.getMessage(), e);

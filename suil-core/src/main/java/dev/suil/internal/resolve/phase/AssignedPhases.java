@@ -59,8 +59,7 @@ public record AssignedPhases(List<String> order, Map<String, String> ofNode, Ori
 
     private List<PhaseRule> plain(List<String> names) {
         return names.stream()
-                .map(name ->
-                        selecting(new PhaseRule(name, null, new PhaseRule.Amount(1, false), 0, null, null, origin)))
+                .map(name -> selecting(new PhaseRule(name, null, PhaseRule.Amount.UNSET, 0, null, null, origin)))
                 .toList();
     }
 

@@ -38,8 +38,8 @@ public final class PhaseReader {
     private static final List<String> COMMAND_KEYS = List.of("on", "command");
 
     /** The default phases, used if a workspace defines none. */
-    private static final List<PhaseRule> MAIN = List.of(new PhaseRule(
-            "main", null, new PhaseRule.Amount(1, false), 0, null, null, Origin.file("data/common.yaml")));
+    private static final List<PhaseRule> MAIN = List.of(
+            new PhaseRule("main", null, PhaseRule.Amount.UNSET, 0, null, null, Origin.file("data/common.yaml")));
 
     private static final KeyPath PATH = KeyPath.of("phases");
     private static final String LABEL = "label.";
@@ -248,7 +248,7 @@ public final class PhaseReader {
     }
 
     private PhaseRule.Amount parallel(@Nullable Value value) {
-        PhaseRule.Amount one = new PhaseRule.Amount(1, false);
+        PhaseRule.Amount one = PhaseRule.Amount.UNSET;
         if (value == null || value instanceof Scalar scalar && scalar.isNull()) {
             return one;
         }

@@ -31,6 +31,7 @@ public final class Bookkeeper {
     private final Ledger stored;
     private final Map<String, Holding> inherited;
     private final Circumstances run;
+    private final Set<String> ofJob;
     private final Map<String, Holding> before = new LinkedHashMap<>();
     private final Map<String, Applied> modules = new HashMap<>();
 
@@ -39,6 +40,7 @@ public final class Bookkeeper {
         this.stored = stored;
         this.inherited = inherited;
         this.run = run;
+        this.ofJob = run.addedByJob();
         for (Holding holding : stored.holdings()) {
             before.put(holding.key(), holding);
         }
@@ -267,7 +269,20 @@ public final class Bookkeeper {
                 && !was.note().equals(old.found());
     }
 
-    Ledger ledger(Collection<Holding> holdings, List<Desired> desired) {
+    /** What a job does is meant to stay, so the host does not track it. Access that it gives is a leftover at once. */
+    private Stream<Holding> remembered(Holding holding) {
+        if (!ofJob.contains(holding.applied().module())) {
+            return Stream.of(holding);
+        }
+        boolean gave = holding.beginning() != Holding.Beginning.FOUND
+                && (holding.removal().access()
+                        || Removables.of(holding.removal(), run.host()).givesAccess());
+        return Stream.ofNullable(gave ? holding.undeclared() : before.get(holding.key()));
+    }
+
+    Ledger ledger(Collection<Holding> all, List<Desired> desired) {
+        Collection<Holding> holdings =
+                ofJob.isEmpty() ? all : all.stream().flatMap(this::remembered).toList();
         Map<String, Desired> byName = new HashMap<>();
         for (Desired module : desired) {
             byName.put(module.module(), module);

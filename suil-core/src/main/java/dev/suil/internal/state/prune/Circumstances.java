@@ -3,6 +3,7 @@ package dev.suil.internal.state.prune;
 import dev.suil.resource.NodeContext;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** What a run knows that decides whether a thing that is no longer declared may be pruned. */
 public interface Circumstances {
@@ -40,4 +41,9 @@ public interface Circumstances {
     Optional<String> mistake(String module);
 
     Revisions checkout();
+
+    /** The modules that the node has only because of the run's job. */
+    default Set<String> addedByJob() {
+        return Set.of();
+    }
 }

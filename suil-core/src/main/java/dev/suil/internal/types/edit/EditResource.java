@@ -11,6 +11,7 @@ import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Plan;
+import dev.suil.resource.PlanException;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
@@ -74,5 +75,18 @@ public interface EditResource extends BuiltInResource {
     @Override
     default Plan plan(Facts facts, boolean force) {
         return file().plan(edit(), facts, force);
+    }
+
+    /** Whether {@code resource} is an edit that has work again after this one, in a file with only their lines. */
+    default boolean disturbs(Resource resource) {
+        if (!(resource instanceof EditResource other) || !other.file().path().equals(file().path())) {
+            return false;
+        }
+        try {
+            Bytes both = edit().apply(other.edit().apply(Bytes.of("")));
+            return !other.edit().apply(both).equals(both);
+        } catch (PlanException e) {
+            return true; // it has damaged the markers of a block
+        }
     }
 }

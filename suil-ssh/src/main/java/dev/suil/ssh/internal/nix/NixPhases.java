@@ -68,7 +68,9 @@ final class NixPhases {
                 run.scope(),
                 run.overrides(),
                 null,
-                List.of());
+                List.of(),
+                run.job(),
+                run.skipped());
     }
 
     private AssignedPhases assign(List<Node> nodes, List<PhaseRule> declared) {

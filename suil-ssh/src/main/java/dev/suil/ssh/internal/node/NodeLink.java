@@ -9,11 +9,13 @@ import dev.suil.internal.workspace.Deployment.Credential;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunResult.FailureCode;
+import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.remote.Elevation;
 import dev.suil.ssh.internal.remote.Reading;
+import dev.suil.ssh.internal.remote.RootShell;
 import dev.suil.ssh.internal.transport.Banner;
 import dev.suil.ssh.internal.transport.Penalties;
 import dev.suil.ssh.internal.transport.SameHost;
@@ -40,6 +42,7 @@ public final class NodeLink implements AutoCloseable {
     private final Revealer revealer;
     private final @Nullable String sudoPassword;
     private final @Nullable SavedPlan plan;
+    private final FirstLogin first;
     private @Nullable Deployment deployment;
     private @Nullable Connection connection;
 
@@ -62,20 +65,15 @@ public final class NodeLink implements AutoCloseable {
 
     /**
      * @param revealer decrypts credentials, and remembers them so that they can be removed from output
-     * @param sudoPassword the sudo password for a node without one in its data; null for none
-     * @param plan the plan that the run applies; null for none
      */
     NodeLink(
-            Transport transport,
-            Interruption interruption,
-            Revealer revealer,
-            @Nullable String sudoPassword,
-            @Nullable SavedPlan plan) {
-        this.plan = plan;
+            Transport transport, Interruption interruption, Revealer revealer, RunSettings settings, FirstLogin first) {
+        this.plan = settings.plan();
+        this.first = first;
         this.transport = transport;
         this.interruption = interruption;
         this.revealer = revealer;
-        this.sudoPassword = sudoPassword;
+        this.sudoPassword = settings.sudoPassword();
     }
 
     /** Connects, unless the connection is still open. */
@@ -87,9 +85,18 @@ public final class NodeLink implements AutoCloseable {
         close();
         bootstrap = null;
         refuseOtherMachine(to);
+        // A fresh host is expected to reject the ordinary login.
+        Credential password = to.bootstrap() == null ? to.password() : null;
+        String login = password == null ? null : to.user() + "\n" + reveal(password);
+        if (login != null) {
+            first.check(login, Kind.AUTHENTICATION);
+        }
         try {
             connection = interruption.open(paced(to, () -> transport.connect(to, this::reveal)));
         } catch (TransportException e) {
+            if (login != null && e.kind() == Kind.AUTHENTICATION) {
+                first.reject(to.node(), login);
+            }
             bootstrap(to, e);
         }
     }
@@ -143,15 +150,27 @@ public final class NodeLink implements AutoCloseable {
 
     /** Reads sections with root privileges. An ordinary login that cannot get them has not got in. */
     List<Answer> read(List<Section> sections, Duration limit) throws TransportException {
+        Deployment to = Objects.requireNonNull(deployment, "never connected");
+        Elevation elevation = elevation();
+        String password = elevation.password();
         try {
-            List<Answer> answers = Reading.read(connection(), elevation(), sections, limit);
+            List<Answer> answers = Reading.read(
+                    connection(),
+                    first.isRejected(password) ? elevation.withoutPassword() : elevation,
+                    sections,
+                    limit,
+                    () -> first.worked(to.node()));
             proven |= bootstrap == null;
             return answers;
         } catch (TransportException e) {
+            if (password != null && to.bootstrap() == null && RootShell.lacksPassword(e)) {
+                first.check(password, Kind.SUDO);
+                first.reject(to.node(), password);
+            }
             if (e.kind() != Kind.SUDO || bootstrap != null) {
                 throw e;
             }
-            bootstrap(Objects.requireNonNull(deployment), e);
+            bootstrap(to, e);
             return read(sections, limit);
         }
     }

@@ -16,6 +16,7 @@ public final class NodeLinks {
     private final Identities identities;
     private final RunSettings settings;
     private final Function<Node, Deployment> deployments;
+    private final FirstLogin first = new FirstLogin();
 
     public NodeLinks(
             Transport transport,
@@ -41,10 +42,20 @@ public final class NodeLinks {
     }
 
     public NodeLink create(Revealer revealer) {
-        return new NodeLink(transport, interruption, revealer, settings.sudoPassword(), settings.plan());
+        return new NodeLink(transport, interruption, revealer, settings, first);
     }
 
     public Revealer revealer() {
         return new Revealer(identities);
+    }
+
+    /** Waits for the {@link FirstLogin}. Call {@link #ended} when the node is done, however it ends. */
+    public void admit(Node node) {
+        Deployment to = deployment(node);
+        first.admit(node.name(), to.password() != null || to.sudoPassword() != null || settings.sudoPassword() != null);
+    }
+
+    public void ended(String node) {
+        first.ended(node);
     }
 }

@@ -47,6 +47,18 @@ public record RunContext(
         return !factsOnly && !settings.dryRun();
     }
 
+    /** Whether the run writes nothing to its hosts. */
+    public boolean onlyReads() {
+        return settings.dryRun() || factsOnly && settings.forgotten().isEmpty();
+    }
+
+    /** Waits until a node may start. {@link NodeLinks#ended} must follow. */
+    public void admit(String node) {
+        if (onlyReads()) {
+            directory.node(node).ifPresent(links::admit);
+        }
+    }
+
     private interface Writing {
         void write() throws IOException;
     }

@@ -32,6 +32,10 @@ public record Elevation(
         this(sudo, user, password, null);
     }
 
+    public Elevation withoutPassword() {
+        return new Elevation(sudo, user, null, nextLogin);
+    }
+
     /** Returns a copy that tells commands the user of later runs. */
     public Elevation before(String login) {
         return new Elevation(sudo, user, password, login);

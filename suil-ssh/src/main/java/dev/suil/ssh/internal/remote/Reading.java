@@ -28,8 +28,16 @@ public final class Reading {
      */
     public static List<Answer> read(Connection connection, Elevation elevation, List<Section> sections, Duration limit)
             throws TransportException {
+        return read(connection, elevation, sections, limit, () -> {});
+    }
+
+    /** @param elevated called as soon as the shell has its privileges */
+    public static List<Answer> read(
+            Connection connection, Elevation elevation, List<Section> sections, Duration limit, Runnable elevated)
+            throws TransportException {
         Mark mark = Mark.random();
         try (RootShell shell = RootShell.open(connection, elevation, RootShell.Input.WHOLE)) {
+            elevated.run();
             shell.send(Sections.script(mark.text(), sections));
             shell.endInput();
             return answers(shell, new Frames(shell.out(), mark), sections, limit);

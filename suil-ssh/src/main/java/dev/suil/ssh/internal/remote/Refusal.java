@@ -8,7 +8,7 @@ import java.util.Locale;
 /** Builds the error message and hint for a shell that failed to start. */
 final class Refusal {
 
-    private static final String GIVE_PASSWORD = Messages.text("Refusal.setPassword");
+    static final String GIVE_PASSWORD = Messages.text("Refusal.setPassword");
 
     private static final int LONGEST = 2000;
 

@@ -193,6 +193,11 @@ public final class RootShell implements AutoCloseable {
         return lost(errors.isEndless() ? BadAnswerException.endless() : cause);
     }
 
+    /** Whether a shell did not start because its password is wrong or missing. */
+    public static boolean lacksPassword(TransportException failure) {
+        return failure.hint().equals(Refusal.GIVE_PASSWORD);
+    }
+
     static TransportException lost(IOException cause) {
         if (cause instanceof BadAnswerException) {
             return new TransportException(

@@ -6,6 +6,7 @@ import dev.suil.OsFacts;
 import dev.suil.Run;
 import dev.suil.SuilException;
 import dev.suil.internal.check.RunChecks;
+import dev.suil.internal.host.AppliedModules;
 import dev.suil.internal.host.Declarer;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.OfflineHost;
@@ -47,6 +48,7 @@ final class CheckedData {
     private final Identities identities;
     private final boolean factsOnly;
     private final Map<String, LoadedModule> modules = new ConcurrentHashMap<>();
+    private final AppliedModules applied;
     private final Declarer declarer;
     private final ProblemCollector found = new ProblemCollector();
 
@@ -58,7 +60,8 @@ final class CheckedData {
         this.settings = settings;
         this.identities = identities;
         this.factsOnly = factsOnly;
-        Declarer strict = new Declarer(modules, settings.modules());
+        this.applied = new AppliedModules(run, settings.modules());
+        Declarer strict = new Declarer(modules, applied);
         this.declarer = factsOnly ? strict.reporting(this::report) : strict;
     }
 
@@ -204,6 +207,7 @@ final class CheckedData {
 
     /** Runs all checks that need no connection, across all nodes. */
     private void check(Directory directory, Map<String, Map<String, Object>> hosts) {
+        directory.nodes().forEach(applied::addRequired);
         FactsFolder facts = new FactsFolder(state);
         ProblemCollector problems = new ProblemCollector();
         problems.addAll(inputs.problems(settings, directory));

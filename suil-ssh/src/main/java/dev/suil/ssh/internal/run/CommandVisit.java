@@ -1,10 +1,10 @@
 package dev.suil.ssh.internal.run;
 
-import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.HostCommand;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.Interruption;
 import dev.suil.ssh.internal.node.NodeFailure;
@@ -105,7 +105,9 @@ record CommandVisit(
     private void check(int status, @Nullable String hint) throws NodeFailure {
         if (status == Outcome.TIMED_OUT) {
             throw new NodeFailure(
-                    FailureCode.TIMED_OUT, Messages.text("EachHost.timedOut", limit.toSeconds()), Messages.text("EachHost.timeoutHint"));
+                    FailureCode.TIMED_OUT,
+                    Messages.text("EachHost.timedOut", limit.toSeconds()),
+                    Messages.text("EachHost.timeoutHint"));
         } else if (status != 0) {
             throw new NodeFailure(FailureCode.STEP_FAILED, Messages.text("EachHost.commandFailed", status), hint);
         }

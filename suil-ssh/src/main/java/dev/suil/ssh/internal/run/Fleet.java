@@ -8,6 +8,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +32,15 @@ public final class Fleet {
 
     /** Runs {@code action} for each node, but stops starting nodes after more than {@code maxFailures} failures. */
     public static <T> List<T> each(Collection<T> nodes, int limit, int maxFailures, Predicate<T> action) {
-        Work<T> work = new Work<>(nodes, maxFailures, action);
+        return each(nodes, limit, new Work<>(nodes, maxFailures, node -> {}, action));
+    }
+
+    /** Runs {@code action} for every node. {@code admit} gets them one at a time and in order, and can delay their start. */
+    static <T> void admitted(Collection<T> nodes, int limit, Consumer<T> admit, Predicate<T> action) {
+        each(nodes, limit, new Work<>(nodes, Integer.MAX_VALUE, admit, action));
+    }
+
+    private static <T> List<T> each(Collection<T> nodes, int limit, Work<T> work) {
         int threads = Math.min(Math.max(1, limit), nodes.size());
         if (threads <= 1) {
             work.run();
@@ -78,10 +87,12 @@ public final class Fleet {
     private static final class Work<T> implements Runnable {
         private final Iterator<T> nodes;
         private final int maxFailures;
+        private final Consumer<T> admit;
         private final Predicate<T> action;
         private int failures;
 
-        Work(Collection<T> nodes, int maxFailures, Predicate<T> action) {
+        Work(Collection<T> nodes, int maxFailures, Consumer<T> admit, Predicate<T> action) {
+            this.admit = admit;
             this.nodes = nodes.iterator();
             this.maxFailures = maxFailures;
             this.action = action;
@@ -96,6 +107,7 @@ public final class Fleet {
                         return;
                     }
                     node = nodes.next();
+                    admit.accept(node);
                 }
                 boolean well = false;
                 try {

@@ -84,9 +84,13 @@ public record Preparation(
     }
 
     private void each(RunContext context, List<Node> nodes, Step step, Work work) {
-        Fleet.each(nodes, AT_ONCE, Integer.MAX_VALUE, node -> {
-            if (!context.interruption().asked() && !failures.containsKey(node.name())) {
-                one(context, node, step, work);
+        Fleet.admitted(nodes, AT_ONCE, node -> context.admit(node.name()), node -> {
+            try {
+                if (!context.interruption().asked() && !failures.containsKey(node.name())) {
+                    one(context, node, step, work);
+                }
+            } finally {
+                context.links().ended(node.name());
             }
             return true;
         });

@@ -6,6 +6,7 @@ import dev.suil.Node;
 import dev.suil.Run;
 import dev.suil.SuilException;
 import dev.suil.data.Origin;
+import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.secret.Identities;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
@@ -42,6 +43,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs a workspace's nodes, starting with all checks that need no connection. Use each instance only once. */
 public final class RunEngine {
+
+    /** How many nodes are read at once if neither the settings nor the phase have a number. */
+    private static final int READ_AT_ONCE = 8;
 
     private final Path state;
     private final RunInputs inputs;
@@ -210,7 +214,12 @@ public final class RunEngine {
         listener.on(new RunEvent.PhaseStarted(phase.name(), phase.nodes()));
         boolean limited = context.applies() && !settings.keepGoing();
         AtomicInteger failures = new AtomicInteger();
-        Fleet.each(phase.nodes(), phase.parallel(), Integer.MAX_VALUE, name -> {
+        boolean stated =
+                settings.parallel() > 0 || ResolvedRun.of(context.directory()).setsParallel(phase);
+        int parallel = context.onlyReads() && !stated ? READ_AT_ONCE : phase.parallel();
+        RunOrder order = new RunOrder(phase.nodes(), context.listener());
+        Fleet.admitted(phase.nodes(), parallel, context::admit, name -> {
+            RunContext own = context.onlyReads() ? context.with(order.of(name)) : context;
             NodeResult result;
             Optional<NodeRun> started;
             try {
@@ -219,10 +228,12 @@ public final class RunEngine {
                 }
                 started = context.directory()
                         .node(name)
-                        .map(node -> new NodeRun(context, prepared.take(name), commandHosts, once.of(name), node));
+                        .map(node -> new NodeRun(own, prepared.take(name), commandHosts, once.of(name), node));
                 result = started.map(node -> node.run(log.folder())).orElse(NodeResult.FAILED);
             } finally {
                 once.ended(name);
+                context.links().ended(name);
+                order.ended(name);
             }
             log.ended(name, result, started.filter(NodeRun::hasChanges).isPresent());
             if (result == NodeResult.FAILED

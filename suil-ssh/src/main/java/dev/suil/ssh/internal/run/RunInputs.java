@@ -160,7 +160,7 @@ public interface RunInputs {
 
         @Override
         public Directory whole(Run run, Map<String, OsFacts> probed) {
-            Run all = Run.all().scope(Run.Scope.WORKSPACE).phases(run.phases());
+            Run all = Run.all().scope(Run.Scope.WORKSPACE).phases(run.phases()).job(run.job());
             for (String assignment : run.overrides()) {
                 all = all.set(assignment);
             }

@@ -79,6 +79,15 @@ final class RunLog {
         return folder;
     }
 
+    /** It has the modules too, so that the run can be repeated for its failed nodes. */
+    private Map<String, Object> selection() {
+        Map<String, Object> selection = new LinkedHashMap<>(RunJson.of(run));
+        if (!settings.modules().isEmpty()) {
+            selection.put("modules", settings.modules().stream().sorted().toList());
+        }
+        return selection;
+    }
+
     /** The record folder; null if there is none. */
     synchronized @Nullable Path path() {
         return folder == null ? null : folder.path();
@@ -100,7 +109,7 @@ final class RunLog {
                 .map(phase -> new RunRecord.Phase(phase.name(), phase.nodes()))
                 .toList();
         folder.write(new RunRecord(
-                RunJson.of(run),
+                selection(),
                 by,
                 commit == null ? null : commit.id(),
                 commit == null ? null : commit.dirty(),

@@ -68,7 +68,7 @@ public final class PlanReporter {
         Node node = found.node();
         NodePlan plan = result.plan();
         if (!context.appliesOlderPlan()) {
-            hadSecret = OldSecrets.withNeighbours(hadSecret, plan);
+            hadSecret = OldSecrets.withNeighbours(hadSecret, result.desired(), plan);
         }
         ResolvedRun run = ResolvedRun.of(context.directory());
         run.before(node).filter(command -> changes).ifPresent(command -> report(node, "before", command));
@@ -144,6 +144,7 @@ public final class PlanReporter {
         Set<String> affected = AffectedModules.of(node, plan);
         for (Desired module : desired) {
             if (!context.declarer().isTouched(module.module())
+                    && !context.directory().run().skipped().contains(module.module())
                     && affected.contains(module.module())
                     && !module.resources().isEmpty()) {
                 notice(node, NoticeCode.NOT_CHECKED, Messages.text("PlanReporter.notChecked", module.module()));
