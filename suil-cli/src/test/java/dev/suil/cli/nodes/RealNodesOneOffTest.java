@@ -19,6 +19,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Follows the cookbook's recipes for one-off work, and the hints for Ansible's modules. */
 @Tag(Tier.SUBJECT)
@@ -81,8 +83,9 @@ final class RealNodesOneOffTest {
         }
     }
 
-    @Test
-    void signalThatAlsoEndsThePipeKillsTheCommand() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void signalOrLostConnectionKillsTheCommand(boolean lost) throws IOException {
         Process exec = fleet.suil()
                 .process(
                         "exec",
@@ -96,10 +99,14 @@ final class RealNodesOneOffTest {
                 .start();
         String pid = exec.inputReader().readLine().replace(ONE + ": ", "");
 
-        exec.getOutputStream().close();
-        exec.toHandle().destroy();
+        if (lost) {
+            exec.toHandle().destroyForcibly();
+        } else {
+            exec.getOutputStream().close(); // Ctrl-C ends the writer of a pipe too
+            exec.toHandle().destroy();
+        }
 
-        assertThat(exec.onExit().join().exitValue()).isEqualTo(130);
+        assertThat(exec.onExit().join().exitValue()).isEqualTo(lost ? 137 : 130);
         RealNodes.await(
                 "the command's end", () -> nodes.shell(ONE, "ls /proc").lines().noneMatch(pid::equals));
         assertThat(nodes.shell(ONE, "ls /tmp")).doesNotContain("went-on");

@@ -119,12 +119,17 @@ public final class StreamedCommand {
         InputStream source = input;
         if (source != null && !feeding && line.matches("session [0-9]+")) {
             feeding = true;
-            Thread thread = new Thread(() -> feed(line.substring("session ".length()), source), "suil-input");
-            thread.setDaemon(true); // a read of the input may never return
-            thread.start();
+            inBackground(() -> feed(line.substring("session ".length()), source));
         } else if (!line.equals("begin")) {
             lastLine = line;
         }
+    }
+
+    /** Reading, sending and closing the input can each block for ever. */
+    private static void inBackground(Runnable task) {
+        Thread thread = new Thread(task, "suil-input");
+        thread.setDaemon(true);
+        thread.start();
     }
 
     private void toldInErrors(String line) {
@@ -171,10 +176,16 @@ public final class StreamedCommand {
         }
     }
 
-    /** Makes the host kill the command if a part of its input is still to come. Thread-safe. */
+    /** Makes the host kill the command if a part of its input is still to come. {@link #run} waits for that. Thread-safe. */
     public void breakInput(String why) {
         if (input != null && inputEnd.complete(Messages.text("StreamedCommand.brokenInput", why))) {
-            shell.close();
+            inBackground(() -> {
+                try {
+                    shell.endInput();
+                } catch (TransportException e) {
+                    shell.close();
+                }
+            });
         }
     }
 

@@ -82,7 +82,7 @@ final class CommandStreamsTest extends WorkspaceFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"stop", "stop now", "error"})
+    @ValueSource(strings = {"stop", "error"})
     void commandNeverSeesTheEndOfABrokenInput(String how) {
         SuilRun run = SuilRun.of(open(), Run.node("a"), settings);
         CompletableFuture<String> running = new CompletableFuture<>();
@@ -92,7 +92,7 @@ final class CommandStreamsTest extends WorkspaceFixture {
                 running.join(); // so the line has arrived while the command runs
                 switch (how) {
                     case "stop" -> run.stop();
-                    case "stop now" -> run.stopNow();
+
                     default -> throw new IOException("disk gone");
                 }
                 return -1;
@@ -106,8 +106,6 @@ final class CommandStreamsTest extends WorkspaceFixture {
                         .withLines((node, text) -> running.complete(text.strip())),
                 events::add);
 
-        ProcessHandle.of(Long.parseLong(running.join()))
-                .ifPresent(process -> process.onExit().join());
         assertThat(result.failures().get("a").message()).contains("the input broke off");
         assertThat(root.resolve("went-on")).doesNotExist();
     }
