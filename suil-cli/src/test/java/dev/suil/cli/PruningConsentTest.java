@@ -137,6 +137,7 @@ final class PruningConsentTest extends PruningHost {
                 .contains("suil apply --node a --confirm --prune-anyway 'file HOST/authorized_keys'");
         assertThat(host.resolve("a.done")).exists();
         assertThat(host.resolve("b.done")).exists();
+        assertThat(suil(0, "history --node a")).contains("failed after changing");
 
         suil(4, "apply --node a --dry-run --detailed-exit-code");
         suil(0, "apply --node a --confirm --prune-anyway 'file HOST/authorized_keys'");

@@ -45,7 +45,7 @@ final class WithoutLinuxTest {
 
         assertThat(result.exit()).as(result.all()).isZero();
         assertThat(result.out())
-                .containsSubsequence("$ suil render", "$ suil config", "$ suil explain", "needs Linux", "That was suil")
+                .containsSubsequence("$ suil explain", "$ suil config", "needs Linux", "That was suil")
                 .doesNotContain("$ suil apply");
     }
 

@@ -83,6 +83,9 @@ final class ModuleEventJson {
             json.writeStringField("to", change.to());
             json.writeStringField("diff", change.diff());
             json.writeBooleanField("secret", change.secret());
+            if (change.preview() != null) {
+                json.writeStringField("preview", change.preview());
+            }
             json.writeEndObject();
         }
         json.writeEndArray();

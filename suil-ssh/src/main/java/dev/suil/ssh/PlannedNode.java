@@ -118,9 +118,12 @@ public record PlannedNode(
             this(module, resource, place, changes, operations, undecided, digest, null);
         }
 
-        /** The part that the user reviews. The location and the title are omitted, because they have no effect. */
+        /** The part that the user reviews. The location, title and previews are omitted, because they have no effect. */
         private Resource shown() {
-            return new Resource(module, resource, null, changes, operations, undecided, null);
+            List<ShownChange> bound = changes.stream()
+                    .map(one -> new ShownChange(one.what(), one.from(), one.to(), one.diff(), one.secret()))
+                    .toList();
+            return new Resource(module, resource, null, bound, operations, undecided, null);
         }
 
         private boolean hasSecret() {

@@ -266,11 +266,21 @@ public sealed interface RunEvent {
      * @param to the configured value; null if there is none or it is secret
      * @param diff a unified diff without its two header lines; null if there is none
      * @param secret whether a secret is involved, so that neither value is shown
+     * @param preview more for a reader, if there is no diff: a sentence, or declared lines after a line {@code @@}, with
+     *     secrets masked. A saved plan does not bind it. Since 0.4.0
      */
     record ShownChange(
             String what,
             @Nullable String from,
             @Nullable String to,
             @Nullable String diff,
-            boolean secret) {}
+            boolean secret,
+            @Nullable String preview) {
+
+        /** A change without a preview. */
+        public ShownChange(
+                String what, @Nullable String from, @Nullable String to, @Nullable String diff, boolean secret) {
+            this(what, from, to, diff, secret, null);
+        }
+    }
 }

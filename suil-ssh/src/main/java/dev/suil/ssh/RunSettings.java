@@ -45,6 +45,7 @@ public final class RunSettings {
     private Duration timeout = Duration.ofMinutes(10);
     private @Nullable SavedPlan plan;
     private int keep;
+    private boolean allDiffs = true;
     private @Nullable String approver;
     private @Nullable String reason;
     private int nixWorkers;
@@ -80,6 +81,7 @@ public final class RunSettings {
         copy.timeout = timeout;
         copy.plan = plan;
         copy.keep = keep;
+        copy.allDiffs = allDiffs;
         copy.approver = approver;
         copy.reason = reason;
         copy.nixWorkers = nixWorkers;
@@ -200,6 +202,16 @@ public final class RunSettings {
             copy.approver = who;
             copy.reason = why == null || why.isBlank() ? null : why;
         });
+    }
+
+    /**
+     * Puts every diff into the events, which is the default. Otherwise a loop or a folder gets only its first 2 MiB of
+     * diffs, which saves time and memory. A saved plan always has all.
+     *
+     * @since 0.4.0
+     */
+    public RunSettings withAllDiffs(boolean on) {
+        return with(copy -> copy.allDiffs = on);
     }
 
     /** Keeps records for only this many runs, plus each node's last successful run; 0 keeps all records. */
@@ -339,6 +351,15 @@ public final class RunSettings {
      */
     public @Nullable String reason() {
         return reason;
+    }
+
+    /**
+     * Whether the events have every diff.
+     *
+     * @since 0.4.0
+     */
+    public boolean allDiffs() {
+        return allDiffs;
     }
 
     /** The number of runs whose records are kept; 0 for all. */

@@ -122,7 +122,7 @@ public final class SuilRun {
     @SuppressWarnings("deprecation") // only for callers
     public SavedPlan plan(RunListener listener) {
         PlanRecorder recorder = new PlanRecorder(workspace.root(), settings, listener);
-        if (new SuilRun(workspace, run, settings.withDryRun(true), interruption)
+        if (new SuilRun(workspace, run, settings.withDryRun(true).withAllDiffs(true), interruption)
                 .apply(recorder)
                 .interrupted()) {
             throw new CancelledException();

@@ -87,7 +87,7 @@ final class HostCommands {
         return run(
                 invocation,
                 run,
-                settings,
+                settings.withAllDiffs(diffs == Diffs.FULL || invocation.json() || invocation.verbosity() > 0),
                 text(invocation, invocation.out(), readingOnly, diffs),
                 readingOnly ? SuilRun::facts : SuilRun::apply);
     }

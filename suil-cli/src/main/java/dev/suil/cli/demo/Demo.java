@@ -67,21 +67,16 @@ public final class Demo {
     }
 
     private int allSteps() throws IOException {
-        int exitCode = steps(
-                new Step(
-                        Messages.text("Demo.renderStep"),
-                        "render",
-                        "haproxy",
-                        "haproxy.cfg",
-                        "--node",
-                        "lb-01.example.com"),
-                new Step(Messages.text("Demo.configStep"), "config", "--node", NODE),
-                new Step(Messages.text("Demo.explainStep"), "explain", "--node", NODE, "site.upload_limit"));
+        int exitCode =
+                steps(new Step(Messages.text("Demo.explainStep"), "explain", "--node", NODE, "site.upload_limit"));
         if (exitCode == ExitCode.OK) {
             exitCode = diffStep();
         }
-        if (exitCode == ExitCode.OK && LinuxTools.canRead()) {
-            exitCode = steps(new Step(Messages.text("Demo.dryRunStep"), "apply", "--node", NODE, "--dry-run"));
+        if (exitCode == ExitCode.OK && !LinuxTools.canApply()) {
+            exitCode = steps(
+                    LinuxTools.canRead()
+                            ? new Step(Messages.text("Demo.dryRunStep"), "apply", "--node", NODE, "--dry-run")
+                            : new Step(Messages.text("Demo.configStep"), "config", "--node", NODE));
         }
         if (exitCode != ExitCode.OK) {
             return exitCode;
@@ -126,7 +121,7 @@ public final class Demo {
 
     private int applySteps() throws IOException {
         int exitCode = steps(
-                new Step(Messages.text("Demo.applyStep"), "apply", "--node", NODE, "--confirm", "--diff", "none"),
+                new Step(Messages.text("Demo.applyStep"), "apply", "--node", NODE, "--confirm", "--quiet"),
                 new Step(Messages.text("Demo.repeatStep"), "apply", "--node", NODE, "--confirm"));
         if (exitCode != ExitCode.OK) {
             return exitCode;

@@ -2,6 +2,7 @@ package dev.suil.cli.render;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.internal.report.PlanStream;
 import dev.suil.ssh.internal.text.Wrapping;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -49,7 +50,10 @@ final class NodeChanges {
         // A leftover is shown as the thing that it is, such as "package nginx".
         boolean leftover = event.resource().type().equals(LEFTOVER)
                 && event.resource().name().contains(" ");
-        String[] id = (leftover ? event.resource().name() : event.resource().toString()).split(" ", 2);
+        String[] id = (leftover
+                        ? event.resource().name()
+                        : PlanStream.name(event.resource().toString()))
+                .split(" ", 2);
         boolean removed =
                 event.changes().stream().anyMatch(change -> "absent".equals(change.to()) && !isAboutPart(change));
         Item item = new Item(removed ? Action.REMOVE : leftover ? Action.PRUNE : Action.CHANGE, id[0], id[1]);
@@ -147,7 +151,7 @@ final class NodeChanges {
         return switch (first.action()) {
             case REMOVE -> Messages.text("NodeChanges.remove", count);
             case PRUNE -> Messages.text("NodeChanges.prune", count);
-            case UNDECIDED -> Messages.text("NodeChanges.undecided", group.size());
+            case UNDECIDED -> Messages.text("NodeChanges.undecided", RunText.count(group.size(), "step"));
             default -> count;
         };
     }

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +42,7 @@ public final class ProgressText implements RunListener {
     private final SummaryText summary;
     private final Map<String, List<RunEvent>> planned = new HashMap<>();
     private final Map<String, List<PlannedLeftover>> staying = new HashMap<>();
+    private final Map<String, CountedOperations> counted = new HashMap<>();
     /** The planned resources with their titles, files and lines, by node and resource. */
     private final Map<String, Map<String, String>> names = new HashMap<>();
     /** The last failed operation, by node. */
@@ -124,6 +126,7 @@ public final class ProgressText implements RunListener {
             reportPlan(e.node());
             node(e);
             names.remove(e.node());
+            counted.remove(e.node());
         } else if (event instanceof RunEvent.RunEnded e) {
             result(-1, summary.of(e, dryRun, verbosity >= 0, printed));
         }
@@ -142,11 +145,13 @@ public final class ProgressText implements RunListener {
 
     /** Prints the planned changes of a node. They are complete when its next step begins. */
     private void reportPlan(String node) {
+        reportCounted(node);
         LeftoverText.lines(staying.getOrDefault(node, List.of())).forEach(line -> result(0, node + ": " + line + "\n"));
         staying.remove(node);
         List<RunEvent> events = planned.remove(node);
         if (events != null) {
             result(0, plans.of(node, events, dryRun));
+            counted.put(node, new CountedOperations(plans.bulk(events)));
         }
     }
 
@@ -167,7 +172,18 @@ public final class ProgressText implements RunListener {
         quarters.put(event.node(), quarter);
     }
 
+    private void reportCounted(String node) {
+        Optional.ofNullable(counted.get(node))
+                .flatMap(CountedOperations::take)
+                .ifPresent(line -> result(0, node + ": " + line + "\n"));
+    }
+
     private void operation(RunEvent.OperationEnded event) {
+        CountedOperations bulk = counted.get(event.node());
+        if (bulk != null && bulk.add(event)) {
+            return;
+        }
+        reportCounted(event.node());
         String where = event.node() + ": " + event.module() + ": ";
         if (event.status() == 0) {
             String took = out.colours().faint(" (" + Durations.text(event.took()) + ")");

@@ -43,14 +43,8 @@ final class DemoTest {
         assertThat(result.exit()).as(result.all()).isEqualTo(ExitCode.OK);
         assertThat(result.out())
                 .containsSubsequence(
-                        "$ suil render haproxy ",
-                        "server web-02.example.com 192.0.2.13:80",
-                        "$ suil config ",
                         "$ suil explain ",
-                        "--dry-run\n",
-                        "+This host is a folder.",
-                        "nothing was changed",
-                        "--confirm --diff none\n",
+                        "--confirm --quiet\n",
                         "1 changed",
                         "--confirm\n",
                         "1 unchanged: nothing to do",
@@ -58,6 +52,8 @@ final class DemoTest {
                         "-This host is a folder.",
                         "--confirm --diff none\n",
                         "1 changed");
+        assertThat(result.all().lines()).hasSizeLessThanOrEqualTo(110);
+        assertThat(result.out()).endsWith("suil init\n");
         assertThat(scratch(result.out())).doesNotExist();
         assertThat(outside()).isEqualTo(before);
         assertThat(folder).isEmptyDirectory();

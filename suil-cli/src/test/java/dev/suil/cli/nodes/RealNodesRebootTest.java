@@ -92,7 +92,7 @@ final class RealNodesRebootTest {
 
         SuilCommand.Result first = site.apply("--node", HOST);
 
-        assertThat(first.out()).contains("upgrade restart", "reboot");
+        assertThat(first.out()).contains("reboot after upgrades", "reboot");
         String after = nodes.shell(HOST, BOOT);
         assertThat(after).isNotEqualTo(before);
         assertThat(site.apply("--node", HOST).all()).contains("nothing to do");

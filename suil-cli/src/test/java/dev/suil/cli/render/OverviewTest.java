@@ -51,7 +51,7 @@ final class OverviewTest {
                 Would change on db-01, web-01, web-02
                   base   remove user bob; package vim
                 Would change on web-01, web-02
-                  nginx  file /etc/nginx/nginx.conf; handler reload nginx; 1 undecided
+                  nginx  file /etc/nginx/nginx.conf; handler reload nginx; 1 step if needed
 
                 """);
     }
@@ -142,7 +142,7 @@ final class OverviewTest {
                 new ProgressText.Target(new PrintStream(out, true, StandardCharsets.UTF_8), new Colours(false));
 
         events.forEach(
-                new ProgressText(target, target, new ProgressText.View(null, 80, Diffs.SHORT), verbosity, false)::on);
+                new ProgressText(target, target, new ProgressText.View(null, 80, Diffs.FULL), verbosity, false)::on);
 
         assertThat(out.toString(StandardCharsets.UTF_8).matches("(?s).*\nChanged on a\n[^\n]*\n\n1 changed[^\n]*\n"))
                 .isEqualTo(printed);

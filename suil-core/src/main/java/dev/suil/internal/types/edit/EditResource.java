@@ -37,6 +37,17 @@ public interface EditResource extends BuiltInResource {
         return edit() instanceof BlockEdit block ? block.content() : null;
     }
 
+    /** The lines that say where its text is: the markers of a block, or the header of a section. */
+    default List<String> markers() {
+        if (edit() instanceof BlockEdit block) {
+            return List.of(
+                    block.marker().replace("{mark}", "BEGIN"), block.marker().replace("{mark}", "END"));
+        }
+        return edit() instanceof SectionEdit confined
+                ? List.of(confined.section().header())
+                : List.of();
+    }
+
     @Override
     default ResourceId id() {
         return new ResourceId(edit().type(), file().path() + ": " + edit().name());

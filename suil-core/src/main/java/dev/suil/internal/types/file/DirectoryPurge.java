@@ -45,7 +45,7 @@ public final class DirectoryPurge {
         List<String> unwanted =
                 is.paths().stream().filter(path -> isUnwanted(path, kept)).toList();
         if (!unwanted.isEmpty() || !is.settled()) {
-            String others = unwanted.isEmpty() ? Messages.text("Change.unknown") : shown(directory.path(), unwanted);
+            String others = unwanted.isEmpty() ? Messages.text("Change.unknown") : listed(directory.path(), unwanted);
             changes.add(new Change.Attribute("others", others, Check.presence(false)));
         } else if (!force) {
             return List.of();
@@ -65,12 +65,14 @@ public final class DirectoryPurge {
                 .noneMatch(keep -> keep.equals(path) || keep.startsWith(path + "/") || path.startsWith(keep + "/"));
     }
 
+    /** All {@code paths}, relative to {@code path}. A change names everything that it removes. */
+    public static String listed(String path, Collection<String> paths) {
+        return paths.stream().map(entry -> entry.substring(path.length() + 1)).collect(Collectors.joining(", "));
+    }
+
     /** The first few of {@code paths}, relative to {@code path}, for display. */
     public static String shown(String path, Collection<String> paths) {
-        String some = paths.stream()
-                .limit(SHOWN)
-                .map(entry -> entry.substring(path.length() + 1))
-                .collect(Collectors.joining(", "));
+        String some = listed(path, paths.stream().limit(SHOWN).toList());
         return paths.size() <= SHOWN ? some : Messages.text("Suggest.andMore", some, paths.size() - SHOWN);
     }
 

@@ -199,7 +199,7 @@ public record ArchiveResource(
         Map<Fact<?, ?>, Object> predicted = new HashMap<>(Trees.unsettled(path, facts));
         predicted.put(old(), OldFiles.Found.NONE);
         return new Plan(
-                List.of(oldFilesGo(DirectoryPurge.shown(path, old))),
+                List.of(oldFilesGo(DirectoryPurge.listed(path, old))),
                 List.of(OldFiles.removal(path, declared())),
                 predicted);
     }

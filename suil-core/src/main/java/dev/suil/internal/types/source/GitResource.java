@@ -166,7 +166,7 @@ public record GitResource(
         }
         if (force && !byHand(is).isEmpty()) {
             changes.add(new Change.Attribute(
-                    "files", DirectoryPurge.shown(path, byHand(is)), Messages.text("GitResource.clean")));
+                    "files", DirectoryPurge.listed(path, byHand(is)), Messages.text("GitResource.clean")));
         }
         return changes;
     }

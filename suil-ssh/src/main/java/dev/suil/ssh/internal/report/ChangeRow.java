@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param notes lines that follow the diffs
  * @param place where it is declared; empty if that is not shown
  * @param title the title of its item; null if it has none
+ * @param kind what the rows that it is {@linkplain FoldedRows folded} with must share; null if it is never folded
  */
 record ChangeRow(
         String module,
@@ -21,19 +22,20 @@ record ChangeRow(
         List<String> diffs,
         List<String> notes,
         String place,
-        @Nullable String title) {
-
-    ChangeRow(String module, String subject, String text, List<String> diffs, List<String> notes, String place) {
-        this(module, subject, text, diffs, notes, place, null);
-    }
+        @Nullable String title,
+        @Nullable String kind) {
 
     static ChangeRow of(String module, String subject, String text) {
-        return new ChangeRow(module, subject, text, List.of(), List.of(), "");
+        return new ChangeRow(module, subject, text, List.of(), List.of(), "", null, null);
     }
 
     /** The same change of another node can be declared elsewhere. */
     ChangeRow anywhere() {
-        return new ChangeRow(module, subject, text, diffs, notes, "", title);
+        return new ChangeRow(module, subject, text, diffs, notes, "", title, kind);
+    }
+
+    ChangeRow withNotes(List<String> other) {
+        return new ChangeRow(module, subject, text, diffs, other, place, title, kind);
     }
 
     String titled() {

@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.report;
 import dev.suil.plan.Titles;
 import dev.suil.ssh.internal.text.Colours;
 import dev.suil.ssh.internal.text.Table;
+import dev.suil.ssh.internal.text.Wrapping;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -44,8 +45,8 @@ record ChangeTable(Layout layout, Colours colours) {
                                 : DiffLines.of(diff, 2 * INDENT, layout, colours));
             }
             row.notes()
-                    .forEach(note ->
-                            below.append(" ".repeat(2 * INDENT)).append(note).append('\n'));
+                    .forEach(note -> below.append(Wrapping.indented(" ".repeat(2 * INDENT) + note, layout.width()))
+                            .append('\n'));
             table.below(below.toString());
         }
         return table;

@@ -6,6 +6,7 @@ import dev.suil.ssh.RunEvent.ShownChange;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,8 @@ final class ChangeTexts {
     private static String change(ShownChange change) {
         if (change.secret()) {
             return Messages.text("PlannedChange.secretDiffers", change.what());
+        } else if (Objects.toString(change.preview(), "").startsWith("@@")) {
+            return Messages.text("ChangeTexts.unread");
         } else if (change.diff() != null) {
             return change.what() + ": " + DiffLines.count(change.diff());
         }
@@ -63,9 +66,9 @@ final class ChangeTexts {
         List<ShownChange> kept = new ArrayList<>();
         for (ShownChange change : changes) {
             String diff = change.diff();
-            if (!created.contains(part(change))
-                    || change.secret()
-                    || part(change).isEmpty() && diff == null) {
+            if (created.contains(part(change)) && change.secret()) {
+                kept.add(new ShownChange(change.what(), null, null, null, true));
+            } else if (!created.contains(part(change)) || (part(change).isEmpty() && diff == null)) {
                 kept.add(change);
             } else if (diff != null) {
                 String size = DiffLines.count(diff).replaceFirst("^\\+", "");

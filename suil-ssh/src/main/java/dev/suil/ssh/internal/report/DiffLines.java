@@ -63,8 +63,8 @@ final class DiffLines {
     static List<String> among(List<ShownChange> changes) {
         List<String> diffs = new ArrayList<>();
         for (ShownChange change : changes) {
-            @Nullable String diff = change.diff();
-            if (diff != null && !change.secret() && diff.startsWith("@@")) {
+            @Nullable String diff = change.secret() || change.diff() == null ? change.preview() : change.diff();
+            if (diff != null && diff.startsWith("@@")) {
                 diffs.add(diff);
             }
         }

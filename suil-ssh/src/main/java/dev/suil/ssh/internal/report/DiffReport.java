@@ -91,16 +91,18 @@ public final class DiffReport {
                 .filter(DiffReport::isModule)
                 .map(Difference::module)
                 .collect(Collectors.toSet());
-        List<ChangeRow> rows = new ArrayList<>(JoinedRows.withoutLoss(
-                differences.stream()
-                        .map(one -> row(one, explained.contains(one.module()) && !isModule(one), layout))
-                        .toList(),
+        List<ChangeRow> rows = new ArrayList<>(FoldedRows.of(
+                JoinedRows.withoutLoss(
+                        differences.stream()
+                                .map(one -> row(one, explained.contains(one.module()) && !isModule(one), layout))
+                                .toList(),
+                        layout),
                 layout));
         // Rows in a run with the same causes name them once, at its end.
         for (int i = 0; i + 1 < rows.size(); i++) {
             ChangeRow row = rows.get(i);
             if (row.notes().equals(rows.get(i + 1).notes())) {
-                rows.set(i, new ChangeRow(row.module(), row.subject(), row.text(), row.diffs(), List.of(), ""));
+                rows.set(i, row.withNotes(List.of()));
             }
         }
         return rows;
@@ -117,7 +119,12 @@ public final class DiffReport {
         List<ShownChange> changes = difference.details().stream()
                 .filter(one -> difference.kind() != Difference.Kind.REMOVED
                         || !one.what().equals("absent"))
-                .map(one -> new ShownChange(one.what(), one.from(), one.to(), one.diff(), false))
+                .map(one -> new ShownChange(
+                        one.what(),
+                        one.from(),
+                        one.to() == null && one.from() != null ? Messages.text("DiffReport.unset") : one.to(),
+                        one.diff(),
+                        false))
                 .toList();
         List<String> lines = new ArrayList<>();
         if (difference.doubt() != null) {
@@ -144,16 +151,28 @@ public final class DiffReport {
         if (!difference.handlers().isEmpty()) {
             lines.add(Messages.text("DiffReport.notifies", String.join(", ", difference.handlers())));
         }
+        String kind = difference.risk() != null || difference.kind() == Difference.Kind.REMOVED
+                ? null
+                : FoldedRows.kind(difference.subject(), changes);
         return new ChangeRow(
                 difference.module().isEmpty() ? Messages.text("DiffReport.node") : difference.module(),
-                Harmless.inLine(difference.subject()),
+                Harmless.inLine(PlanStream.name(difference.subject())),
                 Harmless.of(String.join("\n", lines)),
                 DiffLines.among(changes).stream()
                         .filter(diff -> !isLeftOut(difference, diff, layout))
                         .map(Harmless::of)
                         .toList(),
                 causes(difference.causes()),
-                "");
+                "",
+                null,
+                kind == null
+                        ? null
+                        : String.join(
+                                " ",
+                                kind,
+                                difference.kind().name(),
+                                String.valueOf(difference.doubt()),
+                                difference.handlers().toString()));
     }
 
     private static List<String> causes(List<Difference.Cause> causes) {

@@ -34,7 +34,9 @@ final class JoinedRows {
     private static List<ChangeRow> of(List<ChangeRow> rows, Layout layout, boolean diffs) {
         Map<Object, List<ChangeRow>> groups = new LinkedHashMap<>();
         for (int i = 0; i < rows.size(); i++) {
-            boolean joins = diffs || rows.get(i).diffs().isEmpty();
+            // A long diff is cut, which must not hide a removal.
+            boolean joins =
+                    (diffs && rows.get(i).kind() != null) || rows.get(i).diffs().isEmpty();
             groups.computeIfAbsent(joins ? key(rows.get(i), layout).orElse(i) : i, key -> new ArrayList<>())
                     .add(rows.get(i));
         }
@@ -90,7 +92,8 @@ final class JoinedRows {
                     List.of(),
                     first.notes(),
                     "",
-                    first.title());
+                    first.title(),
+                    null);
         }
         // Each diff starts from the result of the one before, so only their changed lines fit together.
         String diff = rows.stream()
@@ -107,6 +110,7 @@ final class JoinedRows {
                 List.of(diff),
                 first.notes(),
                 "",
-                first.title());
+                first.title(),
+                null);
     }
 }

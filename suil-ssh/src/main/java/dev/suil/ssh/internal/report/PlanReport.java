@@ -9,6 +9,7 @@ import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.internal.run.PlannedRun;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,10 +24,11 @@ public final class PlanReport {
     public static ChangeReport of(SavedPlan plan, Layout layout) {
         List<PlannedNode> nodes = plan.nodes();
         Map<List<String>, List<ChangeRow>> sections = new LinkedHashMap<>();
+        Map<ChangeRow, ChangeRow> placed = new HashMap<>();
         ChangeReport.shared(
                         nodes,
                         node -> PlanRows.of(node, layout, true, false).stream()
-                                .map(ChangeRow::anywhere)
+                                .map(row -> placed.computeIfAbsent(row.anywhere(), same -> row))
                                 .toList())
                 .forEach((row, at) ->
                         sections.computeIfAbsent(at, any -> new ArrayList<>()).add(row));
@@ -52,7 +54,11 @@ public final class PlanReport {
                 failures,
                 sections.entrySet().stream()
                         .sorted(Comparator.comparing(one -> -one.getKey().size()))
-                        .map(one -> new ChangeReport.Section(one.getKey(), one.getValue()))
+                        .map(one -> new ChangeReport.Section(
+                                one.getKey(),
+                                FoldedRows.of(one.getValue(), layout).stream()
+                                        .map(ChangeRow::anywhere)
+                                        .toList()))
                         .toList(),
                 sections.isEmpty() && failures.isEmpty() ? List.of() : unchanged);
     }

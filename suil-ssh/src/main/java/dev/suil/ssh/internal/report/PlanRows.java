@@ -4,6 +4,7 @@ import dev.suil.internal.support.problem.Harmless;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunEvent.ShownChange;
+import dev.suil.ssh.report.Diffs;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,13 +23,24 @@ final class PlanRows {
         Map<String, List<ChangeRow>> modules = new LinkedHashMap<>();
         List<ChangeRow> rows = new ArrayList<>(commands(node, "before"));
         List<ChangeRow> own = new ArrayList<>();
+        List<PlannedNode.Resource> holding =
+                node.resources().stream().filter(PlanRows::holds).toList();
+        boolean counted = holding.size() > 1 && !verbose && layout.diffs() != Diffs.FULL;
         for (PlannedNode.Resource resource : node.resources()) {
+            if (counted && holds(resource)) {
+                continue;
+            }
             boolean brief = layout.isBrief(resource.module()) && !verbose;
             List<ShownChange> changes = brief ? ChangeTexts.withoutNewContent(resource.changes()) : resource.changes();
+            String kind = FoldedRows.kind(resource.resource(), changes);
             own.add(new ChangeRow(
                     resource.module(),
-                    resource.resource(),
-                    resource.undecided() ? lateFacts(resource).orElse(undecided) : ChangeTexts.changes(changes),
+                    PlanStream.name(resource.resource()),
+                    holds(resource)
+                            ? Messages.text("ShownChanges.holds")
+                            : resource.undecided()
+                                    ? lateFacts(resource).orElse(undecided)
+                                    : ChangeTexts.changes(changes),
                     DiffLines.among(changes),
                     verbose
                             ? resource.operations().stream()
@@ -36,7 +48,8 @@ final class PlanRows {
                                     .toList()
                             : List.of(),
                     Objects.requireNonNullElse(resource.place(), "").replaceFirst("(:\\d+):\\d+$", "$1"),
-                    resource.title()));
+                    resource.title(),
+                    kind == null ? null : kind + " " + resource.undecided()));
         }
         for (PlannedNode.Handler handler : node.handlers()) {
             String text = handler.undecided()
@@ -53,8 +66,22 @@ final class PlanRows {
         }
         modules.values().forEach(own::addAll);
         rows.addAll(verbose ? own : JoinedRows.of(own, layout));
+        if (counted) {
+            rows.add(ChangeRow.of(
+                    Messages.text("PlanRows.holding"),
+                    Messages.count(holding.size(), "step"),
+                    Messages.text("ShownChanges.holds")));
+        }
         rows.addAll(commands(node, "after"));
         return rows;
+    }
+
+    /** Whether it is in the plan only because an earlier change could affect its conditions. */
+    private static boolean holds(PlannedNode.Resource resource) {
+        return resource.undecided()
+                && resource.changes().stream()
+                        .anyMatch(change ->
+                                change.preview() != null && !change.preview().startsWith("@@"));
     }
 
     private static List<ChangeRow> commands(PlannedNode node, String when) {

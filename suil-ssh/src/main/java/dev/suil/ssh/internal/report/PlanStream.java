@@ -46,7 +46,30 @@ public final class PlanStream {
         shared.forEach((other, same) -> text.append("  ")
                 .append(Messages.text("PlanStream.asOn", other, summary(same, rows)))
                 .append('\n'));
-        return text + new ChangeTable(layout, colours).of(rows, verbose);
+        return text + new ChangeTable(layout, colours).of(verbose ? rows : FoldedRows.of(rows, layout), verbose);
+    }
+
+    /** The name of a resource for a reader. Hosts and saved plans store the id, so that cannot change. */
+    public static String name(String id) {
+        return id.equals("upgrade restart") ? Messages.text("PlanStream.reboot") : id;
+    }
+
+    /** The resources of large loops and folders, each with the place of its item. Their operations can be counted. */
+    public Map<String, String> bulk(List<RunEvent> planned) {
+        Map<String, List<String>> items = new HashMap<>();
+        for (RunEvent event : verbose || layout.diffs() == Diffs.FULL ? List.<RunEvent>of() : planned) {
+            if (event instanceof RunEvent.ResourcePlanned e
+                    && e.place() != null
+                    && e.place().line() > 0
+                    && FoldedRows.kind(e.resource().toString(), e.changes()) != null) {
+                items.computeIfAbsent(e.place().toString(), place -> new ArrayList<>())
+                        .add(e.resource().toString());
+            }
+        }
+        items.values().removeIf(resources -> resources.size() < FoldedRows.DIFFERENT);
+        Map<String, String> places = new HashMap<>();
+        items.forEach((place, resources) -> resources.forEach(resource -> places.put(resource, place)));
+        return places;
     }
 
     /** All changes of a resource in a past run. */

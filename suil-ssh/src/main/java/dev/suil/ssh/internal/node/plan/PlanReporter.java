@@ -3,31 +3,24 @@ package dev.suil.ssh.internal.node.plan;
 import dev.suil.Node;
 import dev.suil.data.Origin;
 import dev.suil.internal.plan.AffectedModules;
-import dev.suil.internal.plan.ContentDiff;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.plan.node.NodePlanner;
-import dev.suil.internal.plan.node.OldSecrets;
 import dev.suil.internal.resolve.NodeCommand;
 import dev.suil.internal.resolve.ResolvedRun;
-import dev.suil.internal.state.memory.HostMemory;
 import dev.suil.internal.state.prune.RemovalOrder;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
-import dev.suil.plan.PlannedChange;
 import dev.suil.plan.PlannedHandler;
 import dev.suil.plan.PlannedResource;
-import dev.suil.resource.Change;
 import dev.suil.resource.Operation;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.RunEvent;
-import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.internal.node.RunContext;
-import dev.suil.ssh.internal.node.SafeText;
 import dev.suil.ssh.internal.node.inspect.Inspection;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,15 +36,11 @@ public final class PlanReporter {
     private static final String CHECKOUT = "(checkout)";
 
     private final RunContext context;
-    private final SafeText safe;
+    private final ShownChanges shown;
 
-    /** The resources whose present content may have a secret. */
-    private Set<String> hadSecret;
-
-    PlanReporter(RunContext context, SafeText safe, HostMemory memory) {
+    PlanReporter(RunContext context, ShownChanges shown) {
         this.context = context;
-        this.safe = safe;
-        this.hadSecret = memory.secrets();
+        this.shown = shown;
     }
 
     /** The part of a plan that the record keeps. */
@@ -67,9 +56,6 @@ public final class PlanReporter {
             Inspection found, NodePlanner.Result result, List<String> behind, boolean changes, boolean afterPending) {
         Node node = found.node();
         NodePlan plan = result.plan();
-        if (!context.appliesOlderPlan()) {
-            hadSecret = OldSecrets.withNeighbours(hadSecret, result.desired(), plan);
-        }
         ResolvedRun run = ResolvedRun.of(context.directory());
         run.before(node).filter(command -> changes).ifPresent(command -> report(node, "before", command));
         Map<String, List<ModulePlan>> plans =
@@ -168,16 +154,23 @@ public final class PlanReporter {
         String module = plan.module();
         for (PlannedResource resource : plan.resources()) {
             String id = resource.id().toString();
-            List<ShownChange> changes = shown(resource.changes(), hadSecret.contains(id));
+            ShownChanges.Both changes = shown.of(resource);
             @Nullable Origin place = resource.place();
             @Nullable String title = resource.declared().title();
             planned.add(new NodeRecord.Planned(
-                    module, id, place == null ? null : place.toString(), recorded(changes), title));
+                    module, id, place == null ? null : place.toString(), changes.recorded(), title));
             List<String> operations =
                     resource.operations().stream().map(Operation::summary).toList();
             context.listener()
                     .on(new RunEvent.ResourcePlanned(
-                            node, module, resource.id(), place, changes, operations, resource.undecided(), title));
+                            node,
+                            module,
+                            resource.id(),
+                            place,
+                            changes.reported(),
+                            operations,
+                            resource.undecided(),
+                            title));
         }
         List<PlannedHandler> due = plan.due(certain);
         due.forEach(handler -> report(node, handler.handler(), false));
@@ -198,37 +191,5 @@ public final class PlanReporter {
 
     private void notice(Node node, NoticeCode code, String message) {
         context.listener().on(new RunEvent.Notice(node.name(), message, code));
-    }
-
-    /** @param hadSecret whether the content on the node may contain a secret that is no longer declared */
-    private List<ShownChange> shown(List<PlannedChange> changes, boolean hadSecret) {
-        return changes.stream().map(change -> shown(change, hadSecret)).toList();
-    }
-
-    /** Returns the changes to record, with long diffs truncated. */
-    private static List<ShownChange> recorded(List<ShownChange> changes) {
-        return changes.stream()
-                .map(change -> change.diff() == null
-                        ? change
-                        : new ShownChange(
-                                change.what(),
-                                change.from(),
-                                change.to(),
-                                ContentDiff.cut(change.diff()),
-                                change.secret()))
-                .toList();
-    }
-
-    private ShownChange shown(PlannedChange planned, boolean hadSecret) {
-        Change change = planned.change();
-        if (planned.secret() || hadSecret && change instanceof Change.Content) {
-            return new ShownChange(change.what(), null, null, null, true);
-        } else if (change instanceof Change.Content content) {
-            String diff = ContentDiff.whole(content);
-            // Redact now. The record may truncate the diff in the middle of a secret, which redaction would then miss.
-            return new ShownChange(change.what(), null, null, safe.of(diff), false);
-        }
-        Change.Attribute attribute = (Change.Attribute) change;
-        return new ShownChange(change.what(), attribute.from(), attribute.to(), null, false);
     }
 }

@@ -51,6 +51,9 @@ final class PlanReview {
 
     /** The context for reporting the changes. It also collects them for {@link #check}. */
     RunContext context() {
+        if (context.settings().plan() == null) {
+            return context;
+        }
         return context.with(event -> {
             reported.add(session.safe().all(event)); // the reviewed plan has no secrets either
             context.listener().on(event);

@@ -6,16 +6,21 @@ import dev.suil.internal.support.text.Wording;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.SavedPlan;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Translates a saved plan into today's wording, so that only what it does is compared. */
 public final class PlanWording {
+    private static final Pattern SHORTENED = Pattern.compile("(?s)(.*) and \\d+ more");
+
     private final Wording wording;
 
     PlanWording(SavedPlan plan) {
@@ -50,6 +55,8 @@ public final class PlanWording {
 
     /** Returns {@code reviewed} with the text of {@code now} wherever both say the same. */
     PlannedNode translate(PlannedNode reviewed, PlannedNode now) {
+        Map<String, PlannedNode.Resource> steps = new HashMap<>();
+        now.resources().forEach(step -> steps.putIfAbsent(step.resource(), step));
         return new PlannedNode(
                 reviewed.name(),
                 reviewed.phase(),
@@ -57,7 +64,9 @@ public final class PlanWording {
                 reviewed.message(),
                 reviewed.commands(),
                 reviewed.resources().stream()
-                        .map(old -> now.resources().stream()
+                        .map(old -> (isRemoval(old) && !steps.containsKey(old.resource())
+                                        ? now.resources().stream()
+                                        : Stream.ofNullable(steps.get(old.resource())))
                                 .filter(step -> isSameStep(old, step))
                                 .findFirst()
                                 .map(step -> translateStep(old, step))
@@ -117,10 +126,18 @@ public final class PlanWording {
     private boolean isSameChange(ShownChange old, ShownChange now) {
         return old.secret() == now.secret()
                 && isSame(old.what(), now.what())
-                && isSame(old.from(), now.from())
+                && (isSame(old.from(), now.from()) || isShortened(old, now))
                 && isSame(old.to(), now.to())
                 && isSame(heading(old), heading(now))
                 && Objects.equals(content(old), content(now));
+    }
+
+    /** Releases up to 0.3.0 named five of the files that go. The risk of the step has their number. */
+    private static boolean isShortened(ShownChange old, ShownChange now) {
+        Matcher some = SHORTENED.matcher(Objects.toString(old.from(), ""));
+        return old.what().matches("(.* )?(others|files)")
+                && some.matches()
+                && Objects.toString(now.from(), "").startsWith(some.group(1) + ", ");
     }
 
     private boolean isSame(@Nullable String old, @Nullable String now) {

@@ -54,7 +54,9 @@ public final class Planning {
         Consent consent = new Consent(session, found, planned);
         PlanReview review = new PlanReview(session, found.node());
         PlanReporter.Reported reported = new PlanReporter(
-                        review.context(), session.safe(), found.probe().memory())
+                        review.context(),
+                        new ShownChanges(
+                                context, session.safe(), found.probe().memory().secrets(), planned))
                 .report(found, planned, consent.risks(), !work.isEmpty(), afterPending);
         Assertions assertions = new Assertions(session, found, planned);
         Assertions.Judgement judged;

@@ -1,0 +1,83 @@
+package dev.suil.ssh.internal.node.plan;
+
+import dev.suil.internal.plan.ContentDiff;
+import dev.suil.internal.plan.node.MaskedDiff;
+import dev.suil.internal.plan.node.NodePlanner;
+import dev.suil.internal.plan.node.OldSecrets;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.plan.PlannedChange;
+import dev.suil.plan.PlannedResource;
+import dev.suil.resource.Change;
+import dev.suil.resource.Resource;
+import dev.suil.resource.ResourceId;
+import dev.suil.ssh.RunEvent.ShownChange;
+import dev.suil.ssh.internal.node.RunContext;
+import dev.suil.ssh.internal.node.SafeText;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Makes the changes of one node's plan safe to show and to record. */
+final class ShownChanges {
+
+    /** The characters of diffs after which an item's further files are only named. */
+    private static final int BUDGET = 2 << 20;
+
+    private final SafeText safe;
+    private final Set<String> hadSecret;
+    private final Set<ResourceId> due;
+    private final boolean allDiffs;
+    private final Map<String, Long> spent = new HashMap<>();
+
+    record Both(List<ShownChange> reported, List<ShownChange> recorded) {}
+
+    ShownChanges(RunContext context, SafeText safe, Set<String> hadSecret, NodePlanner.Result result) {
+        this.safe = safe;
+        this.hadSecret = context.appliesOlderPlan()
+                ? hadSecret
+                : OldSecrets.withNeighbours(hadSecret, result.desired(), result.plan());
+        this.due = result.due().resources().stream().map(PlannedResource::id).collect(Collectors.toSet());
+        this.allDiffs = context.settings().allDiffs() || context.settings().plan() != null;
+    }
+
+    Both of(PlannedResource resource) {
+        String item = Objects.toString(resource.place(), resource.id().toString());
+        boolean room = spent.getOrDefault(item, 0L) < BUDGET;
+        List<ShownChange> reported = new ArrayList<>();
+        List<ShownChange> recorded = new ArrayList<>();
+        for (PlannedChange planned : resource.changes()) {
+            ShownChange one = shown(resource, planned, room || allDiffs);
+            String diff = one.diff() == null
+                    ? null
+                    : room ? ContentDiff.cut(one.diff()) : Messages.text("ShownChanges.leftOut");
+            spent.merge(item, diff == null ? 0L : diff.length(), Long::sum);
+            reported.add(one);
+            recorded.add(new ShownChange(one.what(), one.from(), one.to(), diff, one.secret()));
+        }
+        return new Both(List.copyOf(reported), List.copyOf(recorded));
+    }
+
+    private ShownChange shown(PlannedResource resource, PlannedChange planned, boolean withDiff) {
+        Resource declared = resource.declared().resource();
+        if (planned.change() instanceof Change.Content content) {
+            if (planned.secret() || hadSecret.contains(resource.id().toString())) {
+                return new ShownChange(content.what(), null, null, null, true, MaskedDiff.of(declared, content));
+            }
+            // Redact now. The record may truncate the diff in the middle of a secret, which redaction would then miss.
+            String diff = withDiff ? safe.of(ContentDiff.whole(content)) : Messages.text("ShownChanges.leftOut");
+            return new ShownChange(content.what(), null, null, diff, false);
+        }
+        Change.Attribute attribute = (Change.Attribute) planned.change();
+        if (planned.secret()) {
+            return new ShownChange(attribute.what(), null, null, null, true);
+        }
+        String preview = !due.contains(resource.id())
+                ? Messages.text("ShownChanges.holds")
+                : Messages.text("Change.unknown").equals(attribute.from()) ? MaskedDiff.ofUnread(declared) : null;
+        return new ShownChange(attribute.what(), attribute.from(), attribute.to(), null, false, preview);
+    }
+}
