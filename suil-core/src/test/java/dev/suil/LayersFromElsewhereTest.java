@@ -84,7 +84,10 @@ class LayersFromElsewhereTest {
                     .filteredOn(problem -> problem.code() == ProblemCode.WORKSPACE_DUPLICATE_LAYER)
                     .extracting(Problem::toString)
                     .containsExactly(layer + ".json: the layer exists twice [workspace.duplicate-layer]\n  see also "
-                            + layer + ".yaml\n  keep one of the two");
+                            + layer + ".yaml\n  keep one of the two"
+                            + (layer.endsWith(B)
+                                    ? "; to add values to a generated node, leave 'role' out of the YAML file"
+                                    : ""));
         }
     }
 

@@ -38,6 +38,12 @@ public record LookupAnswer(String node, List<Value> values, List<Skip> skips) {
         /** The value is null, an empty string or an empty list. */
         EMPTY,
         /** The value is not an IP address of the family in {@code ip}. */
-        IP
+        IP,
+        /** The node does not have the values in {@code labels}. */
+        LABELS,
+        /** The node is in another environment. */
+        ENVIRONMENT,
+        /** The fact was never read, or has lost its value. */
+        UNKNOWN
     }
 }

@@ -296,7 +296,12 @@ public enum ProblemCode {
     /**
      * A needed file is only a Git LFS pointer, or is in a submodule that is not checked out. Fetch it as the hint says.
      */
-    WORKSPACE_INCOMPLETE;
+    WORKSPACE_INCOMPLETE,
+    /**
+     * A lookup needs a fact that was never read here, has lost its value, or is older than the one that the host got.
+     * Run {@code suil facts} as the hint says.
+     */
+    LOOKUP_UNKNOWN;
 
     /** The code as it appears in messages and JSON, such as {@code merge.type-mismatch}. */
     public String id() {

@@ -59,7 +59,9 @@ public enum NoticeCode {
     /** The {@code ssh} program logs in, because the built-in client cannot. */
     OPENSSH_FALLBACK(Severity.INFO),
     /** A part of the output of a command is left out. */
-    OUTPUT_CUT(Severity.WARNING);
+    OUTPUT_CUT(Severity.WARNING),
+    /** Nodes need another apply, because they look up facts that this run has found new or changed. */
+    FACTS_CHANGED(Severity.WARNING);
 
     /** Every format of a plan shows the warnings. */
     public enum Severity {

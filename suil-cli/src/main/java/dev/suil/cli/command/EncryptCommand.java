@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -20,6 +21,12 @@ final class EncryptCommand implements Subcommand {
 
     private static final String KEEP_NEWLINE = "--keep-newline";
     private static final String FILE = "--file";
+    private static final String GENERATE = "--generate";
+
+    /** These need no quotes in a URL, a shell or a configuration file. */
+    private static final String ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
+
+    private static final int LENGTH = 32;
 
     @Override
     public Definition definition() {
@@ -27,6 +34,7 @@ final class EncryptCommand implements Subcommand {
                 .with(
                         Option.flag(KEEP_NEWLINE, Messages.text("EncryptCommand.keepNewlineOption")),
                         Option.value(FILE, "FILE", Messages.text("EncryptCommand.fileOption")),
+                        Option.flag(GENERATE, Messages.text("EncryptCommand.generateOption")),
                         Options.AS_JSON)
                 .maybeTaking("VALUE", Messages.text("EncryptCommand.valueArgument"))
                 .example("suil encrypt --file password.txt", Messages.text("EncryptCommand.fileExample"));
@@ -55,12 +63,26 @@ final class EncryptCommand implements Subcommand {
     private static byte[] plain(Invocation invocation) {
         Optional<String> file = invocation.option(FILE);
         Optional<String> value = invocation.argument(0);
-        if (file.isPresent() && value.isPresent()) {
+        if (invocation.has(GENERATE)) {
+            if (file.isPresent() || value.isPresent()) {
+                throw CommandException.usage(Messages.text("EncryptCommand.generatesItself"), null);
+            }
+            return generated();
+        } else if (file.isPresent() && value.isPresent()) {
             throw CommandException.usage(Messages.text("EncryptCommand.conflictingInputs", FILE), null);
         } else if (file.isPresent()) {
             return content(invocation, file.get());
         }
         return value.orElse("-").equals("-") ? standardInput(invocation) : bytes(value.get());
+    }
+
+    private static byte[] generated() {
+        SecureRandom random = new SecureRandom();
+        byte[] password = new byte[LENGTH];
+        for (int i = 0; i < LENGTH; i++) {
+            password[i] = (byte) ALPHABET.charAt(random.nextInt(ALPHABET.length()));
+        }
+        return password;
     }
 
     private static byte[] content(Invocation invocation, String name) {

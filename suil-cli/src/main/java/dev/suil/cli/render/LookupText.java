@@ -93,6 +93,9 @@ final class LookupText {
             case NOT_SET ->
                 Messages.text(
                         "LookupText.noValue", Harmless.inLine(marker.field().toString()));
+            case LABELS -> Messages.text("LookupText.otherLabels");
+            case ENVIRONMENT -> Messages.text("LookupText.otherEnvironment");
+            case UNKNOWN -> Messages.text("LookupText.unknown");
             case EMPTY -> "empty";
             case IP -> marker.ip() == Ip.V4 ? Messages.text("LookupText.noIpv4") : Messages.text("LookupText.noIpv6");
         };
@@ -100,13 +103,16 @@ final class LookupText {
 
     /** The lookup in short form: its field, and the options that are not at their defaults. */
     private static String question(LookupMarker marker) {
-        StringBuilder text = new StringBuilder(marker.field().toString());
+        StringBuilder text = new StringBuilder(marker.fact() ? "fact " : "").append(marker.field());
         if (!marker.nodes().equals("*")) {
             text.append(", nodes ").append(marker.nodes());
         }
         if (marker.role() != null) {
             text.append(", role ").append(marker.role());
         }
+        marker.labels()
+                .forEach((name, value) ->
+                        text.append(", label ").append(name).append('=').append(value));
         if (marker.ip() != Ip.ANY) {
             text.append(", ip ").append(word(marker.ip()));
         }
@@ -115,6 +121,9 @@ final class LookupText {
         }
         if (marker.one()) {
             text.append(", one");
+        }
+        if (marker.optional()) {
+            text.append(", optional");
         }
         if (marker.format() != null) {
             text.append(", format \"");

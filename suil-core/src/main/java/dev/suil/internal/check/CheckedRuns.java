@@ -13,6 +13,7 @@ import dev.suil.internal.json.RunJson;
 import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.compile.ClassPath;
 import dev.suil.internal.resolve.LayeredWorkspace;
+import dev.suil.internal.support.data.NothingFound;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.workspace.CacheFolder;
 import dev.suil.internal.workspace.ModuleHomes;
@@ -171,7 +172,7 @@ public final class CheckedRuns {
                     add(entries.value(i));
                 }
             } else if (collection instanceof Sequence sequence) {
-                add('[');
+                add(NothingFound.is(sequence) ? '?' : '[');
                 sequence.items().forEach(this::add);
             }
             long part = hash;

@@ -5,6 +5,7 @@ import dev.suil.Node;
 import dev.suil.internal.host.Declarer;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.resolve.NodeMistakes;
+import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.support.text.Messages;
@@ -38,6 +39,10 @@ public final class LikelyMistakes {
         return Optional.ofNullable(modules.get(module))
                 .flatMap(this::inCode)
                 .or(() -> inConfiguration(module))
+                .or(() -> new LookupTypos(directory)
+                        .of(node, ResolvedNode.of(node).lookups(module)).stream()
+                                .map(typo -> typo.place() + ": " + typo.message())
+                                .findFirst())
                 .or(() -> inFiles(module));
     }
 

@@ -9,6 +9,7 @@ import dev.suil.data.Entries;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Secret;
+import dev.suil.internal.host.Declarer;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleSupport;
 import dev.suil.internal.module.OfflineHost;
@@ -19,6 +20,7 @@ import dev.suil.internal.plan.Declarations;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.plan.prepared.PreparedType;
 import dev.suil.internal.resolve.LayeredWorkspace;
+import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.support.problem.ProblemCollector;
 import dev.suil.internal.support.problem.Problems;
@@ -222,7 +224,9 @@ public final class ModuleChecks {
         found.addAll(support.errors(name -> true));
         for (NodeModule named : node.modules()) {
             @Nullable LoadedModule loaded = modules.get(named.code());
-            if (loaded != null && !support.isLeftOut(named.name()) && !support.isRefused(named.name())) {
+            if (ResolvedNode.of(node).waitsForFacts(named.name())) {
+                skipped.add(named.name());
+            } else if (loaded != null && !support.isLeftOut(named.name()) && !support.isRefused(named.name())) {
                 LoadedModule module = loaded.withoutHost();
                 Mapping configuration = node.config(named.name()).orElse(NOTHING);
                 @Nullable OsFacts os = node.os();
@@ -232,6 +236,7 @@ public final class ModuleChecks {
                                 : problems(module, configuration, node, os, saved, desired, skipped));
             }
         }
+        found.addAll(Declarer.onceOnSharedNode(node, desired));
         if (complete && Collections.disjoint(code(node), broken)) {
             found.addAll(together(desired));
         }
@@ -261,8 +266,11 @@ public final class ModuleChecks {
         if (!certain.isEmpty() || dependsOnOs && !module.isIncomplete()) {
             return certain;
         }
-        Function<OsFacts, List<Problem>> on =
-                os -> problems(module, configuration, node, os, null, new ArrayList<>(), new HashSet<>());
+        Function<OsFacts, List<Problem>> on = os -> {
+            List<Desired> desired = new ArrayList<>();
+            List<Problem> found = problems(module, configuration, node, os, null, desired, new HashSet<>());
+            return found.isEmpty() ? Declarer.onceOnSharedNode(node, desired) : found;
+        };
         List<Problem> all = on.apply(STAND_INS.get(0)).stream()
                 .filter(problem -> !dependsOnOs || problem.code() == ProblemCode.WORKSPACE_INCOMPLETE)
                 .toList();

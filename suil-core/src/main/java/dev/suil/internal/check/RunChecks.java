@@ -8,6 +8,7 @@ import dev.suil.internal.host.Declarer;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleSupport;
 import dev.suil.internal.resolve.IgnoredInput;
+import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.support.problem.ProblemCollector;
@@ -54,8 +55,10 @@ public final class RunChecks {
         ProblemCollector warnings = new ProblemCollector();
         Set<String> seen = new HashSet<>();
         UnreadKeys unread = new UnreadKeys(directory, false);
+        LookupTypos typos = new LookupTypos(directory);
         for (Node node : directory.nodes()) {
             List<LoadedModule> ofNode = modules.apply(node);
+            warnings.addAll(typos.of(node, ResolvedNode.of(node).lookups()));
             warnings.addAll(ModuleSupport.of(node, node.os(), ofNode).warnings());
             for (LoadedModule module : ofNode) {
                 if (seen.add(module.name() + module.digest())) {

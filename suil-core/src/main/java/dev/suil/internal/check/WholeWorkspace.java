@@ -14,6 +14,7 @@ import dev.suil.internal.support.problem.ProblemCollector;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.DeploymentReader;
+import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,7 +59,10 @@ public final class WholeWorkspace {
             withCode.addAll(new ModuleLoader(workspace).withJars(names));
             attempt(() -> new WorkspaceWarnings(workspace).find(withCode, nix)).ifPresent(warnings::addAll);
         }
-        warnings.addAll(directory.warnings());
+        // A clone has no facts. The modules that need them are listed as not checked.
+        warnings.addAll(directory.warnings().stream()
+                .filter(warning -> warning.code() != ProblemCode.LOOKUP_UNKNOWN)
+                .toList());
         warnings.addAll(modules.warnings());
         warnings.addAll(modules.warnings(directory));
         return new Checked(

@@ -57,9 +57,12 @@ final class WorkspaceWarnings {
      * @param nix whether the data is passed to Nix; if so, unused keys are not reported
      */
     List<Problem> find(Set<String> withCode, boolean nix) {
-        dataOnly(withCode);
+        Set<Layer> all = Collections.newSetFromMap(new IdentityHashMap<>());
+        layers.values().forEach(all::addAll);
+        UsedKeys used = new UsedKeys(data.common(), modules, all);
+        dataOnly(withCode, used);
         if (!nix) {
-            unusedKeys();
+            unusedKeys(all, used);
         }
         DataFiles files = DataFiles.of(data.layers().files());
         unusedPatterns(files);
@@ -106,13 +109,14 @@ final class WorkspaceWarnings {
                 place == null || warning.code() == ProblemCode.MODULE_DATA_ONLY ? warning.message() : place);
     }
 
-    private void dataOnly(Set<String> withCode) {
+    private void dataOnly(Set<String> withCode, UsedKeys used) {
         Map<String, String> first = new TreeMap<>();
         for (LoadedNode node : layers.keySet()) {
             node.modules().forEach(module -> first.merge(module.name(), node.name(), WorkspaceWarnings::least));
         }
         first.forEach((module, node) -> {
             if (!withCode.contains(module)
+                    && !used.isShared(module)
                     && !data.requiresOthers(module)
                     && ignored.python(module).isEmpty()) {
                 Optional<String> near = Suggest.nearest(module, withCode);
@@ -153,10 +157,7 @@ final class WorkspaceWarnings {
         return null;
     }
 
-    private void unusedKeys() {
-        Set<Layer> all = Collections.newSetFromMap(new IdentityHashMap<>());
-        layers.values().forEach(all::addAll);
-        UsedKeys used = new UsedKeys(data.common(), modules, all);
+    private void unusedKeys(Set<Layer> all, UsedKeys used) {
         all.stream().sorted((a, b) -> a.file().compareTo(b.file())).forEach(layer -> {
             Entries<Written> entries = layer.data();
             for (int i = 0; i < entries.size(); i++) {

@@ -15,6 +15,8 @@ import dev.suil.internal.plan.DeclarationChecks;
 import dev.suil.internal.plan.Declarations;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.plan.prepared.PreparedResource;
+import dev.suil.internal.resolve.ResolvedNode;
+import dev.suil.internal.resolve.lookup.Environments;
 import dev.suil.internal.secret.Masking;
 import dev.suil.internal.secret.SecretException;
 import dev.suil.internal.secret.Secrets;
@@ -195,6 +197,7 @@ public final class Declarer {
                     module ->
                             revealHandlers(module, desired, reveal, how -> declare(module, node, context, how, force)));
         }
+        refuse.accept(onceOnSharedNode(node, desired));
         DeclarationChecks.Checked checked = DeclarationChecks.check(desired);
         refuse.accept(Stream.concat(
                         checked.problems().stream(),
@@ -214,6 +217,24 @@ public final class Declarer {
         } catch (SuilException | BadResource e) {
             return open; // a run that applies the module reports it
         }
+    }
+
+    /** A {@code once} item runs once in each environment, so a node that is in several cannot have one. */
+    public static List<Problem> onceOnSharedNode(Node node, List<Desired> desired) {
+        Environments environments = ResolvedNode.of(node).environments();
+        if (!environments.isShared()) {
+            return List.of();
+        }
+        return desired.stream()
+                .flatMap(module -> module.resources().stream())
+                .filter(item -> item.declared().once())
+                .map(item -> Problem.of(
+                                ProblemCode.MODULE_RESOURCE,
+                                item.declared().place(),
+                                Messages.text("Declarer.onceOnSharedNode", environments))
+                        .withNode(node.name())
+                        .withHint(Messages.text("Declarer.onceOnSharedNodeHint")))
+                .toList();
     }
 
     /** A module that the run leaves out is decrypted only if the run notifies one of its handlers with a secret. */
@@ -276,7 +297,9 @@ public final class Declarer {
             try {
                 action.accept(module);
             } catch (SuilException e) {
-                e.problems().forEach(problem -> problems.add(problem.withNode(node.name())));
+                if (!ResolvedNode.of(node).waitsForFacts(module.name())) {
+                    e.problems().forEach(problem -> problems.add(problem.withNode(node.name())));
+                }
             }
         }
         refuse.accept(problems);

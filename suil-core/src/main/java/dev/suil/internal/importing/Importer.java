@@ -116,7 +116,13 @@ public final class Importer {
     private List<String> write(AnsibleImport.Result result, boolean fresh) throws IOException {
         Map<String, String> files = new TreeMap<>(result.files());
         if (fresh) {
-            files.put(CommonFile.FILE, NewWorkspace.common(result.connection(), result.patterns()));
+            files.put(
+                    CommonFile.FILE,
+                    NewWorkspace.common(result.connection(), result.patterns())
+                            + (result.divided()
+                                    ? "\n# " + Messages.text("CommonSchema.environmentLabel")
+                                            + "\nenvironment_label: env\n"
+                                    : ""));
         } else {
             requirePatterns(result.patterns());
             // Keep an existing module with this name instead of creating an empty one.

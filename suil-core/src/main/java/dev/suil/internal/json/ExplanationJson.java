@@ -124,6 +124,16 @@ public final class ExplanationJson {
         json.writeStringField("ip", word(marker.ip()));
         json.writeStringField("self", word(marker.self()));
         json.writeBooleanField("one", marker.one());
+        if (!marker.labels().isEmpty()) {
+            json.writeFieldName("labels");
+            RecordJson.write(marker.labels(), json);
+        }
+        if (marker.optional()) {
+            json.writeBooleanField("optional", true);
+        }
+        if (marker.fact()) {
+            json.writeBooleanField("fact", true);
+        }
         json.writeArrayFieldStart("answers");
         for (LookupAnswer answer : lookup.answers()) {
             json.writeStartObject();

@@ -8,6 +8,7 @@ import dev.suil.data.Scalar;
 import dev.suil.data.Tagged;
 import dev.suil.data.Written;
 import dev.suil.data.WrittenMapping;
+import dev.suil.internal.resolve.lookup.FactFiles;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.Kinds;
 import dev.suil.internal.support.problem.Problems;
@@ -16,6 +17,7 @@ import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.DataFiles;
 import dev.suil.internal.workspace.Labels;
 import dev.suil.internal.workspace.Layer;
+import dev.suil.internal.workspace.LayerPattern;
 import dev.suil.internal.workspace.ModuleNames;
 import dev.suil.internal.workspace.OsCache;
 import dev.suil.internal.workspace.Requires;
@@ -26,6 +28,7 @@ import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -42,6 +45,8 @@ public final class LayerFiles {
     private static final String DEPLOYMENT = "deployment";
 
     private final WorkspaceFiles files;
+    private final FactFiles facts;
+    private volatile @Nullable LayerPattern nodes;
     private final Map<String, Optional<OwnFile>> own = new ConcurrentHashMap<>();
     private final Map<String, Optional<Layer>> layers = new ConcurrentHashMap<>();
     private final Map<String, Optional<LabelFile>> ofLabels = new ConcurrentHashMap<>();
@@ -59,6 +64,16 @@ public final class LayerFiles {
 
     LayerFiles(WorkspaceFiles files) {
         this.files = files;
+        this.facts = new FactFiles(files);
+    }
+
+    /** Sets the pattern of node files, which is known only after {@code common.yaml} was read. */
+    void nodesAre(LayerPattern pattern) {
+        nodes = pattern;
+    }
+
+    FactFiles facts() {
+        return facts;
     }
 
     /**
@@ -131,6 +146,7 @@ public final class LayerFiles {
                 .map(path -> "data/" + path)
                 .filter(path -> !path.equals(CommonFile.FILE))
                 .flatMap(path -> Stream.ofNullable(own(path)))
+                .flatMap(OwnFile::parts)
                 .toList();
     }
 
@@ -175,10 +191,36 @@ public final class LayerFiles {
     }
 
     private @Nullable OwnFile readOwn(String path) {
-        ReadFile read = files.layer(path);
-        if (read == null) {
-            return null;
+        List<ReadFile> versions = files.versions(path);
+        LayerPattern pattern = nodes;
+        if (versions.size() == 2
+                && pattern != null
+                && files.isFile(path)
+                && DataFiles.regex(pattern)
+                        .matcher(path.substring(path.indexOf('/') + 1))
+                        .matches()) {
+            return besideGenerated(path, versions.get(0), versions.get(1));
         }
+        ReadFile read = WorkspaceFiles.single(path, versions);
+        return read == null ? null : ownFile(path, read);
+    }
+
+    /** Only the generated file may have the role, so that the YAML file cannot keep a destroyed host in the workspace. */
+    private static OwnFile besideGenerated(String path, ReadFile yaml, ReadFile generated) {
+        OwnFile written = ownFile(path, yaml);
+        if (written.role() == null) {
+            return written.over(ownFile(WorkspaceFiles.place(generated, path).file(), generated));
+        }
+        List<Problem> problems =
+                Objects.requireNonNull(WorkspaceFiles.single(path, List.of(yaml, generated))).problems().stream()
+                        .map(problem -> problem.code() == ProblemCode.WORKSPACE_DUPLICATE_LAYER
+                                ? problem.withHint(Messages.text("LayerFiles.besideGeneratedHint"))
+                                : problem)
+                        .toList();
+        return ownFile(path, new ReadFile(yaml.root(), problems));
+    }
+
+    private static OwnFile ownFile(String path, ReadFile read) {
         Problems problems = new Problems();
         problems.addAll(read.problems());
         Written root = read.root();
@@ -191,7 +233,8 @@ public final class LayerFiles {
                     Map.of(),
                     new Layer(path, Entries.empty(), List.of()),
                     false,
-                    problems.list());
+                    problems.list(),
+                    null);
         }
         Entries.Builder<Written> data = new Entries.Builder<>(entries.size());
         for (int i = 0; i < entries.size(); i++) {
@@ -206,7 +249,8 @@ public final class LayerFiles {
                 Labels.read(entries.get("labels"), problems),
                 new Layer(path, data.build(), List.of()),
                 true,
-                problems.list());
+                problems.list(),
+                null);
     }
 
     private static @Nullable Scalar role(@Nullable Written value, Problems problems) {
@@ -222,7 +266,10 @@ public final class LayerFiles {
                         role.origin(),
                         Messages.text("LayerFiles.invalidRole", Kinds.one(role)))
                 .withPath(KeyPath.of("role"))
-                .withHint(Messages.text("LayerFiles.roleHint")));
+                .withHint(
+                        Contents.items(role).size() > 1
+                                ? Messages.text("LayerFiles.groupsHint")
+                                : Messages.text("LayerFiles.roleHint")));
         return null;
     }
 

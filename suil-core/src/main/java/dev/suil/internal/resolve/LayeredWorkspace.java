@@ -145,13 +145,15 @@ public final class LayeredWorkspace {
     }
 
     public Directory resolveForReading(Run run, KeyPath part) {
-        return resolve(run, Map.of(), part.isRoot() ? Tolerance.WAITING_REFERENCES : Tolerance.outside(part))
-                .directory();
+        if (!part.isRoot()) {
+            return resolve(run, Map.of(), Tolerance.outside(part)).directory();
+        }
+        return resolve(run, Map.of(), Tolerance.WAITING_REFERENCES).directory().withUnknownFacts();
     }
 
     /** Resolves the nodes that have no problems, each with the given OS. */
     public Directory resolveLeniently(Run run, Map<String, OsFacts> systems) {
-        return resolve(run, systems, Tolerance.NONE).directory();
+        return resolve(run, systems, Tolerance.UNKNOWN_FACTS).directory();
     }
 
     /** The OS that the last run has saved for a node, or that a source has. */

@@ -4,14 +4,21 @@ import dev.suil.Node.NodeModule;
 import dev.suil.OsFacts;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
+import dev.suil.data.Scalar;
 import dev.suil.data.Written;
 import dev.suil.internal.resolve.NodeReferences.Resolved;
+import dev.suil.internal.resolve.lookup.Environments;
+import dev.suil.internal.resolve.lookup.FactFiles;
 import dev.suil.internal.resolve.lookup.SeenNode;
+import dev.suil.internal.resolve.lookup.SuppliedFact;
 import dev.suil.internal.resolve.merge.Merged;
+import dev.suil.internal.support.data.Contents;
+import dev.suil.internal.support.data.LabelMap;
 import dev.suil.problem.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 public final class LoadedNode implements SeenNode {
 
     private final NodeFiles files;
+    private final Environments environments;
+    private final FactFiles facts;
     private final List<Problem> problems;
     private final @Nullable Supplier<Resolved> merging;
     private volatile @Nullable Resolved resolved;
@@ -31,8 +40,15 @@ public final class LoadedNode implements SeenNode {
      * @param problems the problems found in its files, its OS and its modules
      * @param merging merges its layers; null if its files have errors that prevent merging
      */
-    LoadedNode(NodeFiles files, List<Problem> problems, @Nullable Supplier<Resolved> merging) {
+    LoadedNode(
+            NodeFiles files,
+            Environments environments,
+            FactFiles facts,
+            List<Problem> problems,
+            @Nullable Supplier<Resolved> merging) {
         this.files = files;
+        this.environments = environments;
+        this.facts = facts;
         this.problems = List.copyOf(problems);
         this.merging = merging;
     }
@@ -53,6 +69,38 @@ public final class LoadedNode implements SeenNode {
 
     public Map<String, String> labels() {
         return files.labels();
+    }
+
+    @Override
+    public Environments environments() {
+        return environments;
+    }
+
+    @Override
+    public boolean mayHave(Map<String, String> labels) {
+        return labels.isEmpty()
+                || merging == null
+                || labels.entrySet().stream()
+                        .allMatch(label ->
+                                LabelMap.values(labels(), label.getKey()).contains(label.getValue()));
+    }
+
+    @Override
+    public Optional<SuppliedFact> fact(KeyPath path) {
+        Entries<? extends Written> deployment = Contents.entries(data().get("deployment"));
+        if (merging == null
+                || deployment != null
+                        && deployment.get("connector") instanceof Scalar connector
+                        && connector.text().equalsIgnoreCase("none")) {
+            return Optional.empty();
+        }
+        String owner = path.segments().get(0);
+        return owner.equals(FactFiles.HOST)
+                ? Optional.of(facts.ofHost(name(), path))
+                : modules().stream()
+                        .filter(module -> module.name().equals(owner))
+                        .findFirst()
+                        .map(module -> facts.ofModule(name(), module.code(), path));
     }
 
     @Nullable

@@ -202,6 +202,10 @@ final class NodeLayers {
         String path = orMajor("data/" + below, pattern, node, module);
         if (common.hierarchy().isOwnFile(pattern)) {
             OwnFile file = files.own(path);
+            OwnFile generated = file == null ? null : file.generated();
+            if (generated != null) {
+                visitor.layer(generated.layer().file(), pattern, module, generated.layer());
+            }
             visitor.layer(path, pattern, module, file == null ? null : file.layer());
         } else if (ofLabels.contains(pattern)) {
             LayerFiles.LabelFile file = files.ofLabel(path);

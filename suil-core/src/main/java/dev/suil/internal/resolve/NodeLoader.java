@@ -5,7 +5,9 @@ import dev.suil.OsFacts;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
+import dev.suil.internal.resolve.lookup.Environments;
 import dev.suil.internal.resolve.merge.Merged;
+import dev.suil.internal.support.data.LabelMap;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
@@ -115,12 +117,20 @@ final class NodeLoader {
         return complete(name, role.text(), own, roleFile, problems);
     }
 
-    private static LoadedNode broken(String name, String role, Problems problems) {
-        return new LoadedNode(new NodeFiles(name, role, Map.of(), null, List.of()), problems.list(), null);
+    private LoadedNode broken(String name, String role, Problems problems) {
+        return new LoadedNode(
+                new NodeFiles(name, role, Map.of(), null, List.of()),
+                Environments.ANY,
+                layers.facts(),
+                problems.list(),
+                null);
     }
 
     private LoadedNode complete(String name, String role, OwnFile own, OwnFile roleFile, Problems problems) {
-        Map<String, Label> labels = Labels.join(roleFile.labels(), own.labels());
+        OwnFile generated = own.generated();
+        Map<String, Label> below =
+                generated == null ? roleFile.labels() : Labels.join(roleFile.labels(), generated.labels());
+        Map<String, Label> labels = Labels.join(below, own.labels());
         OsFacts os = probed.get(name);
         if (os == null) {
             LayerFiles.Read<Optional<OsFacts>> cached = layers.os(name);
@@ -138,7 +148,30 @@ final class NodeLoader {
         List<NodeModule> order = data.modules().order(listed, os, name, texts, problems);
         checkLabelsInPaths(labels, name, problems);
         NodeFiles files = new NodeFiles(name, role, texts, os, order);
-        return new LoadedNode(files, problems.list(), () -> merge(files, listed));
+        Environments environments = environments(files, own, problems);
+        return new LoadedNode(files, environments, layers.facts(), problems.list(), () -> merge(files, listed));
+    }
+
+    private Environments environments(NodeFiles node, OwnFile own, Problems problems) {
+        Scalar label = data.common().environmentLabel();
+        if (label == null) {
+            return Environments.ANY;
+        }
+        List<String> names = LabelMap.values(node.labels(), label.text()).stream()
+                .filter(name -> !name.isEmpty())
+                .sorted()
+                .toList();
+        if (names.isEmpty()) {
+            // Without a path, it also stops the lookups that may read this node.
+            problems.add(Problem.of(
+                            ProblemCode.WORKSPACE_BAD_VALUE,
+                            Origin.file(own.path()),
+                            Messages.text("NodeLoader.noEnvironment", label.text()))
+                    .withNode(node.name())
+                    .withOther(label.origin())
+                    .withHint(Messages.text("NodeLoader.noEnvironmentHint", label.text())));
+        }
+        return new Environments(names);
     }
 
     private NodeReferences.Resolved merge(NodeFiles node, Map<String, Origin> listed) {

@@ -66,10 +66,29 @@ public final class OtherReaders {
                         .collect(Collectors.joining("\n"));
     }
 
+    /** Whether a lookup in any layer reads a fact. */
+    boolean readFacts() {
+        return used.get().readsFacts();
+    }
+
+    /** Whether any layer has a key at {@code field}, even without a value. */
+    public boolean canFind(KeyPath field) {
+        Stream<Layer> ofNodes = data.nodeNames().stream()
+                .flatMap(node -> Stream.ofNullable(data.layers().own(data.nodeFile(node))))
+                .flatMap(OwnFile::parts)
+                .map(OwnFile::layer);
+        return Stream.concat(layers().stream(), ofNodes)
+                .anyMatch(layer -> WorkspaceData.OsLayers.has(layer.data(), field));
+    }
+
     private UsedKeys used() {
+        return new UsedKeys(data.common(), List.of(), layers());
+    }
+
+    private List<Layer> layers() {
         List<Layer> layers = new ArrayList<>(IgnoredKeys.ofModules(data));
         layers.add(data.common().layer());
         data.layers().all().forEach(file -> layers.add(file.layer()));
-        return new UsedKeys(data.common(), List.of(), layers);
+        return layers;
     }
 }

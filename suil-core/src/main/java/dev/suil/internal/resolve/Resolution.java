@@ -72,12 +72,17 @@ final class Resolution {
 
         static final Tolerance NONE = new Tolerance(problem -> false, false, false);
 
-        /** Ignores references that need an OS layer, so that a workspace can be checked without facts. */
-        static final Tolerance WAITING_REFERENCES = new Tolerance(problem -> false, false, true);
+        static final Tolerance UNKNOWN_FACTS =
+                new Tolerance(problem -> problem.code() == ProblemCode.LOOKUP_UNKNOWN, false, false);
+
+        /** Ignores unknown facts and references that need an OS layer, so that a workspace can be checked without facts. */
+        static final Tolerance WAITING_REFERENCES = new Tolerance(UNKNOWN_FACTS.ignores, false, true);
 
         /** Ignores lookups without a result, because the value may be in an OS layer. */
-        static final Tolerance UNKNOWN_OS =
-                new Tolerance(problem -> problem.code() == ProblemCode.LOOKUP_EMPTY, true, true);
+        static final Tolerance UNKNOWN_OS = new Tolerance(
+                problem -> problem.code() == ProblemCode.LOOKUP_EMPTY || problem.code() == ProblemCode.LOOKUP_UNKNOWN,
+                true,
+                true);
 
         /** Ignores problems with data outside {@code part}, except those without a path, which may concern all data. */
         static Tolerance outside(KeyPath part) {
@@ -170,7 +175,8 @@ final class Resolution {
                 deployment,
                 new Mapping(configs, Origin.file("")),
                 data(merged, configs),
-                expansion.found());
+                expansion.found(),
+                state.environments());
     }
 
     private static Mapping deployment(LoadedNode state, Expansion expansion, Problems problems) {

@@ -13,7 +13,8 @@ import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.module.config.Binder;
-import dev.suil.internal.resolve.lookup.Lookups.NodeLookup;
+import dev.suil.internal.resolve.lookup.Environments;
+import dev.suil.internal.resolve.lookup.NodeLookup;
 import dev.suil.internal.support.data.Kinds;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.problem.Suggest;
@@ -42,7 +43,8 @@ public record ResolvedNode(
         Mapping deployment,
         Mapping config,
         Mapping data,
-        List<NodeLookup> lookups)
+        List<NodeLookup> lookups,
+        Environments environments)
         implements Node {
 
     private static final String DEPLOYMENT = "deployment";
@@ -50,6 +52,25 @@ public record ResolvedNode(
     /** Casts {@code node} to this class, its only implementation. */
     public static ResolvedNode of(Node node) {
         return (ResolvedNode) node;
+    }
+
+    /** The lookups in the configuration of {@code module}. */
+    public List<NodeLookup> lookups(String module) {
+        return lookups.isEmpty()
+                ? lookups
+                : lookups.stream()
+                        .filter(lookup -> lookup.path().segments().get(0).equals(module))
+                        .toList();
+    }
+
+    /** Whether the configuration of {@code module} lacks the values of unknown facts. An apply never has such a node. */
+    public boolean waitsForFacts(String module) {
+        for (NodeLookup lookup : lookups) {
+            if (lookup.isIncomplete() && lookup.path().segments().get(0).equals(module)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override
@@ -252,7 +273,8 @@ public record ResolvedNode(
                 deployment,
                 changed(config, change),
                 changed(data, change),
-                lookups);
+                lookups,
+                environments);
     }
 
     private Mapping changed(Mapping configs, BiFunction<String, Mapping, Mapping> change) {
@@ -270,11 +292,13 @@ public record ResolvedNode(
 
     /** Returns a copy assigned to {@code phase}. */
     ResolvedNode in(String phase) {
-        return new ResolvedNode(name, role, phase, labels, os, modules, deployment, config, data, lookups);
+        return new ResolvedNode(
+                name, role, phase, labels, os, modules, deployment, config, data, lookups, environments);
     }
 
     /** Returns a copy with the given OS. Only correct if no layer depends on the OS. */
     public ResolvedNode on(OsFacts os) {
-        return new ResolvedNode(name, role, phase, labels, os, modules, deployment, config, data, lookups);
+        return new ResolvedNode(
+                name, role, phase, labels, os, modules, deployment, config, data, lookups, environments);
     }
 }

@@ -8,8 +8,10 @@ import dev.suil.Run;
 import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
 import dev.suil.internal.resolve.lookup.Lookups;
-import dev.suil.internal.resolve.lookup.Lookups.NodeLookup;
+import dev.suil.internal.resolve.lookup.NodeLookup;
+import dev.suil.internal.support.problem.ProblemCollector;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
@@ -24,13 +26,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The implementation of {@link Directory}. It can resolve a node again when its OS is known. */
 public final class ResolvedRun implements Directory {
-
-    /** The maximum number of names in a message. The others are only counted. */
-    private static final int NAMED = 5;
 
     private final Run run;
     private final List<Phase> phases;
@@ -215,6 +215,62 @@ public final class ResolvedRun implements Directory {
                                 rule -> rule.name().equals(phase.name()) && rule.parallel() != PhaseRule.Amount.UNSET);
     }
 
+    /** Whether its labels or its environment keep the node {@code other} out of a lookup at {@code path} in {@code node}. */
+    public boolean excludes(Node node, KeyPath path, String other) {
+        return data != null
+                && ResolvedNode.of(node).lookups().stream()
+                        .anyMatch(one -> one.path().equals(path)
+                                && data.lookups().workspace().excludes(one.marker(), node.name(), other));
+    }
+
+    /** Whether other data of {@code node} reads the data of {@code module}. */
+    public boolean isSharedData(Node node, String module) {
+        NodeFiles files = new NodeFiles(node.name(), node.role(), node.labels(), node.os(), node.modules());
+        return data != null
+                && new UsedKeys(
+                                data.data().common(),
+                                List.of(),
+                                data.data().nodeLayers().found(files))
+                        .isShared(module);
+    }
+
+    /**
+     * The nodes of the whole workspace that look up one of the {@code changed} facts, sorted.
+     *
+     * @param changed the paths of the facts, by node
+     */
+    public List<String> lookingUp(Map<String, Set<KeyPath>> changed) {
+        boolean inRun = nodes.stream()
+                .flatMap(node -> ResolvedNode.of(node).lookups().stream())
+                .anyMatch(one -> !one.facts().isEmpty());
+        if (data == null || !inRun && !data.data().otherReaders().readFacts()) {
+            return List.of();
+        }
+        return data.everyNode().stream()
+                .filter(node -> DeploymentReader.hasHost(node)
+                        && node.lookups().stream()
+                                .flatMap(one -> one.facts().stream())
+                                .anyMatch(fact -> changed.getOrDefault(fact.node(), Set.of()).stream()
+                                        .anyMatch(path -> path.isPrefixOf(fact.path()))))
+                .map(Node::name)
+                .sorted()
+                .toList();
+    }
+
+    /** Returns a copy that warns of the unknown facts whose values its nodes lack. */
+    ResolvedRun withUnknownFacts() {
+        ProblemCollector all = new ProblemCollector();
+        for (Node node : nodes) {
+            for (NodeLookup lookup : ResolvedNode.of(node).lookups()) {
+                all.addAll(lookup.unknown(node.name()));
+            }
+        }
+        return all.list().isEmpty()
+                ? this
+                : withWarnings(
+                        Stream.concat(warnings.stream(), all.list().stream()).toList());
+    }
+
     /** Returns a copy with other warnings. */
     public ResolvedRun withWarnings(List<Problem> others) {
         return new ResolvedRun(run, phases, nodes, seen, others, problems, data);
@@ -266,6 +322,8 @@ public final class ResolvedRun implements Directory {
         byPath.forEach((path, markers) -> {
             Set<String> missing = new HashSet<>(before.getOrDefault(path.toString(), Set.of()));
             markers.forEach(one -> one.nodes().forEach(missing::remove));
+            // For the facts that this run has searched, the host has a record of its own.
+            markers.forEach(one -> one.facts().forEach(fact -> missing.remove(fact.node())));
             if (!missing.isEmpty()) {
                 Set<String> lost = new TreeSet<>();
                 markers.forEach(one -> lost.addAll(lookups.workspace().mayHave(one.marker(), node.name(), missing)));
@@ -287,20 +345,12 @@ public final class ResolvedRun implements Directory {
                 ? Problem.of(
                                 ProblemCode.LOOKUP_NARROWED,
                                 null,
-                                Messages.text("ResolvedRun.lostByUnknownOs", names(lost)))
+                                Messages.text("ResolvedRun.lostByUnknownOs", NodeLookup.names(lost)))
                         .withHint(Messages.text("ResolvedRun.factsHint"))
                 : Problem.of(
                                 ProblemCode.LOOKUP_NARROWED,
                                 null,
-                                Messages.text("ResolvedRun.lostByScope", names(outside)))
+                                Messages.text("ResolvedRun.lostByScope", NodeLookup.names(outside)))
                         .withHint(Messages.text("ResolvedRun.scopeHint"));
-    }
-
-    private static String names(Set<String> lost) {
-        List<String> first = lost.stream().limit(NAMED).toList();
-        return String.join(", ", first)
-                + (lost.size() > first.size()
-                        ? " " + Messages.text("ResolvedRun.andMore", lost.size() - first.size())
-                        : "");
     }
 }

@@ -14,6 +14,7 @@ import dev.suil.internal.module.template.TemplateException;
 import dev.suil.internal.module.template.Templates;
 import dev.suil.internal.module.template.Text;
 import dev.suil.internal.resolve.Resolution.Tolerance;
+import dev.suil.internal.resolve.lookup.Environments;
 import dev.suil.internal.resolve.lookup.Lookups;
 import dev.suil.internal.resolve.phase.NodeVariables;
 import dev.suil.internal.support.problem.ProblemCollector;
@@ -63,6 +64,25 @@ record RunData(
         }
     }
 
+    /** All nodes of the workspace, as far as they can be resolved. */
+    List<ResolvedNode> everyNode() {
+        try (Cancellation cancellation = new Cancellation()) {
+            ProblemCollector ignored = new ProblemCollector();
+            Selection.Nodes all =
+                    new Selection(data, new NodeLoader(data, Map.of(), overrides, cancellation), ignored).of(Run.all());
+            return new Resolution(
+                            rules,
+                            all.lookups(),
+                            ignored,
+                            Tolerance.outside(KeyPath.of("deployment")),
+                            cancellation,
+                            data.surroundings().workers())
+                    .resolve(all.touched(), null).values().stream()
+                            .flatMap(List::stream)
+                            .toList();
+        }
+    }
+
     /** Renders phase commands and finds their target nodes, including nodes outside the run. Thread-safe. */
     static final class PhaseCommands {
 
@@ -96,11 +116,28 @@ record RunData(
                     @Nullable OsFacts os = node.os();
                     return os == null
                             ? Optional.empty()
-                            : Optional.of(
-                                    new NodeCommand(render(command, ready.line(), node), ready.on(), command.origin()));
+                            : Optional.of(new NodeCommand(
+                                    render(command, ready.line(), node),
+                                    inEnvironment(command, ready.on(), node),
+                                    command.origin()));
                 }
             }
             return Optional.empty();
+        }
+
+        private static List<Node> inEnvironment(PhaseCommand command, List<Node> selected, Node node) {
+            Environments own = ResolvedNode.of(node).environments();
+            List<Node> inside = selected.stream()
+                    .filter(other -> own.overlap(ResolvedNode.of(other).environments()))
+                    .toList();
+            if (inside.isEmpty()) {
+                throw bad(
+                        command,
+                        node,
+                        Messages.text("RunData.noNodesInEnvironment", own),
+                        Messages.text("RunData.environmentHint"));
+            }
+            return inside;
         }
 
         private synchronized Prepared prepared(PhaseCommand command) {

@@ -5,7 +5,7 @@ import dev.suil.Node.NodeModule;
 import dev.suil.OsFacts;
 import dev.suil.data.Origin;
 import dev.suil.internal.resolve.explain.Explainer.ExplainedLayer;
-import dev.suil.internal.resolve.lookup.Lookups.NodeLookup;
+import dev.suil.internal.resolve.lookup.NodeLookup;
 import dev.suil.internal.support.text.YamlFiles;
 import dev.suil.internal.workspace.Layer;
 import dev.suil.internal.workspace.ModulesFile;

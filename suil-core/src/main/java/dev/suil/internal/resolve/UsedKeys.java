@@ -1,13 +1,12 @@
 package dev.suil.internal.resolve;
 
 import dev.suil.PhaseRule;
-import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.LookupMarker;
 import dev.suil.data.Origin;
 import dev.suil.data.Reference;
 import dev.suil.data.Scalar;
-import dev.suil.data.Tagged;
+import dev.suil.data.Value;
 import dev.suil.data.Written;
 import dev.suil.internal.resolve.phase.Phases;
 import dev.suil.internal.support.data.Contents;
@@ -26,7 +25,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** The top-level data keys that are used by a module, a lookup, a reference, a phase or an export. */
 public final class UsedKeys {
@@ -36,6 +34,8 @@ public final class UsedKeys {
     private final Set<String> names = new TreeSet<>(Set.of(DEPLOYMENT));
     private final Set<KeyPath> paths = new HashSet<>();
     private final String exports;
+    private final Set<String> shared = new HashSet<>();
+    private boolean facts;
 
     /**
      * @param modules the modules of all nodes
@@ -43,7 +43,11 @@ public final class UsedKeys {
      */
     public UsedKeys(CommonFile common, Collection<String> modules, Collection<Layer> layers) {
         names.addAll(modules);
-        layers.forEach(layer -> addLookedUp(layer.data()));
+        for (Layer layer : layers) {
+            for (int i = 0; i < layer.data().size(); i++) {
+                addLookedUp(layer.data().key(i), layer.data().value(i));
+            }
+        }
         for (PhaseRule phase : common.phases()) {
             names.addAll(Phases.names(phase));
         }
@@ -82,32 +86,39 @@ public final class UsedKeys {
         return new KeyPath(keys.stream().filter(key -> !key.matches("\\d+")).toList());
     }
 
-    private void add(KeyPath path) {
-        names.add(path.segments().get(0));
+    /** Whether a lookup or a reference below another top-level key reads {@code key}. */
+    public boolean isShared(String key) {
+        return shared.contains(key);
+    }
+
+    /** Whether a lookup reads a fact. */
+    boolean readsFacts() {
+        return facts;
+    }
+
+    private void add(String reader, KeyPath path) {
+        String key = path.segments().get(0);
+        names.add(key);
         paths.add(path);
-    }
-
-    private void addLookedUp(Entries<? extends Written> entries) {
-        for (int i = 0; i < entries.size(); i++) {
-            addLookedUp(entries.value(i));
+        if (!key.equals(reader)) {
+            shared.add(key);
         }
     }
 
-    private void addLookedUp(Written value) {
-        if (value instanceof Tagged tagged) {
-            addLookedUp(tagged.value());
-        } else if (value instanceof LookupMarker marker) {
-            add(marker.field());
-        } else if (value instanceof Reference reference) {
-            reference.paths().forEach(this::add);
-        } else if (Contents.isListLike(value)) {
-            Contents.items(value).forEach(this::addLookedUp);
-        } else {
-            @Nullable Entries<? extends Written> entries = Contents.entries(value);
-            if (entries != null) {
-                addLookedUp(entries);
+    /** @param reader the top-level key above {@code value} */
+    private void addLookedUp(String reader, Written value) {
+        if (value instanceof Value) {
+            return;
+        }
+        Contents.leaves(value).forEach(leaf -> {
+            if (leaf instanceof LookupMarker marker && marker.fact()) {
+                facts = true;
+            } else if (leaf instanceof LookupMarker marker) {
+                add(reader, marker.field());
+            } else if (leaf instanceof Reference reference) {
+                reference.paths().forEach(path -> add(reader, path));
             }
-        }
+        });
     }
 
     /** A suggestion for {@code key}: one of {@code modules}, or a special key such as {@code modules}. */

@@ -68,6 +68,7 @@ public final class WorkspaceData {
         }
         layers.files().requireCheckedOut("modules");
         common = read;
+        layers.nodesAre(common.hierarchy().nodes());
         nodeLayers = new NodeLayers(layers, common);
         modules = new ModuleSet(layers, homes);
         osLayers = new OsLayers(layers, common, modules.names());
@@ -116,6 +117,10 @@ public final class WorkspaceData {
     /** Whether {@code module} requires another module on any OS. */
     public boolean requiresOthers(String module) {
         return !layers.requires(module).value().anywhere().isEmpty();
+    }
+
+    public boolean hasModule(String name) {
+        return modules.has(name);
     }
 
     ModuleSet modules() {
@@ -171,6 +176,7 @@ public final class WorkspaceData {
                         roles().stream().map(this::roleFile),
                         nodeNames().stream().map(this::nodeFile))
                 .flatMap(path -> Stream.ofNullable(layers.own(path)))
+                .flatMap(OwnFile::parts)
                 .flatMap(file -> Stream.ofNullable(file.labels().get(label)))
                 .flatMap(one -> one.values().stream())
                 .map(Scalar::text)
@@ -405,7 +411,7 @@ public final class WorkspaceData {
             return layers.get().stream().anyMatch(layer -> has(layer.data(), field));
         }
 
-        private static boolean has(Entries<? extends Written> data, KeyPath field) {
+        static boolean has(Entries<? extends Written> data, KeyPath field) {
             Entries<? extends Written> here = data;
             for (String segment : field.segments()) {
                 Written value = here.get(segment);

@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param exports the exports by name
  * @param lookups which nodes lookups search, unless a run sets this itself
  * @param nixPlan the file of the deploy plan that Nix evaluates, relative to the workspace; null for none
+ * @param environmentLabel the label that divides the workspace into environments; null for none
  */
 public record CommonFile(
         Layer layer,
@@ -45,14 +46,23 @@ public record CommonFile(
         List<PhaseRule> phases,
         Map<String, Value> exports,
         Run.Scope lookups,
-        @Nullable Scalar nixPlan) {
+        @Nullable Scalar nixPlan,
+        @Nullable Scalar environmentLabel) {
 
     /** The file's path in the workspace. */
     public static final String FILE = "data/common.yaml";
 
     /** The allowed keys. */
-    public static final List<String> KEYS =
-            List.of("deployment", "hierarchy", "modules", "phases", "exports", "lookups", Edition.KEY, "nix_plan");
+    public static final List<String> KEYS = List.of(
+            "deployment",
+            "hierarchy",
+            "modules",
+            "phases",
+            "exports",
+            "lookups",
+            Edition.KEY,
+            "nix_plan",
+            "environment_label");
 
     /**
      * Reads the file. Reports problems and returns null if it is missing or cannot be used to locate nodes and roles.
@@ -101,6 +111,7 @@ public record CommonFile(
                             place));
         }
         Run.Scope lookups = lookups(entries.get("lookups"), problems);
+        Scalar environmentLabel = environmentLabel(entries.get("environment_label"), problems);
         Edition.read(entries.get(Edition.KEY), problems);
         // If there are no problems, deployment is checked for each node, after it was merged with other layers.
         if (!problems.isEmpty() && entries.get("deployment") instanceof Mapping deployment) {
@@ -109,7 +120,27 @@ public record CommonFile(
         return hierarchy == null
                 ? null
                 : new CommonFile(
-                        new Layer(FILE, own.build(), List.of()), hierarchy, modules, phases, exports, lookups, nixPlan);
+                        new Layer(FILE, own.build(), List.of()),
+                        hierarchy,
+                        modules,
+                        phases,
+                        exports,
+                        lookups,
+                        nixPlan,
+                        environmentLabel);
+    }
+
+    private static @Nullable Scalar environmentLabel(@Nullable Written value, Problems problems) {
+        if (value == null || value instanceof Scalar scalar && scalar.isNull()) {
+            return null;
+        } else if (value instanceof Scalar name && Names.isName(name.text())) {
+            return name;
+        }
+        problems.add(
+                Problem.of(ProblemCode.WORKSPACE_BAD_VALUE, value.origin(), Messages.text("CommonFile.invalidLabel"))
+                        .withPath(KeyPath.of("environment_label"))
+                        .withHint(Messages.text("CommonFile.labelHint")));
+        return null;
     }
 
     private static @Nullable Scalar nixPlan(@Nullable Written value, Problems problems) {

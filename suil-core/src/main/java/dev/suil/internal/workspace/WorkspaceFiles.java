@@ -96,6 +96,11 @@ public final class WorkspaceFiles {
      * Reads a layer; null if there is none. If it exists twice, only the first is used, and the duplicate is reported.
      */
     public @Nullable ReadFile layer(String path) {
+        return single(path, versions(path));
+    }
+
+    /** Reads a layer from all places that have it: first the YAML file, then the JSON file, then the sources. */
+    public List<ReadFile> versions(String path) {
         Inputs.Noting noting = new Inputs.Noting(this::asLayer);
         ReadFile file = noting.found(read(path, noting));
         List<ReadFile> others = others(path, noting);
@@ -103,12 +108,21 @@ public final class WorkspaceFiles {
             file = yml(path, noting);
         }
         inputs.file(path, Inputs.Kind.LAYER, noting);
-        if (others.isEmpty()) {
-            return file;
+        List<ReadFile> all = new ArrayList<>(others);
+        if (file != null) {
+            all.add(0, file);
         }
-        ReadFile first = file == null ? others.get(0) : file;
+        return all;
+    }
+
+    /** The first of the {@link #versions} of a layer, with a problem for each other one; null if there is none. */
+    public static @Nullable ReadFile single(String path, List<ReadFile> versions) {
+        if (versions.size() < 2) {
+            return versions.isEmpty() ? null : versions.get(0);
+        }
+        ReadFile first = versions.get(0);
         List<Problem> problems = new ArrayList<>(first.problems());
-        for (ReadFile other : file == null ? others.subList(1, others.size()) : others) {
+        for (ReadFile other : versions.subList(1, versions.size())) {
             if (other.problems().stream().anyMatch(problem -> problem.code() == ProblemCode.WORKSPACE_UNREADABLE)) {
                 problems.addAll(other.problems());
                 continue;
@@ -124,7 +138,7 @@ public final class WorkspaceFiles {
     }
 
     /** The file that was read, or the name of the source that replaces it. */
-    private static Origin place(ReadFile read, String path) {
+    public static Origin place(ReadFile read, String path) {
         Origin within = read.root() != null
                 ? read.root().origin()
                 : read.problems().isEmpty() ? null : read.problems().get(0).place();

@@ -4,9 +4,11 @@ properties:
   port: {description: The port of the server., type: integer, minimum: 1, maximum: 65535}
   users:
     description: "The users who can log in. Default: everyone who has a key, unless you set `groups` or the host had its own list."
+    x-empty-allows-all: true
     $ref: "#/$defs/strings"
   groups:
     description: "Groups whose members can log in. If you set `users` or `groups`, no other user can."
+    x-empty-allows-all: true
     $ref: "#/$defs/strings"
   settings:
     description: >-
@@ -26,4 +28,4 @@ $defs:
   strings: {type: array, items: {type: string}}
   settings:
     type: object
-    additionalProperties: {type: [string, number, boolean, array]}
+    additionalProperties: {type: [string, number, boolean, array], x-empty-allows-all: true}

@@ -16,6 +16,7 @@ import dev.suil.data.Scalar;
 import dev.suil.data.Value;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.ResolvedRun;
+import dev.suil.internal.resolve.lookup.Environments;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.io.ByteArrayOutputStream;
@@ -176,7 +177,8 @@ class DirectoryJsonTest {
                 deployment,
                 config,
                 config,
-                List.of());
+                List.of(),
+                Environments.ANY);
     }
 
     private static Mapping mapping(Object... keysAndValues) {

@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
 final class Edits {
 
     /** The keys that decide which layers, modules and phase a node has. */
-    private static final Set<String> STRUCTURE = Set.of("role", "labels", "modules", "hierarchy", "phases");
+    private static final Set<String> STRUCTURE =
+            Set.of("role", "labels", "modules", "hierarchy", "phases", "environment_label");
 
     private final LayeredWorkspace before;
     private final LayeredWorkspace after;

@@ -14,6 +14,7 @@ import dev.suil.internal.check.SavedFacts;
 import dev.suil.internal.module.ModuleSupport;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.resolve.LayeredWorkspace;
+import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.resource.DeclaredResource;
@@ -173,6 +174,11 @@ public final class Side {
             Map<String, String> incomplete = new LinkedHashMap<>();
             SavedFacts facts = facts(node.name());
             modules(node).forEach((name, code) -> {
+                if (ResolvedNode.of(node).waitsForFacts(name)) {
+                    resources.put(name, List.of());
+                    incomplete.put(name, Messages.text("UnknownLookups.notSaved"));
+                    return;
+                }
                 Rendered rendered = code.render(configuration(node, name), node, facts);
                 SuilException.throwIfAny(rendered.problems());
                 resources.put(name, rendered.certain());

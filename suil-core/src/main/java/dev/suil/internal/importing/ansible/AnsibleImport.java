@@ -69,6 +69,7 @@ public final class AnsibleImport {
      * @param patterns the layers that the hierarchy needs, lowest first
      * @param roles the number of nodes by role
      * @param labels the values by label
+     * @param divided whether the label {@code env} stands for separate inventories
      */
     public record Result(
             Map<String, String> files,
@@ -76,6 +77,7 @@ public final class AnsibleImport {
             List<String> patterns,
             Map<String, Integer> roles,
             Map<String, List<String>> labels,
+            boolean divided,
             List<Note> notes) {}
 
     private final Source source;
@@ -83,7 +85,7 @@ public final class AnsibleImport {
     private final Project project;
     private final AnsibleSettings configuration;
     private final Inventory inventory;
-    private final VariableFiles variables;
+    private final Inventories variables;
     private final RolesAndLabels groups;
     private final VariableData data;
 
@@ -102,10 +104,13 @@ public final class AnsibleImport {
         this.data = new VariableData(source.vault(), new Assumptions(values::get));
         this.project = new Project(folder, source.playbooks(), source.workspace(), files);
         this.configuration = project.configuration();
-        this.inventory =
-                InventoryReader.read(source.inventory(), files, configuration, file -> note(Note.Kind.SKIPPED, file));
-        this.variables = new VariableFiles(project.variableFolders(), files, configuration);
-        this.groups = new RolesAndLabels(inventory, project.played(), source.labels(), source.rest());
+        this.variables = new Inventories(source, project, files, file -> note(Note.Kind.SKIPPED, file));
+        this.inventory = variables.whole();
+        Map<String, List<String>> labels = new LinkedHashMap<>(source.labels());
+        if (!variables.environments().isEmpty()) {
+            labels.put(RolesAndLabels.ENVIRONMENT, variables.environments());
+        }
+        this.groups = new RolesAndLabels(inventory, project.played(), labels, source.rest());
         String file = "data/modules/" + MODULE + ".yaml";
         this.all = new LayerDraft(file, source.fresh() ? CommonFile.FILE : file);
     }
@@ -126,9 +131,9 @@ public final class AnsibleImport {
         Map<Host, String> names = names();
         names.forEach((host, node) -> {
             List<String> own =
-                    Inventory.groupsOf(host).stream().map(Group::name).toList();
+                    variables.groupsOf(host).stream().map(Group::name).toList();
             HostIdentity owner = new HostIdentity(host.name(), node, own);
-            Map<String, Value> effective = variables.effective(host, inventory.all());
+            Map<String, Value> effective = variables.effective(host);
             values.put(host.name(), new HostValues(owner, effective, files, values::get));
         });
         Map<String, Value> defaults = configuration.variables(source.workspace());
@@ -314,7 +319,23 @@ public final class AnsibleImport {
         files.invalidPlaybooks().forEach(place -> note(Note.Kind.PLAYBOOK, place));
         files.locked().forEach(place -> note(Note.Kind.VAULT, place));
         files.hiddenTemplates().forEach(place -> note(Note.Kind.EXPRESSION, place));
-        project.passedOver().forEach(folder -> note(Note.Kind.FOLDER, Origin.file(files.shown(folder))));
+        variables
+                .shared()
+                .forEach(host -> data.note(
+                        Note.Kind.SHARED,
+                        host.place(),
+                        KeyPath.of(host.name()),
+                        draft(host).file()));
+        if (!source.fresh() && !variables.environments().isEmpty()) {
+            data.note(
+                    Note.Kind.ENVIRONMENTS,
+                    Origin.file(files.shown(source.inventory())),
+                    KeyPath.ROOT,
+                    CommonFile.FILE);
+        }
+        project.passedOver().stream()
+                .filter(folder -> !variables.reads(folder))
+                .forEach(folder -> note(Note.Kind.FOLDER, Origin.file(files.shown(folder))));
         project.playSettings().forEach(one -> data.note(Note.Kind.PLAY, one.place(), KeyPath.of(one.key()), ""));
         configuration.notFollowed(
                 source.inventory(), (place, setting) -> data.note(Note.Kind.CONFIGURATION, place, setting, ""));
@@ -344,7 +365,13 @@ public final class AnsibleImport {
         layers.stream().skip(1).forEach(layer -> texts.put(layer.file(), layer.text()));
         texts.values().removeIf(String::isEmpty);
         return new Result(
-                texts, source.fresh() ? all.text(DEPLOYMENT) : "", patterns(texts), roles(), labels(), data.notes());
+                texts,
+                source.fresh() ? all.text(DEPLOYMENT) : "",
+                patterns(texts),
+                roles(),
+                labels(),
+                !variables.environments().isEmpty(),
+                data.notes());
     }
 
     private List<String> patterns(Map<String, String> texts) {

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** The hosts and groups of an inventory, with the variables that its sources set. Each source adds to it. */
@@ -114,6 +115,10 @@ final class Inventory {
     /** Returns the group called {@code name}, creating it if necessary. */
     Group group(String name, Origin place) {
         return groups.computeIfAbsent(name, key -> new Group(key, place));
+    }
+
+    Optional<Host> host(String name) {
+        return Optional.ofNullable(hosts.get(name));
     }
 
     /** Adds the host called {@code name} to {@code group} and returns it. Creates the host if necessary. */

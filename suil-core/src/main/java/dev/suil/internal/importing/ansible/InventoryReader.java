@@ -47,21 +47,32 @@ final class InventoryReader {
         return reader.inventory;
     }
 
+    /** The files and folders in {@code folder} that are read as inventories. */
+    static List<Path> sources(Path folder, SourceFiles files, AnsibleSettings configuration) {
+        return new InventoryReader(files, configuration::ignores).sources(folder);
+    }
+
+    private List<Path> sources(Path folder) {
+        List<Path> sources = new ArrayList<>();
+        for (Path entry : files.list(folder)) {
+            String name = SourceFiles.name(entry);
+            if (name.equals(VariableFiles.GROUPS)
+                    || name.equals(VariableFiles.HOSTS)
+                    || SourceFiles.isDocument(entry)) {
+                continue;
+            }
+            if (IGNORED.matcher(name).matches() || ignored.test(name)) {
+                skipped.add(Origin.file(files.shown(entry)));
+            } else {
+                sources.add(entry);
+            }
+        }
+        return sources;
+    }
+
     private void add(Path path) {
         if (Files.isDirectory(path)) {
-            for (Path entry : files.list(path)) {
-                String name = SourceFiles.name(entry);
-                if (name.equals(VariableFiles.GROUPS)
-                        || name.equals(VariableFiles.HOSTS)
-                        || SourceFiles.isDocument(entry)) {
-                    continue;
-                }
-                if (IGNORED.matcher(name).matches() || ignored.test(name)) {
-                    skipped.add(Origin.file(files.shown(entry)));
-                } else {
-                    add(entry);
-                }
-            }
+            sources(path).forEach(this::add);
         } else {
             files.text(path).ifPresent(text -> add(path, text));
         }

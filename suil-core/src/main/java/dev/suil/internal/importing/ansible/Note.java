@@ -35,6 +35,8 @@ public record Note(Kind kind, Origin place, KeyPath path, String file) {
         STRING(Messages.text("Note.strings"), Messages.text("Note.stringsHint")),
         NAME(Messages.text("Note.renamed"), Messages.text("Note.renamedHint")),
         PARTIAL_ROLE(Messages.text("Note.partialRoles"), Messages.text("Note.partialRolesHint")),
+        SHARED(Messages.text("Note.shared"), Messages.text("Note.sharedHint")),
+        ENVIRONMENTS(Messages.text("Note.environments"), Messages.text("Note.environmentsHint")),
         UNUSED(Messages.text("Note.unused"), Messages.text("Note.unusedHint"));
 
         private final String message;

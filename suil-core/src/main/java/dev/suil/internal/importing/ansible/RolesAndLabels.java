@@ -33,8 +33,8 @@ final class RolesAndLabels {
     /** The kind whose groups become roles. */
     static final String ROLE = "role";
 
-    private static final String ENVIRONMENT = "env";
-    private static final Set<String> ENVIRONMENTS = Set.of(
+    static final String ENVIRONMENT = "env";
+    static final Set<String> ENVIRONMENTS = Set.of(
             "prod",
             "production",
             "live",

@@ -26,16 +26,30 @@ final class VariableFiles {
 
     private final List<Path> folders;
     private final SourceFiles files;
-    private final Set<Path> used = new HashSet<>();
-    private final List<Path> skipped = new ArrayList<>();
+    private final Set<Path> used;
+    private final List<Path> skipped;
     private final AnsibleSettings configuration;
     private final Map<Path, Map<String, Value>> read = new HashMap<>();
 
     /** @param folders the folders that may contain {@code group_vars} and {@code host_vars}; later folders win */
     VariableFiles(List<Path> folders, SourceFiles files, AnsibleSettings configuration) {
+        this(folders, files, configuration, new HashSet<>(), new ArrayList<>());
+    }
+
+    private VariableFiles(
+            List<Path> folders, SourceFiles files, AnsibleSettings configuration, Set<Path> used, List<Path> skipped) {
+        this.used = used;
+        this.skipped = skipped;
         this.configuration = configuration;
         this.folders = folders;
         this.files = files;
+    }
+
+    /** The variables of an inventory in a subfolder of the first folder. Both objects know what either has read. */
+    VariableFiles with(Path inventory) {
+        List<Path> all = new ArrayList<>(folders);
+        all.add(1, inventory);
+        return new VariableFiles(all, files, configuration, used, skipped);
     }
 
     /** Returns a group's variables from all sources. Later sources win. */

@@ -43,6 +43,10 @@ final class CommonSchema {
                                             Run.Scope.RUN.word()));
                         case "nix_plan" ->
                             described(Messages.text("CommonSchema.nixPlan"), Json.of("{'type': ['string', 'null']}"));
+                        case "environment_label" ->
+                            described(
+                                    Messages.text("CommonSchema.environmentLabel"),
+                                    Json.of("{'type': ['string', 'null'], 'pattern': '?'}", SchemaParts.namePattern()));
                         case "edition" ->
                             described(Messages.text("CommonSchema.edition"), Json.of("{'enum': [1, 2, null]}"));
                         default -> throw new IllegalStateException(key);

@@ -50,7 +50,8 @@ final class SchemaParts {
                     switch (key) {
                         case "ip" -> words(Ip.values());
                         case "self" -> words(Self.values());
-                        case "one" -> yesOrNo();
+                        case "one", "optional" -> yesOrNo();
+                        case "labels" -> Json.of("{'type': 'object', 'additionalProperties': '?'}", scalar());
                         default -> scalar();
                     });
         }
@@ -58,7 +59,7 @@ final class SchemaParts {
                 {
                   'description': '?',
                   'type': 'object',
-                  'required': ['field'],
+                  'oneOf': [{'required': ['field']}, {'required': ['fact']}],
                   'properties': '?',
                   'additionalProperties': false
                 }""", Messages.text("SchemaParts.lookup"), keys);

@@ -16,6 +16,7 @@ import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.json.PublicTree;
 import dev.suil.internal.support.data.Kinds;
+import dev.suil.internal.support.data.NothingFound;
 import dev.suil.internal.support.data.Truth;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
@@ -39,14 +40,19 @@ public final class ConfigSchema {
 
     public static final String FILE = "schema.yaml";
 
+    /** The keyword for a list that restricts nothing if it is empty. */
+    private static final String EMPTY_ALLOWS_ALL = "x-empty-allows-all";
+
     private final String module;
     private final JsonNode tree;
     private final Schema schema;
+    private final boolean hasRestrictions;
 
     private ConfigSchema(String module, JsonNode tree, Schema schema) {
         this.module = module;
         this.tree = tree;
         this.schema = schema;
+        this.hasRestrictions = tree.findValue(EMPTY_ALLOWS_ALL) != null;
     }
 
     /** The schema of all schemas. It takes longer to load than most runs need for their own. */
@@ -130,7 +136,34 @@ public final class ConfigSchema {
     /** All violations of the schema in {@code configuration}. A secret counts as a string whose content is unknown. */
     public List<Problem> problems(Mapping configuration) {
         List<Error> errors = schema.validate(PublicTree.of(typed(configuration)));
-        return new Violations(configuration, KeyPath.of(module), schema.getSchemaNode()).problems(errors);
+        List<Problem> problems = new ArrayList<>(
+                new Violations(configuration, KeyPath.of(module), schema.getSchemaNode()).problems(errors));
+        if (hasRestrictions) {
+            lostRestrictions(configuration, KeyPath.of(module), List.of(tree), problems);
+        }
+        return problems;
+    }
+
+    private void lostRestrictions(Value value, KeyPath path, List<JsonNode> schemas, List<Problem> problems) {
+        List<JsonNode> all = new Subschemas(tree).ofSameValue(schemas);
+        if (NothingFound.is(value)
+                && all.stream()
+                        .anyMatch(one -> Boolean.TRUE.equals(
+                                Truth.ofWord(one.path(EMPTY_ALLOWS_ALL).asText())))) {
+            problems.add(
+                    Problem.of(ProblemCode.MODULE_CONFIG, value.origin(), Messages.text("ConfigSchema.emptyAllowsAll"))
+                            .withPath(path)
+                            .withHint(Messages.text("ConfigSchema.emptyAllowsAllHint")));
+        } else if (value instanceof Mapping mapping) {
+            for (int i = 0; i < mapping.entries().size(); i++) {
+                String key = mapping.entries().key(i);
+                lostRestrictions(mapping.entries().value(i), path.child(key), Subschemas.ofKey(key, all), problems);
+            }
+        } else if (value instanceof Sequence list) {
+            for (int i = 0; i < list.items().size(); i++) {
+                lostRestrictions(list.items().get(i), path, Subschemas.ofItem(i, all), problems);
+            }
+        }
     }
 
     /**

@@ -78,7 +78,13 @@ public record VariableNames(Map<String, Set<String>> parts) {
         }
         known.remove("outer"); // it has a value only in a nested 'each'
         String rest = use.name().substring(use.name().indexOf('_') + 1);
-        return Suggest.hint(parts.get(rest) == ANYTHING ? rest : use.name(), known);
+        if (parts.get(rest) == ANYTHING) {
+            return Suggest.hint(rest, known);
+        }
+        String names = Suggest.hint(use.name(), known);
+        boolean ofModule =
+                known.contains("facts") && !Set.of("item", "key", "outer").contains(use.name());
+        return ofModule ? Messages.text("VariableNames.referenceHint", names, use.name()) : names;
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.suil.internal.module.Configuration;
 import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.plan.Declarations;
 import dev.suil.internal.secret.Masking;
+import dev.suil.internal.support.data.NothingFound;
 import dev.suil.internal.types.base.HostFacts;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -177,6 +178,7 @@ public final class LastResults {
                                     && same(a.entries().value(i), b.entries().value(i)));
         } else if (one instanceof Sequence a && other instanceof Sequence b) {
             return a.items().size() == b.items().size()
+                    && NothingFound.is(a) == NothingFound.is(b)
                     && IntStream.range(0, a.items().size())
                             .allMatch(i -> same(a.items().get(i), b.items().get(i)));
         }

@@ -6,7 +6,7 @@ import dev.suil.internal.plan.Desired;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.WorkspaceData;
-import dev.suil.internal.resolve.lookup.Lookups.NodeLookup;
+import dev.suil.internal.resolve.lookup.NodeLookup;
 import dev.suil.internal.state.prune.Circumstances;
 import dev.suil.internal.state.prune.Revisions;
 import dev.suil.internal.workspace.DeploymentReader;
@@ -102,6 +102,8 @@ final class NodeCircumstances implements Circumstances {
                         .lookups()
                         .getOrDefault(lookup.path().toString(), Set.of()));
                 lookup.nodes().forEach(before::remove);
+                before.removeIf(other -> !hasNode(other)
+                        || ResolvedRun.of(scope.directory()).excludes(declared.node(), lookup.path(), other));
                 lost.addAll(before);
             }
         }

@@ -120,11 +120,9 @@ public final class NodePlanner {
         // Which files are old after a new archive is known only when it is unpacked.
         rows.addAll(
                 OldArchiveFiles.rows(desired, facts, archive -> !due.certain().contains(archive)));
-        NodePlan whole = foresight.into(plan, rows, facts);
-        List<Problem> narrowed = plan.isEmpty()
-                ? List.of()
-                : new Narrowed(scope.directory(), scope.declarer())
-                        .problems(declared.node(), declared.probe().memory().lookups());
+        LookupChanges lookups = new LookupChanges(scope, declared);
+        NodePlan whole = lookups.into(foresight.into(plan, rows, facts));
+        List<Problem> narrowed = plan.isEmpty() ? List.of() : lookups.refusals();
         return new Result(
                 whole,
                 whole.without(conditions.notDue()),

@@ -7,9 +7,12 @@ import dev.suil.data.Mapping;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
-import dev.suil.internal.resolve.lookup.Lookups.NodeLookup;
 import dev.suil.internal.support.data.Contents;
+import dev.suil.internal.support.data.NothingFound;
 import dev.suil.internal.support.problem.Problems;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -31,7 +34,7 @@ public final class Expansion {
         this.problems = problems;
     }
 
-    /** The lookups that have found values so far, in data order. */
+    /** The lookups that have found values, have read facts or may be empty, in data order. */
     public List<NodeLookup> found() {
         return List.copyOf(found);
     }
@@ -43,6 +46,9 @@ public final class Expansion {
         }
         if (value instanceof LookupMarker marker) {
             List<Value> values = values(marker, path);
+            if (values.isEmpty() && marker.optional()) {
+                return marker.one() ? NothingFound.single(marker.origin()) : NothingFound.list(marker.origin());
+            }
             return marker.one() && !values.isEmpty() ? values.get(0) : new Sequence(values, marker.origin());
         }
         Entries<? extends Written> entries = Contents.entries(value);
@@ -62,13 +68,27 @@ public final class Expansion {
                 items.add(expand(item, path));
             }
         }
-        return new Sequence(items, value.origin());
+        boolean emptied = items.isEmpty()
+                && Contents.items(value).stream()
+                        .allMatch(item -> item instanceof LookupMarker marker && marker.optional());
+        return emptied ? NothingFound.list(value.origin()) : new Sequence(items, value.origin());
     }
 
     private List<Value> values(LookupMarker marker, KeyPath path) {
+        List<SuppliedFact> facts = lookups.facts(marker, asking);
+        if ((marker.fact() || !facts.isEmpty()) && KeyPath.of("deployment").isPrefixOf(path)) {
+            problems.add(Problem.of(
+                            ProblemCode.LOOKUP_BAD_VALUE, marker.origin(), Messages.text("Expansion.factInDeployment"))
+                    .withNode(asking)
+                    .withPath(path)
+                    .withHint(Messages.text("Expansion.factInDeploymentHint")));
+            return List.of();
+        }
         List<Value> values = lookups.values(marker, asking, path, problems);
-        if (!values.isEmpty()) {
-            found.add(new NodeLookup(path, marker, lookups.sources(marker, asking)));
+        if (!values.isEmpty() || marker.optional() || !facts.isEmpty()) {
+            NodeLookup lookup = new NodeLookup(path, marker, lookups.sources(marker, asking), facts);
+            found.add(lookup);
+            problems.addAll(lookup.unknown(asking));
         }
         return values;
     }

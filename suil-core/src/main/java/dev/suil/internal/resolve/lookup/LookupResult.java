@@ -9,17 +9,21 @@ import dev.suil.data.LookupMarker.Placeholder;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
+import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
 import dev.suil.explain.LookupAnswer;
 import dev.suil.explain.LookupAnswer.Reason;
 import dev.suil.explain.LookupAnswer.Skip;
 import dev.suil.internal.support.data.Contents;
+import dev.suil.internal.support.data.Glob;
 import dev.suil.internal.support.data.Kinds;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,27 +31,85 @@ import org.jspecify.annotations.Nullable;
  *
  * @param values the values to insert; empty if the node has none
  * @param refused values that cannot be looked up
+ * @param facts the saved facts that the lookup has read, also those without a value
  */
-record LookupResult(SeenNode node, List<Value> values, List<Refused> refused) {
+record LookupResult(SeenNode node, List<Value> values, List<Refused> refused, List<SuppliedFact> facts) {
 
     /** A value that cannot be looked up. */
-    record Refused(ProblemCode code, String message, Origin origin) {}
+    record Refused(ProblemCode code, String message, Origin origin, String hint) {}
 
-    /** Reads the field of {@code marker} on {@code node}. */
+    /** Reads the field or the fact of {@code marker} on {@code node}. */
     static LookupResult on(SeenNode node, LookupMarker marker) {
         List<Value> values = new ArrayList<>();
         List<Refused> refused = new ArrayList<>();
-        Written value = at(node, marker.field(), refused);
+        List<SuppliedFact> facts = new ArrayList<>();
+        Written value = read(node, marker, refused, facts);
         if (value != null) {
-            if (holdsMarker(value)) {
-                refused.add(nested(value, marker.field()));
-            } else {
-                for (Written item : Contents.items(value)) {
-                    add(node, marker, item, values, refused);
-                }
+            for (Written item : Contents.items(value)) {
+                add(node, marker, item, values, refused);
             }
         }
-        return new LookupResult(node, List.copyOf(values), List.copyOf(refused));
+        return new LookupResult(node, List.copyOf(values), List.copyOf(refused), List.copyOf(facts));
+    }
+
+    private static @Nullable Written read(
+            SeenNode node, LookupMarker marker, List<Refused> refused, List<SuppliedFact> facts) {
+        if (marker.fact()) {
+            SuppliedFact fact = node.fact(marker.field()).orElse(null);
+            if (fact == null) {
+                return null;
+            }
+            facts.add(fact);
+            Optional<Refused> refusal = refusal(fact);
+            refusal.ifPresent(refused::add);
+            return refusal.isPresent() ? null : fact.value();
+        }
+        Written value = at(node, marker.field(), refused);
+        if (value == null || !holdsMarker(value)) {
+            return value;
+        }
+        List<Written> items = new ArrayList<>();
+        for (Written item : Contents.items(value)) {
+            if (!(item instanceof LookupMarker inner)) {
+                items.add(item);
+            } else if (!inner.fact() || inner.self() != LookupMarker.Self.ONLY) {
+                refused.add(nested(value, marker.field()));
+                return new Sequence(List.of(), value.origin());
+            } else if (Lookups.filtered(node, inner, Glob.of(inner.nodes())) == null) {
+                // A node's own fact needs no other node, so this cannot be a cycle.
+                LookupResult own = on(node, inner);
+                items.addAll(own.values());
+                refused.addAll(own.refused());
+                facts.addAll(own.facts());
+            }
+        }
+        return Contents.list(items, value.origin());
+    }
+
+    private static Optional<Refused> refusal(SuppliedFact fact) {
+        if (fact.state() == SuppliedFact.State.SECRET) {
+            return Optional.of(new Refused(
+                    ProblemCode.LOOKUP_BAD_VALUE,
+                    Messages.text("LookupResult.secretFact", fact.path()),
+                    fact.place(),
+                    Messages.text("LookupResult.secretFactHint")));
+        } else if (fact.state() == SuppliedFact.State.UNDECLARED) {
+            return Optional.of(new Refused(
+                    ProblemCode.LOOKUP_BAD_KEY,
+                    Messages.text("LookupReader.notFact", fact.path()),
+                    fact.place(),
+                    Messages.text("LookupReader.factHint")));
+        }
+        return Stream.ofNullable(fact.value())
+                .flatMap(value -> Contents.items(value).stream())
+                .filter(item -> item instanceof Scalar || item instanceof Secret)
+                .flatMap(item -> fact.objection(item instanceof Scalar scalar ? scalar.text() : "!ENC").stream())
+                .findFirst()
+                .map(why -> new Refused(
+                        ProblemCode.LOOKUP_BAD_VALUE,
+                        why,
+                        fact.place(),
+                        Messages.text("LookupResult.refusedFactHint", fact.node())));
     }
 
     private static void add(
@@ -60,7 +122,8 @@ record LookupResult(SeenNode node, List<Value> values, List<Refused> refused) {
             refused.add(new Refused(
                     ProblemCode.LOOKUP_BAD_VALUE,
                     Messages.text("LookupResult.unsupportedValue", marker.field(), Kinds.one(item), node.name()),
-                    item.origin()));
+                    item.origin(),
+                    Messages.text("Lookups.innerFieldHint")));
         }
     }
 
@@ -77,8 +140,10 @@ record LookupResult(SeenNode node, List<Value> values, List<Refused> refused) {
     /** Returns this result as part of an explanation, including which values were skipped and why. */
     LookupAnswer answer(LookupMarker marker) {
         List<Skip> skips = new ArrayList<>();
-        Written value = at(node, marker.field(), new ArrayList<>());
-        if (value == null) {
+        Written value = read(node, marker, new ArrayList<>(), new ArrayList<>());
+        if (facts.stream().anyMatch(SuppliedFact::isUnknown)) {
+            skips.add(new Skip(Reason.UNKNOWN, null));
+        } else if (value == null) {
             skips.add(new Skip(Reason.NOT_SET, null));
         } else {
             for (Written item : Contents.items(value)) {
@@ -97,25 +162,27 @@ record LookupResult(SeenNode node, List<Value> values, List<Refused> refused) {
     private static @Nullable Written at(SeenNode node, KeyPath field, List<Refused> refused) {
         Written here = node.data().get(field.segments().get(0));
         for (String segment : field.segments().subList(1, field.segments().size())) {
-            if (here == null) {
-                return null;
-            }
-            var entries = Contents.entries(here);
-            if (entries != null) {
-                here = entries.get(segment);
-            } else if (holdsMarker(here)) {
+            if (here != null && holdsMarker(here)) {
                 refused.add(nested(here, field));
                 return null;
-            } else if (here instanceof Scalar || here instanceof Secret) {
-                return null;
-            } else {
-                List<? extends Written> items = Contents.items(here);
-                here = segment.matches("[0-9]{1,9}") && Integer.parseInt(segment) < items.size()
-                        ? items.get(Integer.parseInt(segment))
-                        : null;
             }
+            here = child(here, segment);
         }
         return here;
+    }
+
+    /** The value of a key, or the item at a position. */
+    static @Nullable Written child(@Nullable Written parent, String segment) {
+        var entries = Contents.entries(parent);
+        if (entries != null) {
+            return entries.get(segment);
+        } else if (parent == null || parent instanceof Scalar || parent instanceof Secret) {
+            return null;
+        }
+        List<? extends Written> items = Contents.items(parent);
+        return segment.matches("[0-9]{1,9}") && Integer.parseInt(segment) < items.size()
+                ? items.get(Integer.parseInt(segment))
+                : null;
     }
 
     private static boolean holdsMarker(Written value) {
@@ -126,7 +193,10 @@ record LookupResult(SeenNode node, List<Value> values, List<Refused> refused) {
 
     private static Refused nested(Written value, KeyPath field) {
         return new Refused(
-                ProblemCode.LOOKUP_NESTED, Messages.text("LookupResult.nestedLookup", field), value.origin());
+                ProblemCode.LOOKUP_NESTED,
+                Messages.text("LookupResult.nestedLookup", field),
+                value.origin(),
+                Messages.text("Lookups.nestedLookupHint"));
     }
 
     /** Without a format, the value keeps its type. With a format, a secret makes the whole string a secret. */

@@ -1,18 +1,14 @@
 package dev.suil.internal.resolve.lookup;
 
-import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.LookupMarker;
 import dev.suil.data.LookupMarker.Self;
 import dev.suil.data.Origin;
 import dev.suil.data.Value;
-import dev.suil.data.Written;
 import dev.suil.explain.LookupAnswer;
 import dev.suil.internal.support.data.AllBut;
-import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.Glob;
 import dev.suil.internal.support.problem.Problems;
-import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -22,26 +18,39 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the values of lookups. Nodes with the same marker share one result. Thread-safe. */
+/** Finds the values of lookups. Nodes with the same marker and environments share one result. Thread-safe. */
 public final class Lookups {
 
     private final Supplier<? extends List<? extends SeenNode>> seen;
     private final Predicate<KeyPath> osLayers;
     private final @Nullable Lookups workspace;
-    private final Map<LookupMarker, Gathered> gathered = new ConcurrentHashMap<>();
-    private final Map<LookupMarker, EmptyLookup> empty = new ConcurrentHashMap<>();
+    private final Map<Search, Gathered> gathered = new ConcurrentHashMap<>();
+    private final Map<Search, EmptyLookup> empty = new ConcurrentHashMap<>();
+    private volatile @Nullable Map<String, SeenNode> byName;
+
+    /** A marker in the nodes of some environments. The methods are written out, because Java would generate them in every run. */
+    private record Search(LookupMarker marker, Environments environments) {
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Search that
+                    && Objects.equals(marker, that.marker)
+                    && environments.equals(that.environments);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * marker.hashCode() + environments.hashCode();
+        }
+    }
 
     private Lookups(
             Supplier<? extends List<? extends SeenNode>> seen,
@@ -96,6 +105,31 @@ public final class Lookups {
                         && (inLayer || node.waitsForOs(marker.field())));
     }
 
+    private @Nullable SeenNode node(String name) {
+        Map<String, SeenNode> known = byName;
+        if (known == null) {
+            known = new HashMap<>();
+            for (SeenNode node : seen.get()) {
+                known.put(node.name(), node);
+            }
+            byName = known;
+        }
+        return known.get(name);
+    }
+
+    Environments environments(String name) {
+        SeenNode node = node(name);
+        return node == null ? Environments.ANY : node.environments();
+    }
+
+    /** Whether only its labels or its environment keep the node {@code name} out of a lookup in the node {@code asking}. */
+    public boolean excludes(LookupMarker marker, String asking, String name) {
+        SeenNode node = node(name);
+        LookupAnswer.Reason reason = node == null ? null : skipped(node, marker, Glob.of(marker.nodes()), asking);
+        return marker.self() != Self.ONLY
+                && (reason == LookupAnswer.Reason.LABELS || reason == LookupAnswer.Reason.ENVIRONMENT);
+    }
+
     /** The nodes that are searched. */
     List<? extends SeenNode> nodes() {
         return seen.get();
@@ -115,6 +149,7 @@ public final class Lookups {
             List<Value> all,
             List<String> sources,
             Map<String, Integer> starts,
+            List<SuppliedFact> facts,
             boolean clean) {
 
         /** The results that {@code self} allows for the node {@code asking}. */
@@ -154,12 +189,15 @@ public final class Lookups {
         }
     }
 
-    private Gathered gathered(LookupMarker marker) {
-        Gathered known = gathered.get(marker);
-        return known != null ? known : gathered.computeIfAbsent(marker, this::gather);
+    private Gathered gathered(LookupMarker marker, String asking) {
+        Search search = new Search(marker, environments(asking));
+        Gathered known = gathered.get(search);
+        return known != null ? known : gathered.computeIfAbsent(search, this::gather);
     }
 
-    private Gathered gather(LookupMarker marker) {
+    private Gathered gather(Search search) {
+        LookupMarker marker = search.marker();
+        List<SuppliedFact> facts = new ArrayList<>();
         Glob nodes = Glob.of(marker.nodes());
         Map<String, LookupResult> found = new LinkedHashMap<>();
         List<Value> all = new ArrayList<>();
@@ -167,24 +205,34 @@ public final class Lookups {
         Map<String, Integer> starts = new HashMap<>();
         boolean clean = true;
         for (SeenNode node : seen.get()) {
-            if (nodes.matches(node.name()) && mayBe(node, marker.role())) {
+            if (filtered(node, marker, nodes) == null && search.environments().overlap(node.environments())) {
                 LookupResult one = LookupResult.on(node, marker);
                 found.put(node.name(), one);
                 starts.put(node.name(), all.size());
                 all.addAll(one.values());
+                facts.addAll(one.facts());
                 if (!one.values().isEmpty()) {
                     sources.add(node.name());
                 }
-                clean &=
-                        one.refused().isEmpty() && node.problems(marker.field()).isEmpty();
+                clean &= one.refused().isEmpty() && problems(node, marker).isEmpty();
             }
         }
-        return new Gathered(found, List.copyOf(all), List.copyOf(sources), starts, clean);
+        return new Gathered(found, List.copyOf(all), List.copyOf(sources), starts, List.copyOf(facts), clean);
+    }
+
+    /** The saved facts that are read when the node {@code asking} looks up {@code marker}. */
+    List<SuppliedFact> facts(LookupMarker marker, String asking) {
+        Gathered all = gathered(marker, asking);
+        return all.facts().isEmpty() || marker.self() == Self.INCLUDE
+                ? all.facts()
+                : all.of(marker.self(), asking).stream()
+                        .flatMap(one -> one.facts().stream())
+                        .toList();
     }
 
     /** The names of the nodes that supply a value when the node {@code asking} looks up {@code marker}. */
     public List<String> sources(LookupMarker marker, String asking) {
-        return gathered(marker).sources(marker.self(), asking);
+        return gathered(marker, asking).sources(marker.self(), asking);
     }
 
     /**
@@ -198,7 +246,9 @@ public final class Lookups {
                 .filter(node -> nodes.contains(node.name())
                         && skipped(node, marker, names, asking) == null
                         && (!LookupResult.on(node, marker).values().isEmpty()
-                                || !node.problems(marker.field()).isEmpty()
+                                || LookupResult.on(node, marker).facts().stream()
+                                        .anyMatch(fact -> fact.value() == null)
+                                || !problems(node, marker).isEmpty()
                                 || node.waitsForOs(marker.field())
                                 || node.provisional() && osLayers.test(marker.field())))
                 .map(SeenNode::name)
@@ -210,13 +260,16 @@ public final class Lookups {
      * marker, against that node.
      */
     List<Value> values(LookupMarker marker, String asking, KeyPath path, Problems problems) {
-        Gathered gathering = gathered(marker);
+        Gathered gathering = gathered(marker, asking);
         if (!gathering.clean() && refuse(marker, asking, path, gathering.of(marker.self(), asking), problems)) {
             return List.of();
         }
         List<Value> values = gathering.values(marker.self(), asking);
-        if (values.isEmpty()) {
-            problems.add(empty.computeIfAbsent(marker, one -> EmptyLookup.of(one, asking, this))
+        if (values.isEmpty()
+                && !marker.optional()
+                && facts(marker, asking).stream().noneMatch(SuppliedFact::isUnknown)) {
+            problems.add(empty.computeIfAbsent(
+                            new Search(marker, environments(asking)), search -> EmptyLookup.of(marker, asking, this))
                     .problem(asking, path));
         } else if (marker.one() && values.size() > 1) {
             problems.add(Problem.of(
@@ -237,7 +290,7 @@ public final class Lookups {
         Set<Origin> places = new HashSet<>();
         boolean broken = false;
         for (LookupResult one : found) {
-            List<Problem> own = one.node().problems(marker.field());
+            List<Problem> own = problems(one.node(), marker);
             broken |= !own.isEmpty();
             problems.addAll(own);
             for (LookupResult.Refused refused : one.refused()) {
@@ -246,10 +299,7 @@ public final class Lookups {
                             .withNode(asking)
                             .withPath(path)
                             .withOther(refused.origin())
-                            .withHint(
-                                    refused.code() == ProblemCode.LOOKUP_NESTED
-                                            ? Messages.text("Lookups.nestedLookupHint")
-                                            : Messages.text("Lookups.innerFieldHint")));
+                            .withHint(refused.hint()));
                 }
             }
         }
@@ -278,11 +328,12 @@ public final class Lookups {
      *
      * @param names the glob of the marker
      */
-    static LookupAnswer.@Nullable Reason skipped(SeenNode node, LookupMarker marker, Glob names, String asking) {
-        if (!names.matches(node.name())) {
-            return LookupAnswer.Reason.NAME;
-        } else if (!mayBe(node, marker.role())) {
-            return LookupAnswer.Reason.ROLE;
+    private LookupAnswer.@Nullable Reason skipped(SeenNode node, LookupMarker marker, Glob names, String asking) {
+        LookupAnswer.Reason filtered = filtered(node, marker, names);
+        if (filtered != null) {
+            return filtered;
+        } else if (!environments(asking).overlap(node.environments())) {
+            return LookupAnswer.Reason.ENVIRONMENT;
         }
         boolean same = node.name().equals(asking);
         return marker.self() == Self.EXCLUDE && same || marker.self() == Self.ONLY && !same
@@ -290,122 +341,23 @@ public final class Lookups {
                 : null;
     }
 
+    /** Like {@link #skipped}, with only the reasons that are the same whichever node asks. */
+    static LookupAnswer.@Nullable Reason filtered(SeenNode node, LookupMarker marker, Glob names) {
+        if (!names.matches(node.name())) {
+            return LookupAnswer.Reason.NAME;
+        } else if (!mayBe(node, marker.role())) {
+            return LookupAnswer.Reason.ROLE;
+        }
+        return node.mayHave(marker.labels()) ? null : LookupAnswer.Reason.LABELS;
+    }
+
+    /** The problems that may affect the answer of a node. A misspelt module would hide its facts. */
+    private static List<Problem> problems(SeenNode node, LookupMarker marker) {
+        return node.problems(marker.fact() ? KeyPath.of("modules") : marker.field());
+    }
+
     /** Whether {@code node} has {@code role}, or may have it because its own role cannot be read. */
     private static boolean mayBe(SeenNode node, @Nullable String role) {
         return role == null || role.equals(node.role()) || node.role().isEmpty();
     }
-
-    /** Explains why a lookup finds nothing, and how to fix it. The same for every node that has the marker. */
-    private record EmptyLookup(LookupMarker marker, String message, String hint) {
-
-        /** @param lookups the lookups that found nothing for {@code marker} in the node {@code asking} */
-        static EmptyLookup of(LookupMarker marker, String asking, Lookups lookups) {
-            String wanted = marker.field() + filter(marker);
-            String message = lookups.searchesWorkspace()
-                    ? Messages.text("Lookups.emptyInWorkspace", wanted)
-                    : Messages.text("Lookups.emptyInRun", wanted);
-            return new EmptyLookup(marker, message, hint(marker, asking, lookups));
-        }
-
-        Problem problem(String asking, KeyPath path) {
-            return Problem.of(ProblemCode.LOOKUP_EMPTY, marker.origin(), message)
-                    .withNode(asking)
-                    .withPath(path)
-                    .withHint(hint);
-        }
-
-        private static String filter(LookupMarker marker) {
-            List<String> filter = new ArrayList<>();
-            if (marker.role() != null) {
-                filter.add("role: " + marker.role());
-            }
-            if (!marker.nodes().equals("*")) {
-                filter.add("nodes: " + marker.nodes());
-            }
-            if (marker.self() != Self.INCLUDE) {
-                filter.add("self: " + marker.self().name().toLowerCase(Locale.ROOT));
-            }
-            if (marker.ip() != LookupMarker.Ip.ANY) {
-                filter.add("ip: " + marker.ip().name().toLowerCase(Locale.ROOT));
-            }
-            return filter.isEmpty() ? "" : " (" + String.join(", ", filter) + ")";
-        }
-
-        private static String hint(LookupMarker marker, String asking, Lookups lookups) {
-            Lookups workspace = lookups.workspace();
-            List<String> others = workspace.sources(marker, asking);
-            if (!others.isEmpty()) {
-                return others.size() == 1
-                        ? Messages.text("Lookups.otherNodeHasIt", others.get(0))
-                        : Messages.text("Lookups.otherNodesHaveIt", others.get(0), others.size() - 1);
-            }
-            if (lookups.mayBeInOsLayer(marker, asking)) {
-                return Messages.text("Lookups.unknownOsHint");
-            } else if (workspace.mayBeInOsLayer(marker, asking)) {
-                return Messages.text("Lookups.scopeHint");
-            }
-            return nearest(marker, workspace.nodes())
-                    .map(near -> Messages.text("Suggest.didYouMean", near))
-                    .orElse(
-                            marker.self() == Self.ONLY
-                                    ? Messages.text("Lookups.setHereHint", marker.field())
-                                    : Messages.text("Lookups.noMatchHint", marker.field()));
-        }
-
-        /** Suggests the role, node or field with the most similar name, if the one in the marker does not exist. */
-        private static Optional<String> nearest(LookupMarker marker, List<? extends SeenNode> nodes) {
-            Set<String> roles = nodes.stream().map(SeenNode::role).collect(Collectors.toSet());
-            String role = marker.role();
-            if (role != null && !roles.contains(role)) {
-                return Suggest.nearest(role, roles).map(near -> "role: " + near);
-            }
-            Glob glob = Glob.of(marker.nodes());
-            if (nodes.stream().noneMatch(node -> glob.matches(node.name()))) {
-                List<String> names = nodes.stream().map(SeenNode::name).toList();
-                return Suggest.nearest(marker.nodes(), names).map(near -> "nodes: " + near);
-            }
-            return nearestField(
-                    marker.field(),
-                    nodes.stream()
-                            .filter(node -> glob.matches(node.name()) && (role == null || role.equals(node.role())))
-                            .toList());
-        }
-
-        private static Optional<String> nearestField(KeyPath field, List<? extends SeenNode> nodes) {
-            List<Entries<? extends Written>> level = new ArrayList<>();
-            nodes.forEach(node -> level.add(node.data()));
-            KeyPath before = KeyPath.ROOT;
-            for (String segment : field.segments()) {
-                List<Entries<? extends Written>> below = new ArrayList<>();
-                Set<String> keys = new LinkedHashSet<>();
-                boolean exists = false;
-                for (Entries<? extends Written> entries : level) {
-                    keys.addAll(entries.keys());
-                    Written value = entries.get(segment);
-                    exists |= value != null;
-                    Entries<? extends Written> inside = Contents.entries(value);
-                    if (inside != null) {
-                        below.add(inside);
-                    }
-                }
-                if (!exists) {
-                    KeyPath parent = before;
-                    return Suggest.nearest(segment, keys).map(near -> "field: " + parent.child(near));
-                }
-                level.clear();
-                level.addAll(below);
-                before = before.child(segment);
-            }
-            return Optional.empty();
-        }
-    }
-
-    /**
-     * A lookup in a resolved node, and the nodes that supplied its values.
-     *
-     * @param path the path of the marker in the node's data; several markers in one list have the same path
-     * @param marker as written
-     * @param nodes the names of the nodes with values, sorted; unmodifiable, and often shared with other nodes
-     */
-    public record NodeLookup(KeyPath path, LookupMarker marker, List<String> nodes) {}
 }

@@ -5,6 +5,8 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.Written;
 import dev.suil.problem.Problem;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** A node that lookups search. Its data is merged, but its own lookups are not expanded. */
 public interface SeenNode {
@@ -27,4 +29,18 @@ public interface SeenNode {
 
     /** The problems that may affect the value at {@code field}. */
     List<Problem> problems(KeyPath field);
+
+    default Environments environments() {
+        return Environments.ANY;
+    }
+
+    /** Whether it has these values of labels, or may have them because its files cannot be read. */
+    default boolean mayHave(Map<String, String> labels) {
+        return labels.isEmpty();
+    }
+
+    /** What was saved of a fact; empty if the node cannot have it, because it lacks the module or a host. */
+    default Optional<SuppliedFact> fact(KeyPath path) {
+        return Optional.empty();
+    }
 }

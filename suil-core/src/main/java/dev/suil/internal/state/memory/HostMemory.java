@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param after whether the {@code after} command of the host's phase is pending
  * @param asserts the assertions that were checked, each with what later runs must know of its obstacles
  * @param ledger the things that suil applied; empty if an older release wrote the state
+ * @param received the facts of other hosts that lookups brought here, as {@link ReceivedFacts} stores them
  */
 public record HostMemory(
         Map<String, String> digests,
@@ -41,7 +42,8 @@ public record HostMemory(
         Map<String, Set<String>> lookups,
         boolean after,
         Map<String, Set<String>> asserts,
-        Optional<Ledger> ledger) {
+        Optional<Ledger> ledger,
+        Map<String, String> received) {
 
     /** The state of a host before its first apply. */
     public static final HostMemory NONE = new HostMemory(Map.of(), Map.of(), Set.of(), Map.of(), false);
@@ -58,6 +60,7 @@ public record HostMemory(
         secrets = Collections.unmodifiableSet(new TreeSet<>(secrets));
         lookups = sorted(lookups);
         asserts = sorted(asserts);
+        received = Collections.unmodifiableMap(new TreeMap<>(received));
     }
 
     /** The state of a host without assertions. */
@@ -67,7 +70,7 @@ public record HostMemory(
             Set<String> secrets,
             Map<String, Set<String>> lookups,
             boolean after) {
-        this(digests, resources, secrets, lookups, after, Map.of(), Optional.empty());
+        this(digests, resources, secrets, lookups, after, Map.of(), Optional.empty(), Map.of());
     }
 
     private static Map<String, Set<String>> sorted(Map<String, Set<String>> map) {
@@ -96,6 +99,7 @@ public record HostMemory(
         boolean after = false;
         Map<String, Set<String>> asserts = new TreeMap<>();
         Optional<Ledger> ledger = Optional.empty();
+        Map<String, String> received = new TreeMap<>();
         try (JsonParser parser = new JsonFactory().createParser(json)) {
             expect(parser.nextToken(), JsonToken.START_OBJECT);
             while (parser.nextToken() != JsonToken.END_OBJECT) {
@@ -115,11 +119,12 @@ public record HostMemory(
                     case "after" -> after = parser.getBooleanValue();
                     case "asserts" -> entries(parser, name -> asserts.put(name, strings(parser)));
                     case "applied" -> ledger = Optional.of(LedgerJson.read(parser));
+                    case "received" -> entries(parser, name -> received.put(name, string(parser)));
                     default -> parser.skipChildren();
                 }
             }
         }
-        return new HostMemory(digests, resources, secrets, expanded(lookups, nodes), after, asserts, ledger);
+        return new HostMemory(digests, resources, secrets, expanded(lookups, nodes), after, asserts, ledger, received);
     }
 
     private static Map<String, Set<String>> expanded(Map<String, Integer> lookups, List<Set<String>> nodes)
@@ -142,20 +147,24 @@ public record HostMemory(
 
     /** Returns a copy with {@link #after} set to {@code pending}. */
     public HostMemory withAfter(boolean pending) {
-        return new HostMemory(digests, resources, secrets, lookups, pending, asserts, ledger);
+        return new HostMemory(digests, resources, secrets, lookups, pending, asserts, ledger, received);
     }
 
     /** Returns a copy with other {@link #asserts}. */
     public HostMemory withAsserts(Map<String, Set<String>> checked) {
-        return new HostMemory(digests, resources, secrets, lookups, after, checked, ledger);
+        return new HostMemory(digests, resources, secrets, lookups, after, checked, ledger, received);
     }
 
     public HostMemory withLedger(Ledger now) {
-        return new HostMemory(digests, resources, secrets, lookups, after, asserts, Optional.of(now));
+        return new HostMemory(digests, resources, secrets, lookups, after, asserts, Optional.of(now), received);
+    }
+
+    public HostMemory withReceived(Map<String, String> facts) {
+        return new HostMemory(digests, resources, secrets, lookups, after, asserts, ledger, facts);
     }
 
     public HostMemory withoutLedger() {
-        return new HostMemory(digests, resources, secrets, lookups, after, asserts, Optional.empty());
+        return new HostMemory(digests, resources, secrets, lookups, after, asserts, Optional.empty(), received);
     }
 
     private interface Entry {
@@ -207,7 +216,8 @@ public record HostMemory(
             Map<String, Integer> lookups,
             boolean after,
             Map<String, Set<String>> asserts,
-            @Nullable Map<String, Object> applied) {}
+            @Nullable Map<String, Object> applied,
+            @Nullable Map<String, String> received) {}
 
     /** Returns the state as a single line of JSON, without a trailing newline. */
     public String json() {
@@ -227,6 +237,7 @@ public record HostMemory(
                 positions,
                 after,
                 asserts,
-                ledger.map(LedgerJson::of).orElse(null)));
+                ledger.map(LedgerJson::of).orElse(null),
+                received.isEmpty() ? null : received));
     }
 }

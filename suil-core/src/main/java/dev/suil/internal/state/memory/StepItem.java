@@ -3,6 +3,8 @@ package dev.suil.internal.state.memory;
 import dev.suil.Node;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.plan.ValueDigest;
+import dev.suil.internal.resolve.ResolvedNode;
+import dev.suil.internal.resolve.lookup.Environments;
 import dev.suil.internal.types.base.RunAs;
 import dev.suil.internal.types.command.CommandResource;
 import dev.suil.resource.DeclaredResource;
@@ -22,7 +24,14 @@ import java.util.Optional;
  * @param version changes when the item has to be done again
  */
 public record StepItem(
-        String node, String role, String module, DeclaredResource declared, boolean alone, String key, String version) {
+        String node,
+        String role,
+        Environments environments,
+        String module,
+        DeclaredResource declared,
+        boolean alone,
+        String key,
+        String version) {
 
     /** The steps of the modules that the run applies. */
     public static List<StepItem> of(Node node, List<Desired> desired) {
@@ -50,6 +59,7 @@ public record StepItem(
         return new StepItem(
                 node.name(),
                 node.role(),
+                ResolvedNode.of(node).environments(),
                 module.module(),
                 declared.with(resource),
                 alone,
@@ -84,6 +94,12 @@ public record StepItem(
         return declared.resource().id();
     }
 
+    /** Whether {@code other} has the same role and environment, so that only one of the two runs the item. */
+    public boolean isPeer(Node other) {
+        return role.equals(other.role())
+                && environments.equals(ResolvedNode.of(other).environments());
+    }
+
     public boolean once() {
         return declared.once();
     }
@@ -109,6 +125,7 @@ public record StepItem(
         return once()
                 && other.once()
                 && role.equals(other.role)
+                && environments.equals(other.environments)
                 && module.equals(other.module)
                 && (samePlace || isAlike(id().toString(), other.id().toString(), other))
                 && isAlike(triggers(), other.triggers(), other);

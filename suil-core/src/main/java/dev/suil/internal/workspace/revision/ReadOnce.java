@@ -89,6 +89,7 @@ final class ReadOnce implements FileTree {
             return Collections.binarySearch(listed, path.substring(path.lastIndexOf('/') + 1)) < 0;
         }
         // A layer that exists twice is an error, so the other spellings of a YAML file were not there.
+        // The YAML file beside a generated node has no role, so without that node it is an error too.
         boolean other = path.endsWith(".json") || path.endsWith(YamlFiles.YML);
         return other && isFile(path.substring(0, path.lastIndexOf('.')) + YamlFiles.YAML);
     }

@@ -20,13 +20,32 @@ import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the mapping after {@code !LOOKUP}. Reports each mistake separately. */
 final class LookupReader {
+
+    private static final List<String> HOST_FACTS = Stream.concat(
+                    Stream.of(
+                            "hostname",
+                            "fqdn",
+                            "kernel",
+                            "cpus",
+                            "memory",
+                            "addresses",
+                            "virtualisation",
+                            "init",
+                            "mounts"),
+                    Stream.of("address", "prefix", "gateway", "interface")
+                            .flatMap(key -> Stream.of("ipv4." + key, "ipv6." + key)))
+            .map(name -> "host." + name)
+            .toList();
 
     private final FileProblems findings;
     private @Nullable KeyPath field;
@@ -36,6 +55,8 @@ final class LookupReader {
     private @Nullable List<FormatPart> format;
     private Self self = Self.INCLUDE;
     private boolean one;
+    private boolean optional;
+    private final Map<String, String> labels = new LinkedHashMap<>();
     private boolean sound = true;
 
     private LookupReader(FileProblems findings) {
@@ -65,6 +86,8 @@ final class LookupReader {
                         entries.keyOrigin(i),
                         Messages.text("LookupReader.unknownKey", Excerpt.of(key)),
                         Suggest.hint(key, LookupMarker.KEYS));
+            } else if (key.equals("labels")) {
+                labels(entries.value(i));
             } else if (entries.value(i) instanceof Scalar scalar && !scalar.isNull()) {
                 take(key, scalar);
             } else {
@@ -73,10 +96,15 @@ final class LookupReader {
             }
             findings.leave();
         }
-        if (!entries.has("field")) {
+        boolean fact = entries.has("fact");
+        if (fact && entries.has("field")) {
+            refuse(place, Messages.text("LookupReader.fieldAndFact"), Messages.text("MappingBuilder.duplicateKeyHint"));
+        } else if (!fact && !entries.has("field")) {
             refuse(place, Messages.text("LookupReader.missingField"), Messages.text("LookupReader.missingFieldHint"));
         }
-        return sound && field != null ? new LookupMarker(field, nodes, role, ip, format, self, one, place) : null;
+        return sound && field != null
+                ? new LookupMarker(field, nodes, role, ip, format, self, one, place, labels, optional, fact)
+                : null;
     }
 
     private void take(String key, Scalar value) {
@@ -87,7 +115,9 @@ final class LookupReader {
             case "ip" -> ip = word(key, value, Ip.values()).orElse(ip);
             case "self" -> self = word(key, value, Self.values()).orElse(self);
             case "format" -> format = format(value);
-            default -> one = isYes(value);
+            case "fact" -> field = fact(value);
+            case "optional" -> optional = isYes(key, value);
+            default -> one = isYes(key, value);
         }
     }
 
@@ -100,6 +130,42 @@ final class LookupReader {
                     Messages.text("LookupReader.pathHint"));
         }
         return path.orElse(null);
+    }
+
+    private @Nullable KeyPath fact(Scalar value) {
+        KeyPath path = field(value);
+        if (path != null && path.segments().get(0).equals("host")) {
+            if (!HOST_FACTS.contains(value.text().replaceFirst("\\.[0-9]+$", ""))) {
+                refuse(
+                        value.origin(),
+                        Messages.text("LookupReader.notFact", Excerpt.of(value.text())),
+                        Suggest.hint(value.text(), HOST_FACTS));
+            }
+        } else if (path != null && path.segments().size() < 2) {
+            refuse(
+                    value.origin(),
+                    Messages.text("LookupReader.notFact", Excerpt.of(value.text())),
+                    Messages.text("LookupReader.factHint"));
+        }
+        return path;
+    }
+
+    private void labels(Written value) {
+        Entries<? extends Written> entries = Contents.entries(value);
+        String hint = Messages.text("LookupReader.labelsHint");
+        if (entries == null) {
+            refuse(value.origin(), Messages.text("Labels.expectedMapping", Kinds.one(value)), hint);
+            return;
+        }
+        for (int i = 0; i < entries.size(); i++) {
+            String key = "labels." + Excerpt.of(entries.key(i));
+            Written label = entries.value(i);
+            if (label instanceof Scalar scalar && !scalar.isNull()) {
+                labels.put(entries.key(i), notEmpty(key, scalar));
+            } else {
+                refuse(label.origin(), Messages.text("LookupReader.expectedString", key, Kinds.one(label)), hint);
+            }
+        }
     }
 
     private String notEmpty(String key, Scalar value) {
@@ -136,10 +202,10 @@ final class LookupReader {
         return Optional.of(choices[at]);
     }
 
-    private boolean isYes(Scalar value) {
+    private boolean isYes(String key, Scalar value) {
         Boolean word = Truth.ofWord(value.text());
         if (word == null) {
-            refuse(value.origin(), Messages.text("LookupReader.expectedBoolean", Excerpt.of(value.text())), null);
+            refuse(value.origin(), Messages.text("LookupReader.expectedBoolean", Excerpt.of(value.text()), key), null);
         }
         return Boolean.TRUE.equals(word);
     }

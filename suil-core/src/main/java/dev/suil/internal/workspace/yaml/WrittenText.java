@@ -47,7 +47,7 @@ public final class WrittenText {
         } else if (value instanceof Reference reference) {
             text.append("!REF ").append(YamlScalars.quoted(reference.text()));
         } else if (value instanceof LookupMarker marker) {
-            text.append("!LOOKUP ").append(marker.field());
+            text.append(marker.fact() ? "!LOOKUP fact " : "!LOOKUP ").append(marker.field());
         } else if (value instanceof Mapping mapping) {
             entries(text, mapping.entries());
         } else if (value instanceof WrittenMapping mapping) {

@@ -19,6 +19,7 @@ import dev.suil.data.Value;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.ResolvedRun;
+import dev.suil.internal.resolve.lookup.Environments;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.io.ByteArrayOutputStream;
@@ -210,7 +211,8 @@ class ExportsTest {
                 mapping(),
                 mapping("app", app),
                 data,
-                List.of());
+                List.of(),
+                Environments.ANY);
         return new ResolvedRun(
                 Run.all(),
                 List.of(new Directory.Phase("main", 1, 0, List.of("a"))),

@@ -39,7 +39,7 @@ public record RunContext(
 
     /** The workspace's cache of facts. */
     public FactsFolder facts() {
-        return new FactsFolder(source.state());
+        return source.facts();
     }
 
     /** Whether the run changes nodes. */
@@ -73,9 +73,7 @@ public record RunContext(
 
     /** Caches each module's named facts, so that the next run knows what to read before it connects. */
     public void cache(String node, Map<String, Map<String, @Nullable Object>> named) throws NodeFailure {
-        if (!named.equals(facts().named(node))) {
-            cache(() -> facts().writeNamed(node, named));
-        }
+        cache(() -> facts().writeNamed(node, named));
     }
 
     /** Writes to the cache. A dry run ignores errors, because it must also work in a read-only workspace. */

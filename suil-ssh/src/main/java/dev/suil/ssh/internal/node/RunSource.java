@@ -2,6 +2,7 @@ package dev.suil.ssh.internal.node;
 
 import dev.suil.Run;
 import dev.suil.ssh.internal.git.GitCheckout;
+import dev.suil.ssh.internal.record.FactsFolder;
 import java.nio.file.Path;
 
 /**
@@ -10,4 +11,4 @@ import java.nio.file.Path;
  * @param state the folder for facts and records
  * @param operator the user who started the run
  */
-public record RunSource(Path state, Run run, Operator operator, GitCheckout checkout) {}
+public record RunSource(Path state, Run run, Operator operator, GitCheckout checkout, FactsFolder facts) {}

@@ -2,12 +2,15 @@ package dev.suil.ssh.internal.record;
 
 import dev.suil.OsFacts;
 import dev.suil.SuilException;
+import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.module.template.PlainValues;
+import dev.suil.internal.resolve.lookup.FactFiles;
+import dev.suil.internal.resolve.lookup.FactHistory;
 import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.internal.support.text.YamlFiles;
 import dev.suil.internal.workspace.OsCache;
@@ -18,11 +21,16 @@ import dev.suil.problem.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,12 +40,45 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FactsFolder {
 
-    private static final String NAMED = "facts.yaml";
+    private static final String NAMED = FactFiles.OF_MODULES;
 
     private final Path folder;
+    private final boolean renews;
+    private final Map<String, Set<KeyPath>> changed = new ConcurrentHashMap<>();
 
     public FactsFolder(Path workspace) {
+        this(workspace, false);
+    }
+
+    /** @param renews whether facts that have not changed get a new time too */
+    public FactsFolder(Path workspace, boolean renews) {
         this.folder = workspace.resolve("facts");
+        this.renews = renews;
+    }
+
+    /** The facts whose values this object has added, replaced or removed, by node. */
+    public Map<String, Set<KeyPath>> changed() {
+        return Map.copyOf(changed);
+    }
+
+    /** Saves facts that lookups can read, and notes when they were read and which have lost their value. */
+    private void save(String node, String name, String text) throws IOException {
+        Path file = file(node, name);
+        if (!renews && PrivateFiles.has(file, text)) {
+            return;
+        }
+        Map<KeyPath, Value> before = FactHistory.values(name, read(node, name).orElse(null));
+        PrivateFiles.update(file, text);
+        Map<KeyPath, Value> now = FactHistory.values(name, read(node, name).orElse(null));
+        FactHistory history = FactHistory.of(read(node, FactHistory.FILE).orElse(null));
+        PrivateFiles.write(
+                file(node, FactHistory.FILE),
+                history.after(name, Instant.now(), before.keySet(), now.keySet())
+                        .text());
+        Stream.concat(before.keySet().stream(), now.keySet().stream())
+                .filter(path -> !Objects.equals(before.get(path), now.get(path)))
+                .forEach(path -> changed.computeIfAbsent(node, any -> ConcurrentHashMap.newKeySet())
+                        .add(path));
     }
 
     /** @throws SuilException if the node's facts have a newer format */
@@ -53,7 +94,7 @@ public final class FactsFolder {
     }
 
     public void writeHost(String node, Map<String, Object> host) throws IOException {
-        PrivateFiles.update(file(node, "host.yaml"), YamlWriter.write(host));
+        save(node, FactFiles.OF_HOST, YamlWriter.write(host));
     }
 
     /**
@@ -67,7 +108,9 @@ public final class FactsFolder {
 
     /** Writes each module's named facts. */
     public void writeNamed(String node, Map<String, Map<String, @Nullable Object>> facts) throws IOException {
-        PrivateFiles.update(file(node, NAMED), YamlWriter.write(facts));
+        if (renews && !facts.isEmpty() || !facts.equals(named(node))) {
+            save(node, NAMED, YamlWriter.write(facts));
+        }
     }
 
     /** Returns each module's cached named facts, or an empty map if they are missing or unreadable. */
@@ -85,7 +128,7 @@ public final class FactsFolder {
 
     /** Returns the cached host facts. An unreadable cache counts as empty, because every run refreshes it. */
     public Map<String, Object> host(String node) {
-        return read(node, "host.yaml").map(FactsFolder::plain).orElse(Map.of());
+        return read(node, FactFiles.OF_HOST).map(FactsFolder::plain).orElse(Map.of());
     }
 
     private Path file(String node, String name) {

@@ -33,11 +33,15 @@ final class PrivateFiles {
 
     /** Like {@link #write}, but leaves a file alone that has this text already. */
     static void update(Path file, String text) throws IOException {
-        if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
-                || !Files.isReadable(file)
-                || !Arrays.equals(Files.readAllBytes(file), text.getBytes(StandardCharsets.UTF_8))) {
+        if (!has(file, text)) {
             write(file, text);
         }
+    }
+
+    static boolean has(Path file, String text) throws IOException {
+        return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
+                && Files.isReadable(file)
+                && Arrays.equals(Files.readAllBytes(file), text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Creates {@code folder} and its parents. */

@@ -5,6 +5,7 @@ import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.Run;
 import dev.suil.SuilException;
+import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.secret.Identities;
@@ -26,6 +27,7 @@ import dev.suil.ssh.internal.node.RunContext;
 import dev.suil.ssh.internal.node.RunSource;
 import dev.suil.ssh.internal.node.apply.CommandHosts;
 import dev.suil.ssh.internal.node.once.OnceBoard;
+import dev.suil.ssh.internal.record.FactsFolder;
 import dev.suil.ssh.internal.record.Pruning;
 import dev.suil.ssh.internal.record.RunFolder;
 import dev.suil.ssh.internal.transport.Transport;
@@ -35,7 +37,9 @@ import java.nio.file.ReadOnlyFileSystemException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -115,7 +119,8 @@ public final class RunEngine {
                 .forEach(text -> listener.on(new RunEvent.Notice(null, text, NoticeCode.NOT_IN_PLAN)));
         try (transport) {
             RunContext context = new RunContext(
-                    new RunSource(state, data.touching(directory), operator, checkout),
+                    new RunSource(
+                            state, data.touching(directory), operator, checkout, new FactsFolder(state, factsOnly)),
                     settings,
                     factsOnly,
                     directory,
@@ -125,6 +130,7 @@ public final class RunEngine {
                     interruption,
                     new AtomicBoolean());
             connected(context, data, log, preparers);
+            reportOutdated(context);
         } catch (SuilException e) {
             data.report(e.problems());
             throw e;
@@ -133,6 +139,24 @@ public final class RunEngine {
             listener.on(new RunEvent.RunEnded(result, log.path(), Duration.ofNanos(System.nanoTime() - start)));
         }
         return log.result(interruption.asked(), data.found(), listener.failures());
+    }
+
+    /** Names the nodes that look up a fact which this run has changed. Its own data still has the old values. */
+    private void reportOutdated(RunContext context) {
+        Map<String, Set<KeyPath>> changed = context.facts().changed();
+        try {
+            List<String> nodes = changed.isEmpty()
+                    ? List.of()
+                    : ResolvedRun.of(context.directory()).lookingUp(changed);
+            if (!nodes.isEmpty()) {
+                listener.on(new RunEvent.Notice(
+                        null,
+                        Messages.text("RunEngine.factsChanged", String.join(", ", nodes)),
+                        NoticeCode.FACTS_CHANGED));
+            }
+        } catch (SuilException | CancelledException e) {
+            // The workspace was edited meanwhile, or the caller has left. That must not fail a finished run.
+        }
     }
 
     private void connected(RunContext unprobed, CheckedData data, RunLog log, List<Preparer> preparers) {

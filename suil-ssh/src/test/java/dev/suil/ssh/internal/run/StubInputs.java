@@ -13,6 +13,7 @@ import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.plan.Declarations;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.ResolvedRun;
+import dev.suil.internal.resolve.lookup.Environments;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.internal.workspace.Surroundings;
 import dev.suil.internal.workspace.revision.Revision;
@@ -177,7 +178,8 @@ final class StubInputs implements RunInputs {
                 .map(module -> new Node.NodeModule(module, null, requires.getOrDefault(module, Set.of()), module))
                 .toList();
         Mapping none = new Mapping(Entries.empty(), PLACE);
-        return new ResolvedNode(name, "web", "main", Map.of(), os, list, none, configs, configs, List.of());
+        return new ResolvedNode(
+                name, "web", "main", Map.of(), os, list, none, configs, configs, List.of(), Environments.ANY);
     }
 
     @Override

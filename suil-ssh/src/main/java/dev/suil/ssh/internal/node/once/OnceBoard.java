@@ -76,7 +76,7 @@ public final class OnceBoard {
         for (Node earlier : context.directory().nodes()) {
             if (earlier.name().equals(item.node()) || find(item).isPresent()) {
                 break;
-            } else if (earlier.role().equals(item.role())) {
+            } else if (item.isPeer(earlier)) {
                 decided(earlier.name()).join();
             }
         }

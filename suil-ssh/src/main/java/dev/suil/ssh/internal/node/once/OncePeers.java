@@ -68,6 +68,7 @@ final class OncePeers {
     Optional<Node> runner(RunContext context, StepItem item) throws NodeFailure {
         Directory role = roles.computeIfAbsent(item.role(), hosts::of);
         List<Node> members = role.nodes().stream()
+                .filter(item::isPeer)
                 .filter(node -> node.provisional() || has(node, item))
                 .toList();
         List<Node> others = members.stream()

@@ -93,7 +93,8 @@ public final class PlanReporter {
         plans.getOrDefault(RemovalOrder.FIRST, List.of())
                 .forEach(part -> report(node.name(), part, plan.certain(), planned));
         for (Node.NodeModule module : node.modules()) {
-            if (context.declarer().isTouched(module.name())) {
+            if (context.declarer().isTouched(module.name())
+                    && (plans.containsKey(module.name()) || !run.isSharedData(node, module.name()))) {
                 report(
                         node.name(),
                         module.name(),

@@ -9,9 +9,10 @@ import dev.suil.internal.plan.OldArchiveFiles;
 import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.plan.node.Narrowed;
 import dev.suil.internal.resolve.ResolvedNode;
-import dev.suil.internal.resolve.lookup.Lookups.NodeLookup;
+import dev.suil.internal.resolve.lookup.NodeLookup;
 import dev.suil.internal.state.memory.HostMemory;
 import dev.suil.internal.state.memory.Probe;
+import dev.suil.internal.state.memory.ReceivedFacts;
 import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.state.prune.Holding;
 import dev.suil.internal.state.prune.Ledger;
@@ -152,7 +153,8 @@ public final class HostRecorder {
                         lookups,
                         memory.after(),
                         plan.asserts(),
-                        Optional.of(withEndedAccess())),
+                        Optional.of(withEndedAccess()),
+                        received(false)),
                 channel);
     }
 
@@ -240,6 +242,7 @@ public final class HostRecorder {
         HostMemory now = declared(result);
         return !new HostMemory(now.digests(), now.resources(), now.secrets(), memory.lookups(), false)
                         .withAsserts(now.asserts())
+                        .withReceived(now.received())
                         .equals(memory.withoutLedger())
                 || !things.isSame(ledger);
     }
@@ -278,7 +281,13 @@ public final class HostRecorder {
             secrets.removeAll(resources(module));
         }
         return new HostMemory(digests, resources, union(secrets, secrets(touched)), lookups(touched), memory.after())
-                .withAsserts(applied.asserts());
+                .withAsserts(applied.asserts())
+                .withReceived(received(true));
+    }
+
+    private Map<String, String> received(boolean applied) {
+        return ReceivedFacts.of(context.directory().run(), node, memory)
+                .toStore(context.declarer()::isTouched, applied);
     }
 
     private <T> Map<String, T> untouched(Map<String, T> byModule) {
