@@ -186,7 +186,7 @@ final class BetweenNodesTest {
     void misspeltModuleOnTheSourceIsNoEmptyResult() throws IOException {
         lookup("fact: c.key, optional: yes");
         write("data/roles/web.yaml", "modules: [cc]");
-        assertThat(value(3)).contains("unknown module 'cc'");
+        assertThat(suil(3, "config --node db")).contains("unknown module 'cc'");
     }
 
     @Test
