@@ -190,6 +190,16 @@ final class BetweenNodesTest {
     }
 
     @Test
+    void readyModuleTakesAClientsOwnFactAndMissesNone() throws IOException {
+        write("data/roles/db.yaml", "modules: [postgresql]");
+        write("data/roles/web.yaml", "postgresql: {from: !LOOKUP {fact: host.ipv4.address, self: only}}");
+        write("facts/p/host.yaml", "ipv4: {address: 192.0.2.1}");
+        assertThat(suil(0, "config --node db postgresql.clients")).contains("192.0.2.1");
+        write("facts/p/host.yaml", "ipv4: {}");
+        assertThat(suil(3, "config --node db postgresql.clients")).contains("p looks up its own fact");
+    }
+
+    @Test
     void unknownFactIsNotAnEmptyOne() throws IOException {
         lookup("fact: c.key");
         assertThat(value(3)).contains("lookup.unknown", "suil facts --node p");

@@ -81,9 +81,21 @@ record LookupResult(SeenNode node, List<Value> values, List<Refused> refused, Li
                 items.addAll(own.values());
                 refused.addAll(own.refused());
                 facts.addAll(own.facts());
+                if (!inner.optional() && own.isEmpty()) {
+                    refused.add(new Refused(
+                            ProblemCode.LOOKUP_EMPTY,
+                            Messages.text("LookupResult.noOwnFact", node.name(), inner.field()),
+                            inner.origin(),
+                            Messages.text("LookupResult.noOwnFactHint", node.name())));
+                }
             }
         }
         return Contents.list(items, value.origin());
+    }
+
+    /** Whether it is certain that the node has no value. */
+    private boolean isEmpty() {
+        return values.isEmpty() && refused.isEmpty() && facts.stream().noneMatch(SuppliedFact::isUnknown);
     }
 
     private static Optional<Refused> refusal(SuppliedFact fact) {
