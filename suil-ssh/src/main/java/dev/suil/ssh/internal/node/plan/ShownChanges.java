@@ -58,7 +58,8 @@ final class ShownChanges {
             reported.add(one);
             recorded.add(new ShownChange(one.what(), one.from(), one.to(), diff, one.secret()));
         }
-        return new Both(List.copyOf(reported), List.copyOf(recorded));
+        List<ShownChange> all = List.copyOf(reported);
+        return new Both(all, all.equals(recorded) ? all : List.copyOf(recorded));
     }
 
     private ShownChange shown(PlannedResource resource, PlannedChange planned, boolean withDiff) {
