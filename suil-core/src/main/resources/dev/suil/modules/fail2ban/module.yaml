@@ -5,6 +5,7 @@ facts:
   kept:
     command: |
       {{ takeover }}
+      [ -e $record ] || ! is_taken_over || exit 0
       { kept; cat $record 2>/dev/null; } | sed -n 's/^\([A-Za-z][^ \t=:]*\).*/\1/p' | sort -u
     output: lines
 vars:

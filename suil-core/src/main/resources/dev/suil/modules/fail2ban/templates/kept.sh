@@ -7,7 +7,7 @@ record=/etc/fail2ban/jail.d/zz-kept.conf
 
 is_taken_over() {
   [ -e $record ] || [ ! -e $main ] || {
-    [ "$(head -n 2 $main | cut -c -10 | tr -d '\n')" = '[DEFAULT]ignoreip =' ] &&
+    { read -r first && read -r second; } <$main && [ "$first${second%%=*}" = '[DEFAULT]ignoreip ' ] &&
       { grep -qsxF $main /var/lib/suil/originals.list || grep -qF 'reset) by authenticating user <F-USER>' $main; }
   }
 }

@@ -1,15 +1,19 @@
 # Finds the rules for passwords that the host had in a file, and that the data does not speak of.
 # shellcheck shell=sh
 is_taken_over() {
-  grep -qs '^# Kept from' "$1" || [ -e /usr/share/pam-configs/faillock-count ] ||
+  [ -e /usr/share/pam-configs/faillock-count ] || grep -qs '^# Kept from' "$1" ||
     { grep -qsxF "$1" /var/lib/suil/originals.list && [ -e /etc/modprobe.d/hardening.conf ]; }
 }
 
 # Arguments: the file, and the declared names
 kept() {
   [ -e "$1" ] || return 0
-  if is_taken_over "$1"; then sed -n '/^# Kept from/,/^$/p' "$1"; else cat "$1"; fi |
-    awk -F '[ \t=]' -v declared=" $2 " '{ gsub(/^[ \t]+|[ \t\r]*(#.*)?$/, "") } NF && !index(declared, " " $1 " ")'
+  whole=1
+  ! is_taken_over "$1" || whole=0
+  awk -F '[ \t=]' -v declared=" $2 " -v whole=$whole '
+    /^(# Kept from|$)/ { kept = NF }
+    { gsub(/^[ \t]+|[ \t\r]*(#.*)?$/, "") }
+    (whole || kept) && NF && !index(declared, " " $1 " ")' "$1"
 }
 
 # Arguments: the file, and the declared NAME=VALUE
