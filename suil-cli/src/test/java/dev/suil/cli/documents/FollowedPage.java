@@ -50,6 +50,11 @@ public record FollowedPage(String text) {
         return new FollowedPage(section.group());
     }
 
+    /** The part between the title and the first heading. */
+    public FollowedPage opening() {
+        return new FollowedPage(text.substring(0, text.indexOf("\n## ")));
+    }
+
     /** The code of the only block in a language. */
     public String code(String language) {
         List<CodeBlock> blocks = CodeBlock.in(text).stream()

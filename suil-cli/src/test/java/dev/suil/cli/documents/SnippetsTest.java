@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.suil.cli.SuilCommand;
+import dev.suil.testing.Needs;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import dev.suil.testkit.TestWorkspace;
@@ -16,6 +17,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the reference snippets that show only part of a workspace, or files that suil writes. */
 @Tag(Tier.VERIFY)
@@ -31,10 +34,50 @@ final class SnippetsTest {
 
         // config instead of the dry run, which needs the host
         FollowedPage readme = FollowedPage.of(Path.of("../README.md"))
+                .section("suil")
                 .with(Map.of("apply --role web --dry-run", "config --role web"));
 
         assertThat(readme.follow(suil, true)).contains("firewall", "upgrades", "127.0.0.1:8080");
         assertThat(suil.run("validate").all()).contains("no errors found").doesNotContain("warning");
+    }
+
+    @Test
+    @Needs(programs = "git")
+    void diffInTheReadmeIsWhatSuilPrints() throws IOException {
+        SuilCommand suil = SuilCommand.in(Files.createDirectory(scratch.resolve("workspace")), scratch);
+        FollowedPage readme = FollowedPage.of(Path.of("../README.md"))
+                .with(Map.of(
+                        "suil apply --role web --dry-run",
+                        "git init && git add . && git -c user.name=ann -c user.email=ann@example.com commit -m web"));
+        printed(suil, "suil init");
+
+        assertThat(readme.follow(suil, true)).contains("because of data/roles/web.yaml");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "migration.md, '- file: /etc/nginx', '{upload_limit: 20m}', client_max_body_size 20m;",
+        "reference/resources.md, 'resources:', '{}', client_max_body_size 20m;",
+        "reference/modules.md, /etc/issue.net, '{text: Welcome}', Welcome"
+    })
+    void openingModuleWritesItsFile(String page, String part, String config, String line) throws IOException {
+        assertThat(planned(Pages.block(page, part), "unused", config)).contains("+" + line);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"reference/ssh.md, bastion.example.com", "reference/ready-modules.md, /srv/www"})
+    void openingDataReachesTheNode(String page, String value) throws IOException {
+        SuilCommand suil = in(shop().common("edition: 2").file("data/roles/web.yaml", Pages.block(page, value)));
+
+        assertThat(printed(suil, "suil config --all --json")).contains(value);
+    }
+
+    @Test
+    void exampleWorkspaceHasTheVersionsOfItsPage() throws IOException {
+        Path example = Pages.DOCS.resolve("example");
+
+        assertThat(FollowedPage.of(example.resolve("README.md")).follow(SuilCommand.in(example, scratch), true))
+                .contains("1.1.0");
     }
 
     @Test

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Compares the facts parsed from real hosts with the results of two other parsers. The counts are listed in
- * docs/development/facts-corpora.md.
+ * docs/development/corpora.md.
  */
 @Tag(Tier.VERIFY)
 public abstract class FactsCorpora {

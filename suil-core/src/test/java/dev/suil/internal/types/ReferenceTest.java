@@ -37,6 +37,10 @@ public class ReferenceTest {
     public static final NodeContext DEBIAN =
             new NodeContext("n", "r", new OsFacts("debian", "12", "debian", "bookworm", null), Map.of());
 
+    /** The first example of a section, and the fields after it. A new section has no fields yet. */
+    private static final Pattern OPENING =
+            Pattern.compile("(```yaml\n(?s:.*?)```\n)(?:\n(?:\\| field |It takes no fields)(?:.+\n)+)?");
+
     static Stream<TypeRecord> types() {
         return TypeRecord.installed().stream();
     }
@@ -47,14 +51,24 @@ public class ReferenceTest {
         if (Expected.REWRITE) {
             write(type);
         }
-        assertThat(section(type)).contains(type.description() + "\n\n" + table(type.fields()));
+        assertThat(section(type)).startsWith(opening(type));
     }
 
-    /** Replaces the description and the table, which end where the first example begins. */
+    /** The heading, the description, the section's first example, and the table of fields. */
+    private static String opening(TypeRecord type) throws IOException {
+        return "## " + type.name() + "\n\n" + type.description() + "\n\n"
+                + writtenOpening(type).group(1) + "\n" + table(type.fields());
+    }
+
+    private static Matcher writtenOpening(TypeRecord type) throws IOException {
+        Matcher opening = OPENING.matcher(section(type));
+        assertThat(opening.find()).as("%s has an example", type.name()).isTrue();
+        return opening;
+    }
+
     private static void write(TypeRecord type) throws IOException {
         String section = section(type);
-        String text = "## " + type.name() + "\n\n" + type.description() + "\n\n" + table(type.fields()) + "\n"
-                + section.substring(section.indexOf("```yaml"));
+        String text = opening(type) + section.substring(writtenOpening(type).end());
         Path page = find(type).page();
         Files.writeString(page, Files.readString(page).replace(section, text));
     }

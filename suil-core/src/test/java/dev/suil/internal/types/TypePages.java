@@ -25,7 +25,7 @@ public final class TypePages {
             "databases",
             "commands");
 
-    private static final Pattern SECTION = Pattern.compile("(?ms)^## (.*?)\n.*?(?=^## |\\z)");
+    private static final Pattern SECTION = Pattern.compile("(?ms)^## (\\w+)\n.*?(?=^## |\\z)");
 
     private TypePages() {}
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Declares jobs from real crontabs as {@code cron} resources and compares the files. The counts are listed in
- * docs/development/facts-corpora.md.
+ * docs/development/corpora.md.
  */
 class CronCorporaTest {
 
