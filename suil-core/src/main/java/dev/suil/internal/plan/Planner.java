@@ -249,9 +249,10 @@ public final class Planner {
         refuse(publicly.reads());
         boolean settled = shown.resource().reads().stream().allMatch(fact -> isKnown(fact, open));
         Plan other = wanted.plan(open, force);
-        Plan plan = settled ? other : planAsItIs(wanted, force, other);
+        Optional<Plan> asItIs = settled ? Optional.of(other) : planAsItIs(wanted, force);
+        Plan plan = asItIs.orElse(other);
         boolean undecided = isNothing(plan) != isNothing(other);
-        Facts facts = isNothing(plan) ? open : known;
+        Facts facts = asItIs.isEmpty() || isNothing(plan) ? open : known;
         plan = isNothing(plan) ? other : plan;
         boolean isDue = !isNothing(plan);
         Map<Fact<?, ?>, Boolean> later =
@@ -314,14 +315,13 @@ public final class Planner {
     }
 
     /**
-     * Plans the resource, assuming that earlier operations do not change its facts. Returns {@code other} if planning
-     * fails.
+     * Plans the resource, assuming that earlier operations do not change its facts. Empty if planning fails.
      */
-    private Plan planAsItIs(Resource resource, boolean force, Plan other) {
+    private Optional<Plan> planAsItIs(Resource resource, boolean force) {
         try {
-            return resource.plan(known, force);
+            return Optional.of(resource.plan(known, force));
         } catch (PlanException e) {
-            return other;
+            return Optional.empty();
         }
     }
 

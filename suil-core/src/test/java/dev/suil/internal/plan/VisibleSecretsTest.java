@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.suil.SuilException;
+import dev.suil.internal.types.Items;
+import dev.suil.internal.types.ReferenceTest;
+import dev.suil.internal.types.TypeCases;
 import dev.suil.internal.types.account.UserAccount;
 import dev.suil.internal.types.account.UserResource;
 import dev.suil.internal.types.account.UsersSource;
@@ -15,12 +18,16 @@ import dev.suil.internal.types.command.CommandResource;
 import dev.suil.internal.types.command.CommandResource.When;
 import dev.suil.internal.types.command.CommandRun;
 import dev.suil.internal.types.file.FileResource;
+import dev.suil.internal.types.packages.PackageResource;
+import dev.suil.internal.types.packages.PackageState;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Command;
 import dev.suil.resource.DeclaredResource;
+import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Resource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -66,6 +73,27 @@ class VisibleSecretsTest {
                 .isThrownBy(() -> plan(secret -> user(secret, null)))
                 .withMessageContaining("a secret in user ann")
                 .withMessageNotContaining("s3cret");
+    }
+
+    @Test
+    void secretLineMayEditAFileThatAPackageBrings() {
+        Resource server = PackageResource.of("debian", List.of("new"), new PackageState.Present());
+        Function<String, Declarations> line = secret -> declarations(Items.declare(
+                        "line",
+                        List.of("/etc/key"),
+                        Map.of("match", "^pass ", "text", "pass " + secret),
+                        ReferenceTest.DEBIAN)
+                .get(0));
+        List<Desired> modules = List.of(
+                Desired.open("server", declarations(server)),
+                Desired.of("m", line.apply("digest"), line.apply("s3cret")));
+        Map<Fact<?, ?>, Object> facts = new HashMap<>();
+        Planner.reads(modules).forEach(fact -> facts.put(fact, TypeCases.answerTo(fact)));
+
+        assertThat(Planner.plan(modules, Facts.of(facts), Set.of()).orThrow().resources())
+                .hasSize(2)
+                .flatMap(resource -> resource.operations())
+                .noneMatch(operation -> operation.script().contains("s3cret"));
     }
 
     private static List<Operation> plan(Function<String, Resource> declared) {
