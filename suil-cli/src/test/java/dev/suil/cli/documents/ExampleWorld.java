@@ -63,8 +63,13 @@ public record ExampleWorld(SuilCommand suil, Path scratch, List<EmbeddedNode> ho
         return new ExampleWorld(suil, scratch, hosts);
     }
 
-    /** Gives the workspace the revisions that the examples of {@code diff} name. */
+    /** Gives the workspace the job or the revisions that an example names. */
     void prepareFor(String line) throws IOException {
+        if (line.contains("--job reboot")) {
+            // The hosts are folders of this machine, so the job must not reboot them.
+            Path job = Files.createDirectories(suil.folder().resolve("modules/reboot"));
+            Files.writeString(job.resolve("module.yaml"), "resources: []\n");
+        }
         if (line.startsWith("suil diff")) {
             assumeTrue(suil.shell("git --version").exit() == 0, "git is not installed");
             Repository repository = Repository.in(suil.folder());
