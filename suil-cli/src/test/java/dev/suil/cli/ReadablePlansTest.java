@@ -78,6 +78,19 @@ final class ReadablePlansTest extends PruningHost {
 
     @Test
     @Tag(Tier.VERIFY)
+    void newFilesThatPartlyLookAlikeAreFolded() throws IOException {
+        for (int i = 0; i < 120; i++) {
+            write("modules/m/files/tree/f" + i, "%5d\n".formatted(i).repeat(40));
+        }
+        resources("{directory: HOST/tree, source: tree}");
+
+        assertThat(screen(DRY_RUN).lines())
+                .hasSizeLessThanOrEqualTo(60)
+                .anyMatch(line -> line.contains("and 119 files"));
+    }
+
+    @Test
+    @Tag(Tier.VERIFY)
     void removalsAreAllNamedAndAPlanWithAShortListStillApplies() throws IOException {
         List<String> names = IntStream.range(10, 20).mapToObj(i -> "old" + i).toList();
         Files.createDirectory(host.resolve("d"));

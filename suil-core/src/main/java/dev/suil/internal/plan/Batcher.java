@@ -1,5 +1,7 @@
 package dev.suil.internal.plan;
 
+import dev.suil.internal.types.base.Effect;
+import dev.suil.internal.types.base.FolderScripts;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Batch;
 import dev.suil.resource.Operation;
@@ -11,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Joins the operations of consecutive resources into one operation if possible. */
 final class Batcher {
+
+    /** Beyond this many changes, the functions that each script repeats would fill the memory. */
+    private static final int MANY = 2500;
 
     private final List<PlannedResource> joined = new ArrayList<>();
     private final List<PlannedResource> together = new ArrayList<>();
@@ -54,7 +59,7 @@ final class Batcher {
     /** Ends the current group. Its combined operation is created here, once all members are known. */
     private void end() {
         if (batch.isEmpty()) {
-            joined.addAll(together);
+            together.forEach(one -> joined.add(joined.size() < MANY ? one : shortened(one)));
         } else {
             PlannedResource first = together.get(0);
             Operation last = first.operations().get(first.operations().size() - 1);
@@ -62,6 +67,27 @@ final class Batcher {
             together.stream().skip(1).map(other -> doneWith(other, first.id())).forEach(joined::add);
         }
         together.clear();
+    }
+
+    private static PlannedResource shortened(PlannedResource resource) {
+        if (resource.operations().size() != 1
+                || !(resource.operations().get(0).batch() instanceof Effect.Known known)
+                || !(known.effect() instanceof Effect.NewPath)) {
+            return resource;
+        }
+        Operation whole = resource.operations().get(0);
+        return withLast(
+                resource,
+                known.effect()
+                        .of(new Operation(
+                                whole.summary(),
+                                FolderScripts.shortened(whole.script()),
+                                null,
+                                whole.timeout(),
+                                whole.user(),
+                                null,
+                                whole.trigger(),
+                                whole.inputBytes())));
     }
 
     private static PlannedResource withLast(PlannedResource resource, Operation last) {

@@ -2,6 +2,8 @@ package dev.suil.internal.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.internal.types.base.FileScripts;
+import dev.suil.internal.types.base.FolderScripts;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Batch;
 import dev.suil.resource.DeclaredResource;
@@ -109,5 +111,13 @@ final class BatcherTest {
                                                 .toList())
                                 : "with " + resource.with().name()))
                 .toList();
+    }
+
+    @Test
+    void shortenedScriptIsWholeAgainForTheHost() {
+        String script = FileScripts.remove("/a");
+
+        assertThat(FolderScripts.shortened(script)).hasSizeLessThan(script.length() / 10);
+        assertThat(FolderScripts.whole(FolderScripts.shortened(script))).isEqualTo(script);
     }
 }

@@ -22,7 +22,7 @@ import java.util.Set;
 
 /** New files, links and folders below one folder. They arrive as one archive, and are complete before they appear. */
 final class NewPaths implements Shortcut {
-    private static final int MOST_BYTES = 16 << 20;
+    private static final int MOST_BYTES = 8 << 20;
 
     /** A script and its commands get the names as arguments. */
     private static final int MOST_OF_NAMES = 60_000;

@@ -63,9 +63,10 @@ public record GivenContent(Bytes bytes) implements FileContent {
                 : FileScripts.replace(path, attributes, fresh, validate, counted());
         Operation alone =
                 Operation.of(Messages.text("Operation.write", path), script).withInput(bytes);
-        return validate != null || !bytes.isInMemory()
+        return validate != null || !bytes.isInMemory() && bytes.length() > LARGE
                 ? alone
                 : JoinedFiles.of(path, bytes, attributes, fresh)
+                        .filter(any -> bytes.isInMemory())
                         .map(alone::withBatch)
                         .orElseGet(() -> new Effect.NewPath(path, fresh, bytes, null).of(alone));
     }

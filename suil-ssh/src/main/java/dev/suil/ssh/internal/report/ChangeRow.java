@@ -38,6 +38,10 @@ record ChangeRow(
         return new ChangeRow(module, subject, text, diffs, other, place, title, kind);
     }
 
+    ChangeRow withoutDiffs() {
+        return new ChangeRow(module, subject, text, List.of(), notes, place, title, kind);
+    }
+
     String titled() {
         return Titles.beside(subject, title);
     }

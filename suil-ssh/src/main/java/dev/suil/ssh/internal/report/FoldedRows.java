@@ -7,6 +7,7 @@ import dev.suil.ssh.report.Diffs;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,6 +65,9 @@ final class FoldedRows {
     /** What is shown in place of a folded row: the example, or nothing. */
     private final IdentityHashMap<ChangeRow, List<ChangeRow>> shown = new IdentityHashMap<>();
 
+    /** The items of which the content of a new file is shown. One such example is enough if all files differ. */
+    private final Set<String> sampled = new HashSet<>();
+
     private FoldedRows() {}
 
     /** The {@link ChangeRow#kind} of these changes; null if they remove something. */
@@ -109,6 +113,13 @@ final class FoldedRows {
 
     /** Finds the closest likeness that leaves few kinds. The exceptions to a majority are sorted on their own. */
     private void split(List<ChangeRow> rows) {
+        String leftOut = Messages.text("ShownChanges.leftOut");
+        if (rows.size() >= UNRELATED
+                && isNewFile(rows.get(0))
+                && rows.get(rows.size() - 1).text().contains(leftOut)) {
+            fold(rows, Likeness.NOTHING);
+            return;
+        }
         for (Likeness likeness : Likeness.values()) {
             int fewest = likeness == Likeness.ALL_BUT_NAMES
                     ? SAME
@@ -121,12 +132,31 @@ final class FoldedRows {
             }
             List<List<ChangeRow>> kinds = groups(rows, likeness::key);
             List<ChangeRow> largest = Collections.max(kinds, Comparator.comparingInt(List::size));
-            if (largest.size() >= SAME && largest.size() * KINDS >= rows.size()) {
+            if (largest.size() >= SAME && largest.size() * KINDS >= rows.size() && !leavesPages(kinds, largest)) {
                 fold(largest, likeness);
                 split(rows.stream().filter(row -> !shown.containsKey(row)).toList());
                 return;
             }
         }
+    }
+
+    /** Whether the exceptions are new files that fill pages. Such files have nothing in common but their folder. */
+    private static boolean leavesPages(List<List<ChangeRow>> kinds, List<ChangeRow> largest) {
+        List<ChangeRow> others = kinds.stream()
+                .filter(kind -> !kind.equals(largest))
+                .flatMap(List::stream)
+                .toList();
+        return others.size() > EXAMPLES
+                && isNewFile(largest.get(0))
+                && others.stream()
+                        .flatMap(row -> changedLines(row.diffs()))
+                        .skip(DIFFERENT)
+                        .findAny()
+                        .isPresent();
+    }
+
+    private static boolean isNewFile(ChangeRow row) {
+        return String.valueOf(row.kind()).startsWith("type absent file");
     }
 
     private void fold(List<ChangeRow> rows, Likeness likeness) {
@@ -146,7 +176,7 @@ final class FoldedRows {
         List<String> notes = new ArrayList<>(first.notes());
         boolean compared = Stream.of(
                         Messages.text("ShownChanges.leftOut"), Messages.text("PlannedChange.secretDiffers", ""))
-                .noneMatch(first.text()::contains);
+                .noneMatch(rows.get(rows.size() - 1).text()::contains);
         notes.add(
                 !compared
                         ? Messages.text("FoldedRows.unknown", count, names)
@@ -154,7 +184,8 @@ final class FoldedRows {
                                 ? Messages.text("FoldedRows.same", count, names)
                                 : Messages.text("FoldedRows.different", count, names));
         others.forEach(row -> shown.put(row, List.of()));
-        shown.put(first, List.of(first.withNotes(notes)));
+        boolean again = isNewFile(first) && !sampled.add(first.place()) && likeness.compareTo(Likeness.LENGTH) >= 0;
+        shown.put(first, List.of((again ? first.withoutDiffs() : first).withNotes(notes)));
     }
 
     private static List<List<ChangeRow>> groups(List<ChangeRow> rows, Function<ChangeRow, Object> key) {

@@ -2,13 +2,17 @@ package dev.suil.ssh.internal.node.apply;
 
 import dev.suil.internal.plan.shortcut.Shortcut;
 import dev.suil.plan.PlannedResource;
+import dev.suil.resource.Operation;
 import dev.suil.resource.Retries;
 import dev.suil.ssh.internal.remote.Request;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 
 /** Replaces consecutive tasks with a {@link Shortcut}, if one can do their work. */
 final class JoinedTasks {
@@ -17,30 +21,22 @@ final class JoinedTasks {
 
     private JoinedTasks() {}
 
-    static List<Task> of(List<Task> tasks) {
-        List<Task> joined = new ArrayList<>();
-        for (int at = 0; at < tasks.size(); ) {
-            Task next = first(tasks.subList(at, tasks.size()));
-            joined.add(next);
-            at += next.planned().size();
-        }
-        return joined;
-    }
-
-    private static Task first(List<Task> tasks) {
+    /** Takes the next task to send. A shortcut is made only now, because it holds the content of its files. */
+    static Task take(Deque<Task> tasks) {
         for (Shortcut shortcut : tasks.size() < FEWEST ? List.<Shortcut>of() : Shortcut.kinds()) {
             int count = 0;
             for (Task task : tasks) {
-                if (!mayJoin(task, tasks.get(0)) || !shortcut.add(task.request().operation(), task.changes())) {
+                if (!mayJoin(task, tasks.element())
+                        || !shortcut.add(task.request().operation(), task.changes())) {
                     break;
                 }
                 count++;
             }
             if (count >= FEWEST) {
-                return joined(List.copyOf(tasks.subList(0, count)), shortcut);
+                return joined(Stream.generate(tasks::remove).limit(count).toList(), shortcut);
             }
         }
-        return tasks.get(0);
+        return tasks.remove();
     }
 
     /** Changes that notify the same handlers also go back together. */
@@ -70,7 +66,7 @@ final class JoinedTasks {
         Request request = new Request(
                 first.request().number(),
                 Request.Kind.SHORTCUT,
-                shortcut.operation(first.summary()),
+                operation(shortcut, first.summary()),
                 first.request().limit(),
                 first.request().notified(),
                 List.of(),
@@ -78,5 +74,14 @@ final class JoinedTasks {
                 labels,
                 new Request.Entries(entries, sent.toString(), true));
         return new Task(first.module(), first.resource(), first.place(), changes, request, Retries.NONE, parts);
+    }
+
+    private static Operation operation(Shortcut shortcut, String summary) {
+        try {
+            return shortcut.operation(summary);
+        } catch (UncheckedIOException e) {
+            // A file of the workspace has changed. Its own task reports that.
+            return Operation.of(summary, "exit 1\n");
+        }
     }
 }

@@ -81,7 +81,7 @@ public final class OperationRunner implements AutoCloseable {
      * @throws NodeFailure if the connection was lost
      */
     Optional<NodeFailure> change(String module, List<PlannedResource> resources) throws NodeFailure {
-        return stream(JoinedTasks.of(tasks.of(module, resources)));
+        return stream(tasks.of(module, resources));
     }
 
     /** Runs a handler unless the run is interrupted, like {@link #change}. */
@@ -171,8 +171,8 @@ public final class OperationRunner implements AutoCloseable {
                         && hasRoom(sent)
                         && failure.isEmpty()
                         && (repeats > 0 || !session.isInterrupted())) {
+                    sent.add(repeats > 0 ? waiting.remove() : JoinedTasks.take(waiting));
                     repeats--;
-                    sent.add(waiting.remove());
                     move(sent.getLast(), ChangeStatus.PLANNED, ChangeStatus.SENT);
                     channel.send(sent.getLast().attempt());
                 }
