@@ -22,6 +22,7 @@ public record ResourceId(String type, String name) {
 
     @Override
     public String toString() {
-        return type + " " + name;
+        // A run keeps this text in a dozen places.
+        return (type + " " + name).intern();
     }
 }

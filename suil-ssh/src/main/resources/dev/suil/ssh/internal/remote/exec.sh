@@ -7,6 +7,11 @@ tell() { printf '\001%s %s\n' "$m" "$*"; }
 # A lost connection must not end the command with SIGPIPE, and a daemon may keep the output open. See relay.
 pass_on() { /bin/sh -c 'exec 8<&0; { cat || exec cat >/dev/null; } <&8 8<&- &' 4>&- 5<&- 6>&-; }
 
+# Output that goes to a stream or a file is the purpose of the command, which ends when its reader has gone.
+pass_output() {
+  if [ "$errors" = 1 ]; then pass_on; else /bin/sh -c 'exec 8<&0; cat <&8 8<&- &' 4>&- 5<&- 6>&-; fi
+}
+
 piece() { dd iflag=fullblock bs="$1" count=1; }
 
 # Prints the input. suil sends the session of the command, then pieces with their lengths, then 'end'.
@@ -45,7 +50,7 @@ run_command() {
   kill "$pulse"
   trap - EXIT
   trap '' HUP INT TERM
-  { { exec 7>&-; tell begin; tell begin >&4; "$1"; } | pass_on >&7 7>&-; } 4>&1 | pass_on >&6 7>&-
+  { { exec 7>&-; tell begin; tell begin >&4; "$1"; } | pass_output >&7 7>&-; } 4>&1 | pass_on >&6 7>&-
   trap - HUP INT TERM
   cat >/dev/null
   exit
