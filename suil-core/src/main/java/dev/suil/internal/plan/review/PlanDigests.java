@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Digests of what the steps of a plan do. They tell apart plans that look the same, such as two versions of a command.
@@ -73,6 +74,17 @@ public final class PlanDigests {
                                     (step, own) -> digest(List.of(own, item.source())))));
         }
         return digests;
+    }
+
+    /** False if a step with this digest leads to another state than {@code resource}, or nothing is declared. */
+    public static boolean mayBeOf(@Nullable Resource resource, @Nullable String digest) {
+        if (resource == null) {
+            return false;
+        }
+        Resource inner = BuiltInResource.innermost(resource);
+        return !(inner instanceof BuiltInResource)
+                || inner instanceof PreparedResource
+                || digest(resource).equals(digest);
     }
 
     /** The name of a built-in handler says all that it does. */

@@ -15,6 +15,7 @@ import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
 import dev.suil.resource.Operation;
+import dev.suil.resource.Resource;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunEvent;
@@ -25,6 +26,7 @@ import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.node.RunContext;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -77,7 +79,10 @@ final class PlanReview {
                 .listener()
                 .on(new RunEvent.NodePlanned(
                         node.name(), current, session.link().address()));
-        if (plan == null || !hasWork) {
+        if (plan == null) {
+            return;
+        } else if (!hasWork) {
+            requireReached(plan, planned);
             return;
         }
         PlannedNode now = PlannedNode.of(node.name(), node.phase(), "", null, reported);
@@ -110,6 +115,30 @@ final class PlanReview {
         }
         unfinished.ifPresent(
                 part -> session.notice(NoticeCode.RETRY, Messages.text("PlanReview.resumes", part.time())));
+    }
+
+    /** A host has nothing to do if it is as the plan wants it, but also if this checkout lacks the plan's changes. */
+    private void requireReached(SavedPlan plan, NodePlanner.Result planned) throws NodeFailure, TransportException {
+        Map<String, Resource> declared = new HashMap<>();
+        planned.desired()
+                .forEach(module -> module.resources()
+                        .forEach(item -> declared.putIfAbsent(
+                                item.id().toString(), item.declared().resource())));
+        List<String> lacking = plan.node(node.name()).filter(saved -> saved.address() != null).stream()
+                .flatMap(saved -> saved.resources().stream())
+                .filter(step -> !step.undecided() && !PlanDigests.mayBeOf(declared.get(step.resource()), step.digest()))
+                .map(PlannedNode.Resource::resource)
+                .limit(SHOWN)
+                .toList();
+        if (!lacking.isEmpty() && UnfinishedPlan.lastAttempt(session).isEmpty()) {
+            throw new NodeFailure(
+                    FailureCode.PLAN_DIFFERS,
+                    Messages.text(
+                            "PlanReview.nodeNoLongerMatches",
+                            Messages.text("PlanReview.notAsked", String.join(", ", lacking)),
+                            ""),
+                    Messages.text("PlanReview.notAskedHint"));
+        }
     }
 
     private static OlderPlan older(SavedPlan plan, NodePlanner.Result planned, Set<HandlerRef> pending) {

@@ -42,6 +42,13 @@ public final class UnfinishedPlan {
 
     /** @param afterPending whether the phase's {@code after} command is still to run. The log does not record its failure */
     static Optional<UnfinishedPlan> read(NodeSession session, boolean afterPending) throws TransportException {
+        return lastAttempt(session)
+                .filter(entry -> afterPending || !Set.of("changed", "unchanged").contains(entry.result()))
+                .map(UnfinishedPlan::new);
+    }
+
+    /** The host's last apply, if that was one of the run's plan. */
+    static Optional<LogEntry> lastAttempt(NodeSession session) throws TransportException {
         Optional<String> digest = digest(session);
         if (digest.isEmpty()) {
             return Optional.empty();
@@ -51,9 +58,7 @@ public final class UnfinishedPlan {
                         link.connection(),
                         link.elevation(),
                         session.context().settings().timeout())
-                .filter(entry -> digest.get().equals(entry.plan()))
-                .filter(entry -> afterPending || !Set.of("changed", "unchanged").contains(entry.result()))
-                .map(UnfinishedPlan::new);
+                .filter(entry -> digest.get().equals(entry.plan()));
     }
 
     /**
