@@ -68,6 +68,15 @@ final class LookupsAcrossRunsTest extends PruningHost {
     }
 
     @Test
+    void changedFactIsDrift() throws IOException {
+        suil(0, "apply --node b --confirm");
+        apply();
+        Files.writeString(token, "second");
+
+        assertThat(suil(4, "apply --all --dry-run --detailed-exit-code")).contains("another apply: a");
+    }
+
+    @Test
     void runWithNothingToDoDoesNotForgetAMissingValue() throws IOException {
         suil(0, "apply --node b --confirm");
         apply();

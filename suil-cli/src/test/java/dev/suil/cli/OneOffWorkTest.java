@@ -97,6 +97,56 @@ final class OneOffWorkTest {
     }
 
     @Test
+    void planIsRefusedWhereTheDataLacksItsChange() throws IOException {
+        ok("apply --all --confirm");
+        module("one", "{file: @/one, content: reviewed}");
+        ok("apply --all --dry-run --out plan.json");
+        module("one", "{file: @/one, content: x}");
+
+        assertThat(suil.line("suil apply --plan plan.json --confirm").err()).contains("no longer matches", "/one");
+
+        module("one", "{file: @/one, content: reviewed}");
+        ok("apply --all --confirm");
+        assertThat(ok("apply --plan plan.json --confirm")).contains("nothing to do");
+    }
+
+    @Test
+    void oldSecretIsNoContextOfAnotherLine() throws IOException {
+        secretLine("one");
+        Files.writeString(host.root().resolve("ini"), "[db]\n#password=earlier\n");
+        ok("apply --all --confirm");
+        module("two", "{line: @/ini, text: colour=red}");
+
+        assertThat(ok("apply --all --dry-run")).contains("+colour=red").doesNotContain("earlier");
+    }
+
+    @Test
+    void outputOfAJobShowsNoSecretOfTheNode() throws IOException {
+        secretLine("one");
+        ok("apply --all --confirm");
+        module("fix", "{command: 'cat @/ini; false', triggers: x}");
+
+        assertThat(suil.line("suil apply --all --job fix --confirm").all())
+                .contains("password=***")
+                .doesNotContain("hunter2000");
+    }
+
+    @Test
+    void generatedSecretGoesIntoAPrivateFile() throws IOException {
+        write("modules/one/module.yaml", """
+                facts: {token: {command: cat @/token, required: yes, secret: yes}}
+                resources:
+                  - {command: echo $$$$ >@/token, creates: @/token}
+                  - {line: @/ini, create: yes, text: a=1}
+                  - {line: @/ini, match: ^t=, text: "t={{ facts.token }}"}
+                """.replace("@", host.root().toString()));
+
+        ok("apply --all --confirm");
+
+        assertThat(Files.getPosixFilePermissions(host.root().resolve("ini"))).hasSize(2);
+    }
+
+    @Test
     void secretOfAJobIsInAPrivateFileAndInNoLaterDiff() throws IOException {
         secretLine("fix");
         ok("apply --all --job fix --confirm");

@@ -113,6 +113,20 @@ final class RealNodesOneOffTest {
     }
 
     @Test
+    void rawCommandEndsWithItsReader() throws IOException {
+        Process exec = fleet.suil()
+                .process("exec", "--node", ONE, "--raw", "exec yes $$")
+                .start();
+        String pid = exec.inputReader().readLine();
+
+        exec.getInputStream().close();
+
+        assertThat(pid).containsOnlyDigits();
+        RealNodes.await(
+                "the command's end", () -> nodes.shell(ONE, "ls /proc").lines().noneMatch(pid::equals));
+    }
+
+    @Test
     void hintsWorkAsPrinted() throws IOException {
         nodes.shell(ONE, "touch /run/before-hints");
         assertThat(job(hint("{debug: {var: value}}"), "--dry-run")).contains("10.1.2.3/24");

@@ -104,6 +104,10 @@ public record LateItem(
         return resource.undecided() && resource.operations().isEmpty() && resource.with() == null;
     }
 
+    boolean hasSecret() {
+        return facts.stream().anyMatch(NullFact::secret);
+    }
+
     /** Whether a new value can still reach it. */
     boolean canWait() {
         return facts.stream().anyMatch(fact -> !fact.inName)

@@ -56,9 +56,12 @@ final class SecretChanges {
         return BuiltInResource.innermost(resource) instanceof EditResource edit
                 && edit.file().create()
                 && desired.stream()
-                        .flatMap(module -> module.resources().stream())
-                        .anyMatch(item -> BuiltInResource.innermost(item.applied()) instanceof EditResource other
-                                && other.file().path().equals(edit.file().path())
-                                && item.hasSecret());
+                        .anyMatch(module -> module.resources().stream()
+                                .anyMatch(item ->
+                                        item.id().name().startsWith(edit.file().path() + ": ")
+                                                && (item.hasSecret()
+                                                        || module.late(item.id())
+                                                                .filter(LateItem::hasSecret)
+                                                                .isPresent())));
     }
 }

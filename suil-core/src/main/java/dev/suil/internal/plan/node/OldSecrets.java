@@ -15,7 +15,7 @@ public final class OldSecrets {
     private OldSecrets() {}
 
     /**
-     * Adds the other changes of each file in which a secret is about to be replaced, or which has a secret of a module that the run does not apply.
+     * Adds the other changes of each file that has a secret. Any of its lines can hold an earlier one.
      *
      * @param hadSecret the resources that had a secret when they were last applied
      */
@@ -33,24 +33,22 @@ public final class OldSecrets {
                         && !Collections.disjoint(
                                 files, change.declared().resource().edits()))
                 .forEach(change -> all.add(change.id().toString()));
-        List<String> unknown = unknown(hadSecret, desired);
+        List<String> withSecret = withSecret(hadSecret, desired);
         plan.resources().stream()
-                .filter(change -> !unknown.isEmpty()
+                .filter(change -> !withSecret.isEmpty()
                         && change.declared().resource().footprint().claims().stream()
                                 .anyMatch(claim -> claim.kind().equals(Claim.PATH)
-                                        && unknown.stream().anyMatch(name -> name.startsWith(claim.name() + ": "))))
+                                        && withSecret.stream().anyMatch(name -> name.startsWith(claim.name() + ": "))))
                 .forEach(change -> all.add(change.id().toString()));
         return all;
     }
 
-    /** The names of the resources whose secrets the run has not decrypted. Those of files and edits start with the path and a colon. */
-    private static List<String> unknown(Set<String> hadSecret, List<Desired> desired) {
+    /** The names of the resources that have or had a secret. Those of files and edits start with the path and a colon. */
+    private static List<String> withSecret(Set<String> hadSecret, List<Desired> desired) {
         Set<String> ids = new HashSet<>(hadSecret);
         for (Desired module : desired) {
             for (Desired.Item item : module.resources()) {
-                if (module.touched()) {
-                    ids.remove(item.id().toString());
-                } else if (item.hasSecret()) {
+                if (item.hasSecret()) {
                     ids.add(item.id().toString());
                 }
             }

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 /** A section of an INI file. A file can have it several times. */
 record IniSection(String name) {
     private static final String START = "^(\uFEFF)?[[:space:]]*";
-    private static final String END = "[[:space:]]*([#;].*)?$";
+    private static final String END = "[[:space:]]*(([#;]|//).*)?$";
 
     /** An {@link Ere} for the header of any section. */
     static final String ANY = START + "[[]+[^]]+[]]+" + END;

@@ -130,7 +130,7 @@ public final class RunEngine {
                     interruption,
                     new AtomicBoolean());
             connected(context, data, log, preparers);
-            reportOutdated(context);
+            reportOutdated(context, log);
         } catch (SuilException e) {
             data.report(e.problems());
             throw e;
@@ -142,12 +142,15 @@ public final class RunEngine {
     }
 
     /** Names the nodes that look up a fact which this run has changed. Its own data still has the old values. */
-    private void reportOutdated(RunContext context) {
+    private void reportOutdated(RunContext context, RunLog log) {
         Map<String, Set<KeyPath>> changed = context.facts().changed();
         try {
             List<String> nodes = changed.isEmpty()
                     ? List.of()
                     : ResolvedRun.of(context.directory()).lookingUp(changed);
+            if (settings.dryRun()) {
+                log.wouldChange(nodes);
+            }
             if (!nodes.isEmpty()) {
                 listener.on(new RunEvent.Notice(
                         null,

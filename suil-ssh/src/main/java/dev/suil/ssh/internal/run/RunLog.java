@@ -58,6 +58,10 @@ final class RunLog {
         write(null, false, null);
     }
 
+    synchronized void wouldChange(List<String> nodes) {
+        changed.addAll(nodes);
+    }
+
     synchronized void ended(String node, NodeResult result, boolean changes) {
         if (changes) {
             changed.add(node);

@@ -1,12 +1,15 @@
 package dev.suil.ssh.internal.node.inspect;
 
 import dev.suil.Node;
+import dev.suil.data.KeyPath;
 import dev.suil.internal.host.Declarer;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.plan.node.DeclaredNode;
 import dev.suil.internal.plan.prepared.PreparedResource;
 import dev.suil.internal.secret.Revealer;
+import dev.suil.internal.secret.SecretException;
+import dev.suil.internal.secret.Secrets;
 import dev.suil.internal.state.memory.Probe;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Fact;
@@ -74,6 +77,11 @@ public final class NodeModules {
         RunContext context = session.context();
         NodeContext host = probe.context(node).with(answers);
         declarer.maskSecretFacts(node, host, revealer);
+        if (context.applies()
+                && !declarer.isWhole()
+                && context.settings().modules().isEmpty()) {
+            maskOtherModules(node);
+        }
         Map<String, Map<String, @Nullable Object>> named = declarer.facts(node, host);
         List<Desired> desired;
         try {
@@ -90,6 +98,21 @@ public final class NodeModules {
             throw otherSystem();
         }
         return new DeclaredNode(node, probe, desired, named);
+    }
+
+    /** A command of a job, or of a run that skips a module, can print the files of the other modules. */
+    private void maskOtherModules(Node node) {
+        for (String module : node.moduleNames()) {
+            for (Secrets.Use use : node.config(module)
+                    .map(data -> Secrets.find(node.name(), data, KeyPath.of(module)))
+                    .orElse(List.of())) {
+                try {
+                    revealer.mask(revealer.apply(use.secret()));
+                } catch (SecretException e) {
+                    // The run needs no key for a module that it leaves out.
+                }
+            }
+        }
     }
 
     private static boolean hasUnbuiltSystem(Desired module) {
