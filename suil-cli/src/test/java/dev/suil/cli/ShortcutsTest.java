@@ -56,6 +56,29 @@ final class ShortcutsTest extends PruningHost {
     }
 
     @Test
+    void twoEditsNeedToBeValidOnlyTogether() throws IOException {
+        String lines = "{each: LINES, line: HOST/conf, text: '{{ item }}', validate: 'grep -q end %s'}";
+        resources(lines.replace("LINES", "[begin]"));
+        assertThat(suil(1, "apply --all --confirm")).contains("'validate'");
+
+        resources(lines.replace("LINES", "[begin, end]"));
+        apply();
+
+        assertThat(host.resolve("conf")).hasContent("old\nbegin\nend");
+    }
+
+    @Test
+    void fileThatPurgeSparesInASubfolderIsPruned() throws IOException {
+        resources(TREE.formatted(", purge: yes"));
+        apply();
+        Files.delete(workspace().resolve("modules/m/files/tree/c/plain"));
+
+        prune();
+
+        assertThat(host.resolve("tree/c/plain")).doesNotExist();
+    }
+
+    @Test
     void rejectedEditIsNamed() throws IOException {
         resources(LINES.formatted(", validate: '! grep ^c %s'"));
 

@@ -113,6 +113,7 @@ final class RealNodesTwoClonesTest {
                   - user: fay
                   - {authorized_key: fay, key: %s, options: no-pty}
                   - {file: /etc/ssh/sshd_config.d/own.conf, content: "AllowUsers * gus\\n"}
+                  - {file: /etc/ssh/sshd_config.d/open.conf, content: "#AllowGroups *\\n"}
                   - {line: /etc/sudoers, match: ^User_Alias OPS, text: "User_Alias OPS = fay, hal"}
                   - {file: /etc/sudoers.d/own, mode: "0440", content: "Defaults:fay !authenticate\\nOPS ALL=(ALL) ALL\\n"}
                 """.formatted(key);
@@ -125,11 +126,16 @@ final class RealNodesTwoClonesTest {
                         .file(path, module)
                         .folder());
         clone.commit();
+        assertThat(SuilCommand.in(clone.folder(), scratch)
+                        .line("suil apply --all --dry-run")
+                        .out())
+                .contains("key: nothing", "+no-pty");
         run(clone, APPLY).exits(0);
         clone.file(
                         path,
                         module.replace("no-pty", "restrict")
                                 .replace(" gus", "")
+                                .replace("#Allow", "Allow")
                                 .replace(", hal", "")
                                 .replace("!auth", "auth"))
                 .commit();
@@ -140,7 +146,12 @@ final class RealNodesTwoClonesTest {
 
         refused.exits(1);
         assertThat(refused.all("risk_planned").toString())
-                .contains("authorized_key fay", "sshd_config.d/own.conf", "line /etc/sudoers", "sudoers.d/own");
+                .contains(
+                        "authorized_key fay",
+                        "sshd_config.d/own.conf",
+                        "open.conf",
+                        "line /etc/sudoers",
+                        "sudoers.d/own");
         clone.git("switch", "-q", "-");
         clone.git("revert", "--no-edit", "HEAD");
         run(clone, APPLY).exits(0);

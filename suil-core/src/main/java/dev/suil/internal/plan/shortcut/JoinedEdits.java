@@ -24,6 +24,12 @@ final class JoinedEdits implements Shortcut {
                 && edits.add(edit);
     }
 
+    /** A file can be valid only with both of two edits. */
+    @Override
+    public int fewest() {
+        return !edits.isEmpty() && edits.get(0).validate() != null ? 2 : Shortcut.super.fewest();
+    }
+
     private static boolean continues(Effect.Edit edit, Effect.Edit last) {
         return edit.path().equals(last.path())
                 && last.after().equals(edit.before())

@@ -18,6 +18,11 @@ public interface Shortcut {
     /** Takes the only operation of {@code changes} as its next one, or returns false and stays as it is. */
     boolean add(Operation operation, List<PlannedResource> changes);
 
+    /** How many operations it must have. For fewer, a failure would cost more than a success saves. */
+    default int fewest() {
+        return 4;
+    }
+
     /** The operation that does all the work. */
     Operation operation(String summary);
 }

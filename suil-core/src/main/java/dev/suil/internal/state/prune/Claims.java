@@ -144,16 +144,19 @@ final class Claims {
                     removal.kind().equals("directory") || removal.kind().equals(Claim.PATH);
             return folder ? Cover.HIDDEN : Cover.USED;
         }
+        // 'purge' leaves everything below a declared folder alone.
+        boolean spared = false;
         for (String above = Check.parent(path); !above.equals("/"); above = Check.parent(above)) {
             for (String kind : List.of(Claim.PATH, Claim.ENTRIES, "rotation")) {
                 for (Claim claim : on(kind + " " + above)) {
                     if (claim.removal().equals(Removal.ROTATED)) {
                         return Cover.HIDDEN;
-                    } else if (clears(claim)) {
+                    } else if (clears(claim) && !(spared && kind.equals(Claim.ENTRIES))) {
                         return Cover.CLEARED;
                     }
                 }
             }
+            spared |= !on(Claim.PATH + " " + above).isEmpty();
         }
         return Cover.NONE;
     }

@@ -55,10 +55,10 @@ final class Grants {
                     .map(options -> claim.key() + ": " + AccessFiles.mark(options))
                     .toList();
         } else if (resource instanceof FileResource file) {
-            return AccessLists.entries(file.path(), file.content());
+            return AccessLists.entries(file.path(), file.content(), true);
         }
         return resource instanceof EditResource edit
-                ? AccessLists.entries(edit.file().path(), edit.text())
+                ? AccessLists.entries(edit.file().path(), edit.text(), false)
                 : List.of();
     }
 

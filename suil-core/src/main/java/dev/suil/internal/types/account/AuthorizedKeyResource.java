@@ -210,6 +210,15 @@ public record AuthorizedKeyResource(
         return keys.stream().map(SshKey::blob).collect(Collectors.toSet());
     }
 
+    /** The options of the key that a change shows as {@code shown}; empty if it has none. */
+    public Optional<String> optionsOfShown(String shown) {
+        return keys.stream()
+                .filter(key -> key.shown().equals(shown))
+                .map(key -> key.before().strip())
+                .filter(text -> !text.isEmpty())
+                .findFirst();
+    }
+
     /** The options of the key that {@code removal} takes back, once for each of its lines. */
     public List<String> optionsOf(Removal removal) {
         return keys.stream()

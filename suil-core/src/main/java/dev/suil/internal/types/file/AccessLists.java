@@ -17,13 +17,20 @@ public final class AccessLists {
 
     private AccessLists() {}
 
-    /** One id for each name. Hosts store these ids, so they must not change. */
-    public static List<String> entries(String path, @Nullable Bytes content) {
+    /**
+     * One id for each name. Hosts store these ids, so they must not change.
+     *
+     * @param whole whether this is the whole file. It then gives access also by having no list
+     */
+    public static List<String> entries(String path, @Nullable Bytes content, boolean whole) {
         boolean sshd = path.equals("/etc/ssh/sshd_config") || path.startsWith("/etc/ssh/sshd_config.d/");
         if (content == null || !sshd && !path.startsWith("/etc/sudoers")) {
             return List.of();
         }
         String text = new String(content.toArray(), StandardCharsets.UTF_8).replace("\\\n", " ");
+        if (sshd && !OF_SSHD.matcher(text).find()) {
+            return whole ? List.of("no list in " + path) : List.of();
+        }
         return (sshd ? Stream.of(OF_SSHD) : Stream.of(ALIAS, NO_PASSWORD))
                 .flatMap(setting -> setting.matcher(text).results())
                 .flatMap(list -> Stream.of(list.group(2).split(sshd ? "\\s+" : ","))

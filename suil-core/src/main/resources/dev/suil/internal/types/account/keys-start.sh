@@ -11,8 +11,15 @@ fi
 made= tmp=
 trap '[ $? = 0 ] || { rm -f "$tmp"; [ -z "$made" ] || rmdir .ssh 2>/dev/null || :; }' EXIT
 trap 'exit 1' HUP INT TERM
-[ -d .ssh ] || { mkdir -m 700 .ssh && made=yes; }
-[ -n "$made" ] || chmod go-w .ssh
+if [ -d .ssh ]; then
+  chmod go-w .ssh
+elif [ -w . ]; then
+  mkdir -m 700 .ssh
+  made=yes
+else
+  echo "$user cannot write in $home: declare it as a directory with this owner" >&2
+  exit 1
+fi
 tmp=$(mktemp .ssh/.suil.XXXXXX)
 # shellcheck disable=SC2034 # used later: $in
 in=- old=.ssh/$name

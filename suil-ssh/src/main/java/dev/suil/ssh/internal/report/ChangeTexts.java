@@ -45,7 +45,8 @@ final class ChangeTexts {
     private static String change(ShownChange change) {
         if (change.secret()) {
             return Messages.text("PlannedChange.secretDiffers", change.what());
-        } else if (Objects.toString(change.preview(), "").startsWith("@@")) {
+        } else if (change.from() != null
+                && Objects.toString(change.preview(), "").startsWith("@@")) {
             return Messages.text("ChangeTexts.unread");
         } else if (change.diff() != null) {
             return change.what() + ": " + DiffLines.count(change.diff());

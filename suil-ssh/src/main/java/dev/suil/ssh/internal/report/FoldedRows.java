@@ -2,6 +2,7 @@ package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.file.AccessFiles;
 import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.report.Diffs;
 import java.util.ArrayList;
@@ -127,7 +128,9 @@ final class FoldedRows {
                                     || rows.get(0).place().contains(":")
                             ? DIFFERENT
                             : UNRELATED;
-            if (rows.size() < fewest) {
+            if (rows.size() < fewest
+                    || likeness != Likeness.ALL_BUT_NAMES
+                            && AccessFiles.grants(rows.get(0).name().split(": ", 2)[0])) {
                 return;
             }
             List<List<ChangeRow>> kinds = groups(rows, likeness::key);

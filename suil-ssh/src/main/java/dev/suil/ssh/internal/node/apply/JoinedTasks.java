@@ -16,14 +16,11 @@ import java.util.stream.Stream;
 
 /** Replaces consecutive tasks with a {@link Shortcut}, if one can do their work. */
 final class JoinedTasks {
-    /** For fewer, a failure would cost more than a success saves. */
-    private static final int FEWEST = 4;
-
     private JoinedTasks() {}
 
     /** Takes the next task to send. A shortcut is made only now, because it holds the content of its files. */
     static Task take(Deque<Task> tasks) {
-        for (Shortcut shortcut : tasks.size() < FEWEST ? List.<Shortcut>of() : Shortcut.kinds()) {
+        for (Shortcut shortcut : tasks.size() < 2 ? List.<Shortcut>of() : Shortcut.kinds()) {
             int count = 0;
             for (Task task : tasks) {
                 if (!mayJoin(task, tasks.element())
@@ -32,7 +29,7 @@ final class JoinedTasks {
                 }
                 count++;
             }
-            if (count >= FEWEST) {
+            if (count >= shortcut.fewest()) {
                 return joined(Stream.generate(tasks::remove).limit(count).toList(), shortcut);
             }
         }

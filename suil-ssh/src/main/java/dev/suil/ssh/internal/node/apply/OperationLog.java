@@ -94,7 +94,12 @@ final class OperationLog {
         return new NodeFailure(
                 FailureCode.STEP_FAILED,
                 Messages.text("Applier.failed", where, task.summary(), status, reason),
-                hint(task.module(), reason).orElse(Reason.advice(output)));
+                output.isBlank()
+                                && task.changes().stream()
+                                        .anyMatch(change ->
+                                                change.declared().fields().containsKey("validate"))
+                        ? Messages.text("OperationLog.silentValidation")
+                        : hint(task.module(), reason).orElse(Reason.advice(output)));
     }
 
     /**

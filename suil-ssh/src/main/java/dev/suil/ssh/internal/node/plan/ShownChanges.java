@@ -5,6 +5,8 @@ import dev.suil.internal.plan.node.MaskedDiff;
 import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.plan.node.OldSecrets;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.account.AuthorizedKeyResource;
+import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.plan.PlannedChange;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Change;
@@ -79,6 +81,11 @@ final class ShownChanges {
         String preview = !due.contains(resource.id())
                 ? Messages.text("ShownChanges.holds")
                 : Messages.text("Change.unknown").equals(attribute.from()) ? MaskedDiff.ofUnread(declared) : null;
+        if (attribute.to() != null && BuiltInResource.innermost(declared) instanceof AuthorizedKeyResource keys) {
+            preview = keys.optionsOfShown(attribute.to())
+                    .map(options -> "@@\n+" + options + "\n")
+                    .orElse(preview);
+        }
         return new ShownChange(attribute.what(), attribute.from(), attribute.to(), null, false, preview);
     }
 }
