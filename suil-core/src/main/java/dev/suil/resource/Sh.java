@@ -17,7 +17,11 @@ public final class Sh {
         if (text.indexOf('\0') >= 0) {
             throw new IllegalArgumentException("a shell word cannot hold NUL");
         }
-        return !text.isEmpty() && text.chars().allMatch(Sh::isPlain) ? text : "'" + text.replace("'", "'\\''") + "'";
+        boolean plain = !text.isEmpty();
+        for (int i = 0; plain && i < text.length(); i++) {
+            plain = isPlain(text.charAt(i));
+        }
+        return plain ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 
     private static boolean isPlain(int c) {

@@ -130,6 +130,7 @@ public record FileState(
 
     /** {@code mode} as four octal digits. */
     public static String modeText(int mode) {
-        return String.format(Locale.ROOT, "%04o", mode);
+        String digits = Integer.toOctalString(mode);
+        return "0".repeat(Math.max(0, 4 - digits.length())) + digits;
     }
 }

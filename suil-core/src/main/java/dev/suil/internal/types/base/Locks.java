@@ -84,6 +84,7 @@ public final class Locks implements FactSource<String, Locks.Lock> {
                 .skip(1)
                 .filter(folder -> facts.get(folder) != Lock.MISSING)
                 .findFirst()
+                .filter(folder -> facts.get(folder) != Lock.NONE)
                 .filter(folder -> own != Lock.MISSING || facts.get(folder) != Lock.APPEND_ONLY)
                 .map(folder -> text(facts.get(folder), folder.key().replaceFirst("(.)/$", "$1")))
                 .orElse("");

@@ -21,9 +21,9 @@ public final class Validators {
     public static @Nullable Command of(String path, @Nullable Command own) {
         if (own != null) {
             return own;
-        } else if (path.matches("/etc/sudoers|/etc/sudoers\\.d/.*")) {
+        } else if (path.equals("/etc/sudoers") || path.startsWith("/etc/sudoers.d/")) {
             return SUDOERS;
-        } else if (path.matches("/etc/ssh/sshd_config|/etc/ssh/sshd_config\\.d/.*")) {
+        } else if (path.equals("/etc/ssh/sshd_config") || path.startsWith("/etc/ssh/sshd_config.d/")) {
             return shell(Bundled.script(Validators.class, "validate-sshd.sh"));
         }
         return path.equals("/etc/fstab") ? shell(Bundled.script(Validators.class, "validate-fstab.sh")) : null;

@@ -32,7 +32,8 @@ public final class AccessFiles {
 
     /** Whether each line of the file lets a user in, or gives a right. */
     public static boolean grants(String path) {
-        return GRANTING.matcher(path).matches();
+        return (path.startsWith("/etc/") || path.contains("/authorized_"))
+                && GRANTING.matcher(path).matches();
     }
 
     /** Whether taking a setting out of the file could let more users in. */
