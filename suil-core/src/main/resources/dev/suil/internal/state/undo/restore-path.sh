@@ -82,7 +82,8 @@ keep_owner() {
   owned=$(
     # What is mounted on the home may belong to others entirely.
     if [ -e "$item.written" ] && [ -n "$(find "$path" -user "$uid" 2>/dev/null | head -n 1)" ]; then
-      new_entries "$item.written" | suil_select others "$item.written" | sed '/^folder /d'
+      # A power cut can leave the files of a new home empty, and an empty file holds no data.
+      new_entries "$item.written" | suil_select others "$item.written" | sed "/^folder /d; /^$(sha256sum </dev/null | cut -c 1-64) /d"
     fi
     [ ! -e "$undo/data" ] || while IFS= read -r folder; do find "$folder" -xdev -user "$uid" | head -n 1; done <"$undo/data"
   )
