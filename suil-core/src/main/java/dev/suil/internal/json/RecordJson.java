@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.RecordComponent;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +16,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RecordJson {
 
+    /** Java makes new components, with new accessors, each time it is asked for them. */
+    private static final ClassValue<List<RecordComponent>> COMPONENTS = new ClassValue<>() {
+        @Override
+        protected List<RecordComponent> computeValue(Class<?> type) {
+            return List.of(type.getRecordComponents());
+        }
+    };
+
     private RecordJson() {}
+
+    public static List<RecordComponent> components(Record record) {
+        return COMPONENTS.get(record.getClass());
+    }
 
     /** Returns a record or a map as JSON on one line, without a line break at the end. */
     public static String line(Object record) {
@@ -59,7 +72,7 @@ public final class RecordJson {
 
     /** Writes the components of {@code record} as fields of the current object. */
     public static void fields(Record record, JsonGenerator json) throws IOException {
-        for (RecordComponent component : record.getClass().getRecordComponents()) {
+        for (RecordComponent component : components(record)) {
             @Nullable Object value = value(record, component);
             if (value != null) {
                 json.writeFieldName(component.getName());

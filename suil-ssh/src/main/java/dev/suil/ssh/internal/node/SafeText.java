@@ -1,6 +1,7 @@
 package dev.suil.ssh.internal.node;
 
 import dev.suil.data.Origin;
+import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.secret.Redactor;
 import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.support.problem.Harmless;
@@ -26,14 +27,6 @@ public final class SafeText {
     /** Fields that hold workspace names or suil keywords. They are preserved even if they match a password. */
     private static final Set<String> WORDS = Set.of(
             "node", "module", "phase", "role", "place", "when", "outcome", "result", "time", "by", "machine", "commit");
-
-    /** Java makes new components, with new accessors, each time it is asked for them. */
-    private static final ClassValue<List<RecordComponent>> COMPONENTS = new ClassValue<>() {
-        @Override
-        protected List<RecordComponent> computeValue(Class<?> type) {
-            return List.of(type.getRecordComponents());
-        }
-    };
 
     private final List<Revealer> revealers;
     private final @Nullable String sudoPassword;
@@ -104,7 +97,7 @@ public final class SafeText {
     }
 
     private Record ofRecord(Record record) {
-        List<RecordComponent> components = COMPONENTS.get(record.getClass());
+        List<RecordComponent> components = RecordJson.components(record);
         Class<?>[] types = new Class<?>[components.size()];
         @Nullable Object[] values = new @Nullable Object[components.size()];
         boolean changed = false;
