@@ -6,6 +6,7 @@ import dev.suil.Node.NodeModule;
 import dev.suil.OsFacts;
 import dev.suil.SuilException;
 import dev.suil.data.Entries;
+import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Secret;
@@ -137,6 +138,18 @@ public final class ModuleChecks {
                         .toList()));
         doubts.values().forEach(ofNode -> all.addAll(List.copyOf(ofNode)));
         return all.list();
+    }
+
+    /** The warnings about guarded names that nothing defines. {@code directory} must have all nodes. */
+    List<Problem> unknownGuards(Directory directory) {
+        List<Problem> all = new ArrayList<>();
+        modules.values().stream().sorted(Comparator.comparing(LoadedModule::name)).forEach(module -> {
+            Set<String> keys = new TreeSet<>();
+            directory.nodes().forEach(node -> node.config(module.name()).ifPresent(own -> keys.addAll(own.entries().keys())));
+            all.addAll(module.unknownGuards(
+                    keys, key -> workspace.data().otherReaders().canFind(KeyPath.of(module.name(), key))));
+        });
+        return all;
     }
 
     private void checkScripts(Desired module, String node) {

@@ -58,6 +58,7 @@ public final class WholeWorkspace {
             Set<String> withCode = new TreeSet<>(modules.withCode());
             withCode.addAll(new ModuleLoader(workspace).withJars(names));
             attempt(() -> new WorkspaceWarnings(workspace).find(withCode, nix)).ifPresent(warnings::addAll);
+            warnings.addAll(modules.unknownGuards(directory));
         }
         // A clone has no facts. The modules that need them are listed as not checked.
         warnings.addAll(directory.warnings().stream()

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A module whose code is loaded. It declares the resources for a node. */
@@ -90,6 +91,16 @@ public interface LoadedModule {
 
     /** Warnings about conditions that compare the OS or the role with a value that no node can have. */
     default List<Problem> impossibleConditions(Function<String, List<String>> values) {
+        return List.of();
+    }
+
+    /**
+     * Warnings about the names that a condition tests with {@code is defined}, and that nothing defines.
+     *
+     * @param ofNodes the keys that the nodes have in its configuration
+     * @param inData whether a layer has a key, even one that no node gets now
+     */
+    default List<Problem> unknownGuards(Set<String> ofNodes, Predicate<String> inData) {
         return List.of();
     }
 

@@ -13,13 +13,18 @@ import java.util.Set;
  * module's own handlers, and {@code module/handler} for a handler in another module.
  *
  * @param own the names of the module's own handlers
+ * @param skipped those whose condition is false, so that notifying them does nothing
  */
-public record Notifications(Set<String> own) {
+public record Notifications(Set<String> own, Set<String> skipped) {
 
     private static final List<String> WITH_SERVICE = List.of("reload", "restart");
 
     public Notifications {
         own = Set.copyOf(own);
+    }
+
+    public Notifications(Set<String> own) {
+        this(own, Set.of());
     }
 
     /** Returns a hint if {@code name} is not valid. Handlers in other modules are unknown here, and not checked. */

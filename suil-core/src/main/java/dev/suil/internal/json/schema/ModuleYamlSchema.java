@@ -154,7 +154,7 @@ final class ModuleYamlSchema {
                                     Messages.text("ModuleYamlSchema.each"),
                                     "type",
                                     List.of("string", "number", "boolean", "array", "object"));
-                        case "when" -> expression(Messages.text("ModuleYamlSchema.when"));
+                        case "when" -> when();
                         case "notify" -> described(Messages.text("ModuleYamlSchema.notify"), SchemaParts.scalars());
                         case "as" -> described(Messages.text("ModuleYamlSchema.as"), SchemaParts.scalar());
                         case "optional" ->
@@ -166,6 +166,10 @@ final class ModuleYamlSchema {
         fields.putIfAbsent("retries", described(Messages.text("ModuleYamlSchema.retries"), of(Long.class)));
         fields.putIfAbsent("delay", described(Messages.text("ModuleYamlSchema.delay"), of(Long.class)));
         fields.putIfAbsent("title", described(Messages.text("ModuleYamlSchema.title"), of(String.class)));
+    }
+
+    private static ObjectNode when() {
+        return Json.object("description", Messages.text("ModuleYamlSchema.when"), "type", List.of("string", "number", "boolean", "array"));
     }
 
     private static ObjectNode expression(String description) {
@@ -229,6 +233,7 @@ final class ModuleYamlSchema {
                     switch (key) {
                         case "command" -> SchemaParts.scalars();
                         case "environment" -> SchemaParts.value(variables());
+                        case "when" -> when();
                         case "go_back" -> of(Boolean.class);
                         default -> SchemaParts.value(SchemaParts.scalar());
                     });

@@ -62,7 +62,11 @@ public final class DataReads {
     }
 
     public void condition(Expression condition, Map<String, List<String>> scope) {
-        add(longer(value(condition, scope), ITSELF));
+        if (condition instanceof Expression.All all) {
+            all.conditions().forEach(one -> condition(one, scope));
+        } else {
+            add(longer(value(condition, scope), ITSELF));
+        }
     }
 
     /** Returns the path of an item of {@code items}. */

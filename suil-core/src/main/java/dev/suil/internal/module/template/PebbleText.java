@@ -57,7 +57,33 @@ record PebbleText(
 
     @Override
     public Object truth(Variables variables) {
-        Expression<?> only = condition();
+        return truth(condition(), variables);
+    }
+
+    @Override
+    public boolean isFalseWithout(List<String> names, Variables variables) {
+        return isFalseWithout(Objects.requireNonNull(template.expression()), names, variables);
+    }
+
+    private boolean isFalseWithout(Expression<?> part, List<String> names, Variables variables) {
+        if (part instanceof Term term
+                && (term.kind() == Term.Kind.BRACKETS
+                        || (term.kind() == Term.Kind.LOGIC && term.name().equals("and")))) {
+            return term.parts().stream().anyMatch(one -> isFalseWithout(one, names, variables));
+        }
+        return !Nodes.any(part, term -> term.kind() == Term.Kind.VARIABLE && names.contains(term.name()))
+                && Boolean.FALSE.equals(truth(new Operators(template.isJinja()).condition(part), variables));
+    }
+
+    @Override
+    public List<PathUse> guards() {
+        return template.names().guards().stream()
+                .filter(path -> names().contains(path.get(0)))
+                .map(path -> new PathUse(path, true, false, word -> errors.place(template.getName(), 1, place, word)))
+                .toList();
+    }
+
+    private Object truth(Expression<?> only, Variables variables) {
         Variables known = variables.unbroken();
         Object value = attempt(known, true, () -> template.evaluate(only, known.open()));
         if (known.isUnknown(value)) {

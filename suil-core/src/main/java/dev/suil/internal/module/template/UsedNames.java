@@ -45,8 +45,8 @@ final class UsedNames {
     private final String file;
     private final boolean jinja;
 
-    /** The names that the template tests with {@code is defined}. They may be unknown everywhere in the template. */
-    private final Set<String> asked = new HashSet<>();
+    /** The paths that the template tests with {@code is defined}. Their names may be unknown everywhere in it. */
+    private final List<List<String>> guards = new ArrayList<>();
 
     /** Whether it can call macros that it does not name: those of its parent, or of an import without a name. */
     private boolean inherits;
@@ -67,8 +67,9 @@ final class UsedNames {
      * @param includes the included files with a fixed name
      * @param calls the calls of unknown functions and methods; only a file that includes this one could define them
      * @param changes whether it may change a list or a mapping
+     * @param guards the paths that it tests with {@code is defined}
      */
-    record Found(List<NameUse> uses, List<Include> includes, List<MistakeException> calls, boolean changes) {}
+    record Found(List<NameUse> uses, List<Include> includes, List<MistakeException> calls, boolean changes, List<List<String>> guards) {}
 
     private UsedNames(String file, boolean jinja) {
         this.file = file;
@@ -90,13 +91,14 @@ final class UsedNames {
         }
         return new Found(
                 names.uses.stream()
-                        .map(use -> names.asked.contains(use.name())
+                        .map(use -> names.guards.stream().anyMatch(path -> path.get(0).equals(use.name()))
                                 ? new NameUse(use.name(), use.part(), true, use.line())
                                 : use)
                         .toList(),
                 List.copyOf(names.includes),
                 List.copyOf(names.calls),
-                names.changes);
+                names.changes,
+ List.copyOf(names.guards));
     }
 
     private void declarations(List<Token> tokens) {
@@ -170,8 +172,8 @@ final class UsedNames {
         } else if (term.kind() == Term.Kind.ATTRIBUTE && variable != null) {
             use(variable, Term.text(parts.get(1)), optional, guarded);
             first = 1;
-        } else if (term.kind() == Term.Kind.TEST && forMissing && variable != null) {
-            asked.add(variable.name());
+        } else if (term.kind() == Term.Kind.TEST && forMissing) {
+            Optional.of(PathUses.keys(parts.get(0))).filter(path -> !path.isEmpty()).ifPresent(guards::add);
         } else if (term.kind() == Term.Kind.METHOD || term.kind() == Term.Kind.FUNCTION) {
             call(term, variable);
         }

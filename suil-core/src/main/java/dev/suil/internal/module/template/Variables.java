@@ -136,13 +136,13 @@ public final class Variables {
                 rules.wordsAreBooleans, rules.expectsDigests, rules.numberKeys, rules.warnings, rules.reads, printed));
     }
 
-    /** Returns a copy with the values that some variables have in {@code other}. */
+    /** Returns a copy with the values that some variables have in {@code other}, and with its known names. */
     public Variables withValuesOf(Variables other, List<String> some) {
         Map<String, Found> values = new HashMap<>();
         some.stream()
                 .filter(other.revealed::containsKey)
                 .forEach(name -> values.put(name, new Found(other.open.get(name), other.revealed.get(name))));
-        return with(values);
+        return with(values).knowing(other.names.parts().keySet());
     }
 
     /** Computes the variable {@code name}, so that each use of it counts as a use of what it has read. */
@@ -155,7 +155,7 @@ public final class Variables {
 
     /** Returns a copy with additional known names that have no value. */
     public Variables knowing(Collection<String> more) {
-        return new Variables(names.with(more), open, revealed, reveal, broken, secrets, rules);
+        return more.isEmpty() ? this : new Variables(names.with(more), open, revealed, reveal, broken, secrets, rules);
     }
 
     /** Returns a copy with additional variables, whose names must already be known. */

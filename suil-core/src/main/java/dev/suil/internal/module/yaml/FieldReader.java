@@ -21,9 +21,15 @@ import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the fields of a {@code module.yaml}, and compiles the strings in them. */
 record FieldReader(Templates templates, Problems problems) {
+
+    /** One expression in braces, as in Ansible's {@code loop}. */
+    private static final Pattern IN_BRACES = Pattern.compile("\\s*\\{\\{(?!-)(.*)}}\\s*", Pattern.DOTALL);
 
     /** The field {@code key}, a string or a list of strings; empty if it is missing, null or invalid. */
     Optional<Texts> texts(Entries<Value> entries, String key, KeyPath parent) {
@@ -64,9 +70,23 @@ record FieldReader(Templates templates, Problems problems) {
                 .map(condition -> new Texts(List.of(new Text.YesOrNo(condition)), false, place, parent.child(key)));
     }
 
+    /** The field {@code when}: a condition, or a list of conditions. Empty if it is missing or invalid. */
+    Optional<Expression> when(Entries<Value> entries, KeyPath parent) {
+        if (!(entries.get("when") instanceof Sequence list)) {
+            return expression(entries, "when", parent);
+        }
+        List<Expression> all = list.items().stream()
+                .flatMap(one -> expression(one, "when", parent).stream())
+                .toList();
+        return all.size() < list.items().size() ? Optional.empty() : Optional.of(new Expression.All(all));
+    }
+
     /** The expression in the field {@code key}; empty if it is missing or invalid. */
     Optional<Expression> expression(Entries<Value> entries, String key, KeyPath parent) {
-        Value value = entries.get(key);
+        return expression(entries.get(key), key, parent);
+    }
+
+    private Optional<Expression> expression(@Nullable Value value, String key, KeyPath parent) {
         if (value == null || isReported(value)) {
             return Optional.empty();
         } else if (!(value instanceof Scalar scalar) || scalar.isNull()) {
@@ -79,7 +99,9 @@ record FieldReader(Templates templates, Problems problems) {
             return Optional.empty();
         } else {
             try {
-                return Optional.of(templates.expression(scalar.text(), scalar.origin()));
+                Matcher braces = IN_BRACES.matcher(scalar.text());
+                String text = key.equals("each") && braces.matches() ? braces.group(1) : scalar.text();
+                return Optional.of(templates.expression(text, scalar.origin()));
             } catch (TemplateException e) {
                 problems.add(Texts.placed(e.problem(), scalar.origin(), parent.child(key)));
                 return Optional.empty();

@@ -111,7 +111,7 @@ record ItemReader(
         checkNotifies(notifies);
         return new YamlItem.Common(
                 each(entries).orElse(null),
-                fields.expression(entries, "when", RESOURCES).orElse(null),
+                fields.when(entries, RESOURCES).orElse(null),
                 notifies,
                 fields.texts(entries, "as", RESOURCES).orElse(null),
                 fields.texts(entries, "optional", RESOURCES).orElse(null));

@@ -76,6 +76,36 @@ final class KeyCheck {
                 .toList();
     }
 
+    /** The tests with {@code is defined} of a name that is not {@code known}, unless it is reported as misspelt. */
+    List<Problem> unknownGuards(Predicate<String> known, Set<String> others) {
+        ConfigSchema schema = scope.schema();
+        return Stream.concat(conditions(yaml.items()), handlerConditions())
+                .flatMap(when -> when.guards().stream())
+                .filter(use -> !known.test(use.keys().get(0)))
+                .filter(use -> schema == null || misspelt(use, schema.tree()).isEmpty())
+                .map(use -> unknownGuard(use.keys().get(0), use, others))
+                .distinct()
+                .toList();
+    }
+
+    private static Problem unknownGuard(String name, PathUse use, Set<String> others) {
+        return Problem.of(ProblemCode.MODULE_TEMPLATE, use.place().apply(name), Messages.text("KeyCheck.neverDefined", name))
+                .withHint(Suggest.nearest(name, others)
+                        .map(near -> Messages.text("Suggest.didYouMean", near))
+                        .orElse(Messages.text("KeyCheck.neverDefinedHint")));
+    }
+
+    private static Stream<Expression> conditions(List<YamlItem> items) {
+        return items.stream()
+                .flatMap(item -> Stream.concat(
+                        Stream.ofNullable(item.common().when()),
+                        item instanceof YamlItem.Group group ? conditions(group.items()) : Stream.empty()));
+    }
+
+    private Stream<Expression> handlerConditions() {
+        return yaml.handlers().values().stream().flatMap(handler -> Stream.ofNullable(handler.when()));
+    }
+
     /** What the module can read of its configuration. */
     synchronized ReadKeys reads(ModuleFolder folder) {
         if (reads == null) {
@@ -132,6 +162,7 @@ final class KeyCheck {
                     .values()
                     .forEach(handler -> handler.command().parts().forEach(text -> all.addAll(text.paths())));
             yaml.items().forEach(item -> all.addAll(uses(item)));
+            handlerConditions().forEach(when -> all.addAll(when.tested()));
             Set<String> own = new HashSet<>(ModuleScope.RESERVED);
             own.add("outer");
             yaml.vars().forEach(one -> own.add(one.name()));

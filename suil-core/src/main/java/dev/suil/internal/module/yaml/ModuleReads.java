@@ -40,6 +40,7 @@ final class ModuleReads {
         yaml.vars().forEach(one -> one.texts().values().forEach(text -> reads.text(text, Map.of())));
         yaml.items().forEach(item -> add(item, Map.of()));
         for (ModuleYaml.Handler handler : yaml.handlers().values()) {
+            Stream.ofNullable(handler.when()).forEach(when -> reads.condition(when, Map.of()));
             add(handler.command(), Map.of());
             add(handler.as(), Map.of());
             add(handler.environment(), Map.of());

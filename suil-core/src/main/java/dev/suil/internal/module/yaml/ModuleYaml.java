@@ -72,6 +72,7 @@ record ModuleYaml(
      * @param stdin its standard input; null for none
      * @param chdir the folder that it runs in; null for /
      * @param goBack whether its failure makes suil go back; null if its name decides
+     * @param when the condition; null if unconditional
      */
     record Handler(
             Texts command,
@@ -79,7 +80,14 @@ record ModuleYaml(
             @Nullable Texts environment,
             @Nullable Texts stdin,
             @Nullable Texts chdir,
-            @Nullable Boolean goBack) {}
+            @Nullable Boolean goBack,
+            @Nullable Expression when) {
+
+        /** Its condition, as that of an item. */
+        YamlItem.Common condition() {
+            return new YamlItem.Common(null, when, null, null, null);
+        }
+    }
 
     /**
      * Reads the file. If there are problems, it returns everything that could be read.
@@ -225,7 +233,8 @@ record ModuleYaml(
                         fields.variables(entries, "environment", path).orElse(null),
                         fields.texts(entries, "stdin", path).orElse(null),
                         fields.texts(entries, "chdir", path).orElse(null),
-                        goBack(entries.get("go_back"), path, problems));
+                        goBack(entries.get("go_back"), path, problems),
+                        fields.when(entries, path).orElse(null));
     }
 
     private static @Nullable Boolean goBack(@Nullable Value value, KeyPath path, Problems problems) {

@@ -1,5 +1,6 @@
 package dev.suil.internal.module.yaml;
 
+import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.internal.module.ModuleContent;
 import dev.suil.internal.module.ModuleFolder;
@@ -51,26 +52,29 @@ final class NameCheck {
 
         List<Problem> all(VariableNames names) {
             yaml.items().forEach(item -> item(item, names));
-            yaml.handlers().values().forEach(handler -> {
-                texts(handler.command(), names);
-                texts(handler.as(), names);
-                texts(handler.chdir(), names);
+            yaml.handlers().forEach((name, handler) -> {
+                VariableNames known = names.with(handler.condition().guarded());
+                expression(handler.when(), KeyPath.of("handlers", name, "when"), known);
+                texts(handler.command(), known);
+                texts(handler.as(), known);
+                texts(handler.chdir(), known);
             });
             return List.copyOf(problems);
         }
 
-        private void item(YamlItem item, VariableNames outside) {
+        private void item(YamlItem item, VariableNames around) {
             YamlItem.Common common = item.common();
+            VariableNames outside = around.with(common.guarded());
             VariableNames inside = common.each() == null ? outside : outside.with(ModuleScope.OF_EACH);
             if (common.each() != null) {
-                expression(common.each().items(), "each", outside);
+                expression(common.each().items(), ItemReader.RESOURCES.child("each"), outside);
                 @Nullable ModuleVariable written = common.each().written();
                 if (written != null) {
                     written.check(outside)
                             .forEach(problem -> problems.add(problem.withPath(ItemReader.RESOURCES.child("each"))));
                 }
             }
-            expression(common.when(), "when", inside);
+            expression(common.when(), ItemReader.RESOURCES.child("when"), inside);
             texts(common.notifies(), inside);
             texts(common.as(), inside);
             texts(common.optional(), inside);
@@ -89,11 +93,11 @@ final class NameCheck {
             }
         }
 
-        private void expression(@Nullable Expression expression, String key, VariableNames known) {
+        private void expression(@Nullable Expression expression, KeyPath path, VariableNames known) {
             if (expression != null) {
                 expression
                         .check(known)
-                        .forEach(problem -> problems.add(problem.withPath(ItemReader.RESOURCES.child(key))));
+                        .forEach(problem -> problems.add(problem.withPath(path)));
             }
         }
 

@@ -3,6 +3,7 @@ package dev.suil.internal.module.yaml;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Value;
+import dev.suil.internal.module.ModuleScope;
 import dev.suil.internal.module.template.Expression;
 import dev.suil.internal.module.template.RecordedReads;
 import dev.suil.internal.module.template.TemplateException;
@@ -64,13 +65,18 @@ record Rounds(Mapping configuration, Definitions definitions, Problems problems)
             return variables.reads() == null ? this : new Round(variables, entry, guard, new HashSet<>(reads), place);
         }
 
+        private Round knowing(List<String> names) {
+            return new Round(variables.knowing(names), entry, guard, reads, place);
+        }
+
         private Round guarded(String by) {
             return new Round(variables, entry, guard.isEmpty() ? by : guard + " and " + by, reads, place);
         }
     }
 
     /** Each time that an item is declared; none if its condition is false. */
-    List<Round> of(YamlItem.Common common, Round outside) {
+    List<Round> of(YamlItem.Common common, Round around) {
+        Round outside = around.knowing(common.guarded());
         try {
             Round whole = common.asksOfEach() ? outside.inner() : wanted(common, outside.inner());
             YamlItem.Each each = common.each();
@@ -82,7 +88,9 @@ record Rounds(Mapping configuration, Definitions definitions, Problems problems)
             Problems own = new Problems();
             List<Round> rounds = new Rounds(configuration, definitions, own).repeated(common, each, whole);
             RecordedReads reads = whole.variables().reads();
-            if (reads != null && !whole.guard().isEmpty() && !own.isEmpty()) {
+            if (!own.isEmpty() && isFalseForAll(common, whole)) {
+                return List.of();
+            } else if (reads != null && !whole.guard().isEmpty() && !own.isEmpty()) {
                 reads.giveUp();
             } else {
                 problems.addAll(own.list());
@@ -141,6 +149,12 @@ record Rounds(Mapping configuration, Definitions definitions, Problems problems)
             problems.add(e.problem());
             return List.of();
         }
+    }
+
+    /** Whether the condition is false for any entry, so that the list need not exist: {@code x is defined and item.on}. */
+    private static boolean isFalseForAll(YamlItem.Common common, Round whole) {
+        Expression when = common.when();
+        return when != null && whole.recording(() -> when.isFalseWithout(ModuleScope.OF_EACH, whole.variables()));
     }
 
     /** Null if the condition is false. */

@@ -22,8 +22,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,8 +64,8 @@ record YamlDeclaration(
                 && facts.containsValue(null);
     }
 
-    YamlResources items(@Nullable LateFields late) {
-        Notifications notifications = new Notifications(module.yaml().handlers().keySet());
+    YamlResources items(@Nullable LateFields late, Set<String> skippedHandlers) {
+        Notifications notifications = new Notifications(module.yaml().handlers().keySet(), skippedHandlers);
         return new YamlResources(
                 module.folder(),
                 module.templates(),
@@ -87,7 +89,8 @@ record YamlDeclaration(
         }
         List<DeclaredResource> resources = new ArrayList<>();
         Optional<UserData> data = UserData.of(module.folder(), configuration);
-        YamlResources items = items(late);
+        Set<String> skipped = skippedHandlers(variables);
+        YamlResources items = items(late, skipped);
         module.yaml()
                 .items()
                 .forEach(item -> items.declare(
@@ -100,8 +103,11 @@ record YamlDeclaration(
         Map<String, Map<String, Object>> fields = new HashMap<>();
         Map<String, Boolean> goesBack = new HashMap<>();
         module.yaml().handlers().forEach((name, definition) -> {
+            if (skipped.contains(name)) {
+                return;
+            }
             Consumer<Variables> declare =
-                    values -> handler(name, definition, values, late == null ? facts : late.latest(), fields)
+                    values -> handler(name, definition, values.knowing(definition.condition().guarded()), late == null ? facts : late.latest(), fields)
                             .ifPresent(operation -> handlers.put(name, operation));
             if (late == null) {
                 declare.accept(variables);
@@ -115,6 +121,15 @@ record YamlDeclaration(
                 .withPrepared(resource -> resource.configured(configuration));
     }
 
+    /** The handlers whose condition is false. */
+    private Set<String> skippedHandlers(Variables variables) {
+        Rounds rounds = new Rounds(configuration, module.definitions(), problems);
+        return module.yaml().handlers().entrySet().stream()
+                .filter(one -> rounds.of(one.getValue().condition(), Rounds.Round.outermost(variables)).isEmpty())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
     private Optional<Operation> handler(
             String name,
             ModuleYaml.Handler definition,
@@ -125,7 +140,7 @@ record YamlDeclaration(
                 name,
                 known,
                 variables,
-                other -> module.definitions().variables(configuration, node, values, other),
+                other -> module.definitions().variables(configuration, node, values, other).knowing(definition.condition().guarded()),
                 fields,
                 problems);
         return node.host() instanceof OfflineHost offline

@@ -36,6 +36,11 @@ sealed interface YamlItem {
             @Nullable Texts as,
             @Nullable Texts optional) {
 
+        /** The names that its condition tests with {@code is defined}. */
+        List<String> guarded() {
+            return when == null ? List.of() : when.guardedNames();
+        }
+
         /** Whether its condition uses {@code item} or {@code key} from its own {@code each}. */
         boolean asksOfEach() {
             return each != null && when != null && !Collections.disjoint(when.names(), ModuleScope.OF_EACH);

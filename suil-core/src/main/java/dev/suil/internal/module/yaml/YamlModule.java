@@ -1,6 +1,7 @@
 package dev.suil.internal.module.yaml;
 
 import dev.suil.SuilException;
+import dev.suil.data.Entries;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Secret;
@@ -37,6 +38,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -158,6 +160,17 @@ record YamlModule(
     @Override
     public List<Problem> impossibleConditions(Function<String, List<String>> values) {
         return folder.ready() ? List.of() : keys.impossible(values);
+    }
+
+    @Override
+    public List<Problem> unknownGuards(Set<String> ofNodes, Predicate<String> inData) {
+        Set<String> known = definitions.names(new Mapping(Entries.empty(), Origin.file(""))).with(ofNodes).parts().keySet();
+        return folder.ready()
+                ? List.of()
+                : keys.unknownGuards(name -> known.contains(name)
+                        || ModuleScope.RESERVED.contains(name)
+                        || !surprises.unsupplied(other -> !other.equals(name)).isEmpty()
+                        || inData.test(name), known);
     }
 
     @Override
@@ -320,7 +333,7 @@ record YamlModule(
         Problems problems = declaration.problems();
         Variables variables = definitions.variables(configuration, node, declaration.facts(), Secret::digest);
         try {
-            List<Rendering> renderings = declaration.items(null).render(template, yaml.items(), variables);
+            List<Rendering> renderings = declaration.items(null, Set.of()).render(template, yaml.items(), variables);
             if (problems.isEmpty()) {
                 return renderings.isEmpty()
                         ? List.of(new Rendering("", new ModuleContent(folder, templates, variables).template(template)))

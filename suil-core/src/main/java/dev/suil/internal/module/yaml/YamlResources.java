@@ -354,7 +354,7 @@ record YamlResources(
             return List.of();
         }
         List<String> names = notifies.render(variables, problems).map(Texts.Rendered::texts).orElse(List.of()).stream()
-                .filter(name -> !name.isEmpty())
+                .filter(name -> !name.isEmpty() && !notifications.skipped().contains(name))
                 .toList();
         for (String name : names) {
             notifications
