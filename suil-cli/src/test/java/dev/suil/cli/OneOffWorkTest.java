@@ -96,6 +96,41 @@ final class OneOffWorkTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", ", only_if: 'true'", ", optional: yes"})
+    void commandOfAJobRunsOnceInEachApply(String fields) throws IOException {
+        module("fix", "{command: echo ran >>@/log" + fields + "}, {file: @/fix, content: x}");
+        Path log = host.root().resolve("log");
+
+        assertThat(ok("apply --all --job fix --dry-run --out plan.json")).contains("echo ran");
+        assertThat(log).doesNotExist();
+        ok("apply --plan plan.json --confirm");
+        assertThat(log).hasContent("ran");
+        ok("apply --all --job fix --confirm");
+        assertThat(log).hasContent("ran\nran");
+    }
+
+    @Test
+    void commandOfAJobHidesNoDifferenceFromTheCheck() throws IOException {
+        module("fix", "{command: 'true'}, {file: @/fix, content: x}, {command: echo y >@/fix}");
+
+        assertThat(suil.line("suil apply --all --job fix --confirm").all()).contains("still differs", "/fix (content)");
+    }
+
+    @Test
+    void commandWithoutAConditionIsRefusedOnlyOutsideAJob() throws IOException {
+        module("fix", "{command: touch @/fix}");
+        write("modules/fix/tests/main.yaml", "runs: {want: {handlers: []}}");
+        ok("validate");
+        ok("test");
+
+        write("data/roles/r.yaml", "modules: [fix]");
+
+        assertThat(suil.line("suil validate").all()).contains("needs creates", "--job");
+        assertThat(suil.line("suil apply --all --confirm").all()).contains("needs creates");
+        assertThat(files()).isEmpty();
+    }
+
     @Test
     void planIsRefusedWhereTheDataLacksItsChange() throws IOException {
         ok("apply --all --confirm");

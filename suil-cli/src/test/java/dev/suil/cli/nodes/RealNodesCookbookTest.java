@@ -150,6 +150,29 @@ final class RealNodesCookbookTest {
     }
 
     @Test
+    void serviceThatAJobStopsComesBackOrIsNamed() throws IOException {
+        String started = "systemctl show -p InvocationID nginx";
+        String before = nodes.shell(ONE, started);
+
+        fleet.follow("Stop a service, work, start it");
+        assertThat(nodes.shell(ONE, "tar -tzf /var/backups/www.tar.gz")).contains("www/html");
+        assertThat(nodes.shell(ONE, started)).isNotEqualTo(before);
+        assertThat(greeting(ONE)).isEqualTo("Hello");
+
+        String failing = "! suil apply --node " + ONE + " --job snapshot --confirm";
+        nodes.shell(ONE, "cd /var/backups && rm www.tar.gz && mkdir www.tar.gz");
+        assertThat(sh(failing)).contains("Is a directory", "restart nginx");
+        assertThat(greeting(ONE)).isEqualTo("Hello");
+
+        sh("sed -i '/command: tar/a\\    notify: restart nginx' modules/snapshot/module.yaml");
+        assertThat(sh(failing)).contains("pending", "'restart nginx' did not run");
+        assertThat(nodes.shell(ONE, "systemctl is-active nginx || :")).isEqualTo("inactive");
+
+        sh("suil apply --role web --confirm");
+        assertThat(greeting(ONE)).isEqualTo("Hello");
+    }
+
+    @Test
     void upgradeRebootsOnlyTheHostThatNeedsIt() throws IOException {
         nodes.shell(ONE, """
                 mkdir -p /tmp/old/DEBIAN && cd /tmp/old/DEBIAN

@@ -54,7 +54,7 @@ public final class CheckedRuns {
         if (state.isPresent() && state.equals(read(known))) {
             return directory;
         }
-        ModuleChecks modules = ModuleChecks.load(workspace, directory.nodes(), false);
+        ModuleChecks modules = ModuleChecks.load(workspace, directory, false);
         Directory checked = modules.check(directory);
         List<Problem> warnings = modules.warnings(checked);
         if (state.isPresent() && checked.problems().isEmpty() && warnings.isEmpty()) {

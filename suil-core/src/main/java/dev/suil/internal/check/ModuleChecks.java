@@ -94,15 +94,16 @@ public final class ModuleChecks {
     }
 
     /**
-     * Loads the modules of {@code nodes}, and those that modules.yaml declares.
+     * Loads the modules of the nodes of {@code directory}, and those that modules.yaml declares.
      *
      * @param java whether to load Java code; if not, a Java module is only checked against its schema
      */
-    public static ModuleChecks load(LayeredWorkspace workspace, Collection<Node> nodes, boolean java) {
+    public static ModuleChecks load(LayeredWorkspace workspace, Directory directory, boolean java) {
         Set<String> names = new LinkedHashSet<>();
-        nodes.forEach(node -> names.addAll(code(node)));
+        directory.nodes().forEach(node -> names.addAll(code(node)));
         names.addAll(workspace.moduleHomes().modules().all().keySet());
-        return of(workspace, names, java);
+        ModuleLoader loader = new ModuleLoader(workspace).forJob(directory.run().job() != null);
+        return new ModuleChecks(workspace, loader.load(names, java));
     }
 
     static ModuleChecks of(LayeredWorkspace workspace, Collection<String> names, boolean java) {
@@ -143,12 +144,17 @@ public final class ModuleChecks {
     /** The warnings about guarded names that nothing defines. {@code directory} must have all nodes. */
     List<Problem> unknownGuards(Directory directory) {
         List<Problem> all = new ArrayList<>();
-        modules.values().stream().sorted(Comparator.comparing(LoadedModule::name)).forEach(module -> {
-            Set<String> keys = new TreeSet<>();
-            directory.nodes().forEach(node -> node.config(module.name()).ifPresent(own -> keys.addAll(own.entries().keys())));
-            all.addAll(module.unknownGuards(
-                    keys, key -> workspace.data().otherReaders().canFind(KeyPath.of(module.name(), key))));
-        });
+        modules.values().stream()
+                .sorted(Comparator.comparing(LoadedModule::name))
+                .forEach(module -> {
+                    Set<String> keys = new TreeSet<>();
+                    directory
+                            .nodes()
+                            .forEach(node -> node.config(module.name())
+                                    .ifPresent(own -> keys.addAll(own.entries().keys())));
+                    all.addAll(module.unknownGuards(
+                            keys, key -> workspace.data().otherReaders().canFind(KeyPath.of(module.name(), key))));
+                });
         return all;
     }
 

@@ -39,6 +39,7 @@ public final class ModuleFolder {
     private static final long LARGE_FOLDER = 16 << 20;
 
     private final ModuleHomes.Home home;
+    private final boolean job;
     private final FileTree files;
     private final Map<String, List<String>> names = new ConcurrentHashMap<>();
     private volatile @Nullable List<String> code;
@@ -46,14 +47,24 @@ public final class ModuleFolder {
     private volatile @Nullable Boolean incomplete;
     private volatile long limit = -1;
 
-    private ModuleFolder(ModuleHomes.Home home) {
+    private ModuleFolder(ModuleHomes.Home home, boolean job) {
         this.home = home;
+        this.job = job;
         this.files = home.files();
         this.submodules = new MissingSubmodules(files, home.shown());
     }
 
     public static ModuleFolder of(ModuleHomes.Home home) {
-        return new ModuleFolder(home);
+        return of(home, false);
+    }
+
+    public static ModuleFolder of(ModuleHomes.Home home, boolean job) {
+        return new ModuleFolder(home, job);
+    }
+
+    /** Whether the module is loaded for a job, in which a command needs no condition. */
+    boolean isJob() {
+        return job;
     }
 
     public String name() {

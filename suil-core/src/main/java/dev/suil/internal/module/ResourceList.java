@@ -78,7 +78,7 @@ public record ResourceList(
                 fields.put("triggers", new Texts.Rendered(List.of("once"), true).value(about.origin()));
             }
             for (ResourceType one : type.bind(about, fields, place, item, confidential || path == null, wrong)) {
-                ReadContent files = new ReadContent(content);
+                ReadContent files = new ReadContent(content, content.folder().isJob());
                 for (Resource resource : one.resources(node, files)) {
                     Resource declared = as.map(user -> as(resource, user)).orElse(resource);
                     resources.add(new DeclaredResource(

@@ -169,7 +169,11 @@ final class ModuleYamlSchema {
     }
 
     private static ObjectNode when() {
-        return Json.object("description", Messages.text("ModuleYamlSchema.when"), "type", List.of("string", "number", "boolean", "array"));
+        return Json.object(
+                "description",
+                Messages.text("ModuleYamlSchema.when"),
+                "type",
+                List.of("string", "number", "boolean", "array"));
     }
 
     private static ObjectNode expression(String description) {

@@ -59,6 +59,7 @@ public final class ModuleLoader {
     private final Map<String, TypeRecord> types;
     private final ModuleHomes homes;
     private final ModulesFile modules;
+    private final boolean job;
 
     /** Loads the modules of {@code workspace} as they were when it was opened. */
     public ModuleLoader(LayeredWorkspace workspace) {
@@ -75,12 +76,21 @@ public final class ModuleLoader {
 
     /** Loads modules with only these resource types. */
     public ModuleLoader(ModuleHomes homes, List<TypeRecord> types) {
+        this(homes, types, false);
+    }
 
+    private ModuleLoader(ModuleHomes homes, Collection<TypeRecord> types, boolean job) {
+        this.job = job;
         Map<String, TypeRecord> byName = new TreeMap<>();
         types.forEach(type -> byName.put(type.name(), type));
         this.types = Collections.unmodifiableMap(byName);
         this.homes = homes;
         this.modules = homes.modules();
+    }
+
+    /** Returns a copy that loads the modules for a job if {@code job} is true. A command then needs no condition. */
+    public ModuleLoader forJob(boolean job) {
+        return new ModuleLoader(homes, types.values(), job);
     }
 
     /**
@@ -220,7 +230,7 @@ public final class ModuleLoader {
     }
 
     private Optional<ModuleFolder> folder(String name, Problems problems) {
-        return homes.find(name, problems).map(ModuleFolder::of);
+        return homes.find(name, problems).map(home -> ModuleFolder.of(home, job));
     }
 
     /** The other modules that {@code names} require, directly or indirectly. Their resource types can be used. */

@@ -69,7 +69,12 @@ final class UsedNames {
      * @param changes whether it may change a list or a mapping
      * @param guards the paths that it tests with {@code is defined}
      */
-    record Found(List<NameUse> uses, List<Include> includes, List<MistakeException> calls, boolean changes, List<List<String>> guards) {}
+    record Found(
+            List<NameUse> uses,
+            List<Include> includes,
+            List<MistakeException> calls,
+            boolean changes,
+            List<List<String>> guards) {}
 
     private UsedNames(String file, boolean jinja) {
         this.file = file;
@@ -91,14 +96,15 @@ final class UsedNames {
         }
         return new Found(
                 names.uses.stream()
-                        .map(use -> names.guards.stream().anyMatch(path -> path.get(0).equals(use.name()))
+                        .map(use -> names.guards.stream()
+                                        .anyMatch(path -> path.get(0).equals(use.name()))
                                 ? new NameUse(use.name(), use.part(), true, use.line())
                                 : use)
                         .toList(),
                 List.copyOf(names.includes),
                 List.copyOf(names.calls),
                 names.changes,
- List.copyOf(names.guards));
+                List.copyOf(names.guards));
     }
 
     private void declarations(List<Token> tokens) {
@@ -173,7 +179,9 @@ final class UsedNames {
             use(variable, Term.text(parts.get(1)), optional, guarded);
             first = 1;
         } else if (term.kind() == Term.Kind.TEST && forMissing) {
-            Optional.of(PathUses.keys(parts.get(0))).filter(path -> !path.isEmpty()).ifPresent(guards::add);
+            Optional.of(PathUses.keys(parts.get(0)))
+                    .filter(path -> !path.isEmpty())
+                    .ifPresent(guards::add);
         } else if (term.kind() == Term.Kind.METHOD || term.kind() == Term.Kind.FUNCTION) {
             call(term, variable);
         }

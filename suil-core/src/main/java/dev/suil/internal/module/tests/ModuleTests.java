@@ -93,7 +93,9 @@ public final class ModuleTests {
         }
         try {
             List<String> files = files(home.get().files(), "tests");
-            Optional<LoadedModule> module = files.isEmpty() ? Optional.empty() : new ModuleLoader(homes).load(name);
+            Optional<LoadedModule> module = files.isEmpty()
+                    ? Optional.empty()
+                    : new ModuleLoader(homes).forJob(true).load(name); // any module can be a job
             if (module.isEmpty()) {
                 return List.of();
             }

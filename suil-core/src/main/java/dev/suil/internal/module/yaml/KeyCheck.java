@@ -89,7 +89,10 @@ final class KeyCheck {
     }
 
     private static Problem unknownGuard(String name, PathUse use, Set<String> others) {
-        return Problem.of(ProblemCode.MODULE_TEMPLATE, use.place().apply(name), Messages.text("KeyCheck.neverDefined", name))
+        return Problem.of(
+                        ProblemCode.MODULE_TEMPLATE,
+                        use.place().apply(name),
+                        Messages.text("KeyCheck.neverDefined", name))
                 .withHint(Suggest.nearest(name, others)
                         .map(near -> Messages.text("Suggest.didYouMean", near))
                         .orElse(Messages.text("KeyCheck.neverDefinedHint")));

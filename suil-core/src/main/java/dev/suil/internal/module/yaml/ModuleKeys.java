@@ -56,7 +56,8 @@ public final class ModuleKeys {
             @Description("Their mode.") Optional<Mode> mode) {}
 
     /** The keys of a handler. */
-    public static final List<String> HANDLER = List.of("command", "as", "environment", "stdin", "chdir", "go_back", "when");
+    public static final List<String> HANDLER =
+            List.of("command", "as", "environment", "stdin", "chdir", "go_back", "when");
 
     private ModuleKeys() {}
 }

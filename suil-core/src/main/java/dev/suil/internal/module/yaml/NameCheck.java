@@ -95,9 +95,7 @@ final class NameCheck {
 
         private void expression(@Nullable Expression expression, KeyPath path, VariableNames known) {
             if (expression != null) {
-                expression
-                        .check(known)
-                        .forEach(problem -> problems.add(problem.withPath(path)));
+                expression.check(known).forEach(problem -> problems.add(problem.withPath(path)));
             }
         }
 

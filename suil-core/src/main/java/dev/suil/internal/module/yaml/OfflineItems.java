@@ -153,7 +153,8 @@ final class OfflineItems {
                     known.apply("environment", handler.environment()).orElse(null),
                     known.apply("stdin", handler.stdin()).orElse(null),
                     known.apply("chdir", handler.chdir()).orElse(null),
-                    handler.goBack(), handler.when()));
+                    handler.goBack(),
+                    handler.when()));
             Optional.ofNullable(handler.when())
                     .map(when -> when.truth(variables))
                     .filter(Unknown::is)

@@ -106,9 +106,13 @@ record YamlDeclaration(
             if (skipped.contains(name)) {
                 return;
             }
-            Consumer<Variables> declare =
-                    values -> handler(name, definition, values.knowing(definition.condition().guarded()), late == null ? facts : late.latest(), fields)
-                            .ifPresent(operation -> handlers.put(name, operation));
+            Consumer<Variables> declare = values -> handler(
+                            name,
+                            definition,
+                            values.knowing(definition.condition().guarded()),
+                            late == null ? facts : late.latest(),
+                            fields)
+                    .ifPresent(operation -> handlers.put(name, operation));
             if (late == null) {
                 declare.accept(variables);
             } else {
@@ -125,7 +129,8 @@ record YamlDeclaration(
     private Set<String> skippedHandlers(Variables variables) {
         Rounds rounds = new Rounds(configuration, module.definitions(), problems);
         return module.yaml().handlers().entrySet().stream()
-                .filter(one -> rounds.of(one.getValue().condition(), Rounds.Round.outermost(variables)).isEmpty())
+                .filter(one -> rounds.of(one.getValue().condition(), Rounds.Round.outermost(variables))
+                        .isEmpty())
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }
@@ -140,7 +145,9 @@ record YamlDeclaration(
                 name,
                 known,
                 variables,
-                other -> module.definitions().variables(configuration, node, values, other).knowing(definition.condition().guarded()),
+                other -> module.definitions()
+                        .variables(configuration, node, values, other)
+                        .knowing(definition.condition().guarded()),
                 fields,
                 problems);
         return node.host() instanceof OfflineHost offline

@@ -164,13 +164,21 @@ record YamlModule(
 
     @Override
     public List<Problem> unknownGuards(Set<String> ofNodes, Predicate<String> inData) {
-        Set<String> known = definitions.names(new Mapping(Entries.empty(), Origin.file(""))).with(ofNodes).parts().keySet();
+        Set<String> known = definitions
+                .names(new Mapping(Entries.empty(), Origin.file("")))
+                .with(ofNodes)
+                .parts()
+                .keySet();
         return folder.ready()
                 ? List.of()
-                : keys.unknownGuards(name -> known.contains(name)
-                        || ModuleScope.RESERVED.contains(name)
-                        || !surprises.unsupplied(other -> !other.equals(name)).isEmpty()
-                        || inData.test(name), known);
+                : keys.unknownGuards(
+                        name -> known.contains(name)
+                                || ModuleScope.RESERVED.contains(name)
+                                || !surprises
+                                        .unsupplied(other -> !other.equals(name))
+                                        .isEmpty()
+                                || inData.test(name),
+                        known);
     }
 
     @Override

@@ -83,6 +83,7 @@ public final class ShellPlanner {
             applied.addRequired(node);
             Declarer declarer = new Declarer(
                     new ModuleLoader(workspace)
+                            .forJob(run.job() != null)
                             .loadAll(node.modules().stream()
                                     .map(Node.NodeModule::code)
                                     .toList()),

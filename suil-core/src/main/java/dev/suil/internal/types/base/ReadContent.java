@@ -13,10 +13,17 @@ import java.util.Optional;
 public final class ReadContent implements ModuleFiles {
 
     private final ModuleFiles files;
+    private final boolean job;
     private final Map<String, Bytes> read = new LinkedHashMap<>();
 
-    public ReadContent(ModuleFiles files) {
+    public ReadContent(ModuleFiles files, boolean job) {
         this.files = files;
+        this.job = job;
+    }
+
+    /** Whether {@code files} are those of a module that is loaded for a job. */
+    public static boolean isJob(ModuleFiles files) {
+        return files instanceof ReadContent own && own.job;
     }
 
     /** The content by its path in the module. Templates are rendered. */

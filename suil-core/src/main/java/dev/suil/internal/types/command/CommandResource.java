@@ -53,7 +53,8 @@ public record CommandResource(
     /**
      * The conditions that decide whether a command runs. The command is done if {@code creates} exists,
      * {@code removes} does not, or {@code unless} succeeds. It runs again if the triggers change. If only triggers are
-     * set, they alone decide. If only {@code onlyIf} is set, it must fail once the command is done.
+     * set, they alone decide. If only {@code onlyIf} is set, it must fail once the command is done,
+     * except in a job. Only a job can have a command without any condition.
      *
      * @param creates an absolute path that exists once the command is done
      * @param unless a command that succeeds once this command is done
@@ -71,9 +72,6 @@ public record CommandResource(
             boolean pattern,
             @DigestedIfSet @Nullable String removes) {
         public When {
-            if (creates == null && removes == null && unless == null && onlyIf == null && triggers == null) {
-                throw new ResourceType.BadResource(Messages.text("CommandResource.missingGuard"));
-            }
             if (unless != null && unless.equals(onlyIf)) {
                 throw new ResourceType.BadResource(Messages.text("CommandResource.identicalGuards"));
             }
@@ -88,6 +86,15 @@ public record CommandResource(
                 @Nullable Command onlyIf,
                 @Nullable Bytes triggers) {
             this(creates, unless, onlyIf, triggers, false, null);
+        }
+
+        /** Whether nothing shows that the command has run. In a job, it then runs once in each apply. */
+        public boolean leavesNoSign() {
+            return creates == null && removes == null && unless == null && triggers == null;
+        }
+
+        boolean isEmpty() {
+            return leavesNoSign() && onlyIf == null;
         }
 
         /** Maps each fact to its value once the command is done. One match is enough. */
@@ -194,7 +201,7 @@ public record CommandResource(
     @Override
     public Plan plan(Facts facts, boolean force) {
         Map<Fact<?, ?>, Object> done = when.done(this::succeeds);
-        boolean isDone = done.isEmpty()
+        boolean isDone = (done.isEmpty() && !when.isEmpty())
                 || done.entrySet().stream()
                         .anyMatch(entry -> facts.get(entry.getKey()).equals(entry.getValue()));
         Trigger trigger = when.triggers() == null ? null : new Trigger(name, when.triggers());

@@ -2,6 +2,7 @@ package dev.suil.internal.types.command;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.ReadContent;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Command;
 import dev.suil.resource.Description;
@@ -15,7 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 
 @Description("A command: a string for `sh -c`, or a list of words that runs without a shell. It needs"
-        + " `creates`, `removes`, `unless`, `only_if` or `triggers`, because nothing else shows whether it is done.")
+        + " `creates`, `removes`, `unless`, `only_if` or `triggers`, because nothing else shows whether it is done."
+        + " In a job it needs none of them, and then runs once in each apply.")
 record CommandType(
         Command command,
 
@@ -30,7 +32,7 @@ record CommandType(
 
         @Description(
                 "A command without side effects. If it fails, there is nothing to do. If it is the only condition, it must"
-                        + " fail once the command is done.")
+                        + " fail once the command is done, except in a job.")
         Optional<Command> onlyIf,
 
         @Description(
@@ -82,6 +84,9 @@ record CommandType(
                 triggers.map(values -> Bytes.of(String.join("\0", values))).orElse(null),
                 CommandResource.isPattern(creates.orElse("")),
                 removes.map(Check::path).orElse(null));
+        if (when.isEmpty() && !ReadContent.isJob(files)) {
+            throw new BadResource(Messages.text("CommandResource.missingGuard"));
+        }
         CommandRun run = new CommandRun(
                 command,
                 chdir.map(Check::path).orElse(null),

@@ -180,7 +180,7 @@ final class NixosSystems {
                 .forEach(node -> node.modules().stream()
                         .filter(module -> modules.contains(module.name()))
                         .forEach(module -> code.add(module.code())));
-        Map<String, LoadedModule> loaded = inputs.loadCorrect(code);
+        Map<String, LoadedModule> loaded = inputs.loadingFor(directory.run()).loadCorrect(code);
         if (!workspace.nodeNames().isEmpty() && loaded.values().stream().anyMatch(NixosSystems::hasSystem)) {
             SuilException.throwIfAny(directory.problems());
         }

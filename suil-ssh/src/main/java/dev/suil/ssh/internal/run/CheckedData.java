@@ -55,7 +55,7 @@ final class CheckedData {
     CheckedData(RunInputs inputs, Run run, RunSettings settings, Identities identities, boolean factsOnly) {
         this.state = inputs.surroundings().state();
         this.workers = inputs.surroundings().workers();
-        this.inputs = inputs;
+        this.inputs = inputs.loadingFor(run);
         this.run = run;
         this.settings = settings;
         this.identities = identities;

@@ -37,7 +37,12 @@ public interface RunInputs {
 
     /** Returns inputs computed from {@code workspace}. */
     static RunInputs of(OpenWorkspace workspace) {
-        return new WorkspaceInputs(workspace);
+        return new WorkspaceInputs(workspace, false);
+    }
+
+    /** Returns inputs that load the modules as {@code run} needs them. */
+    default RunInputs loadingFor(Run run) {
+        return this;
     }
 
     /** The folders, threads and secrets of the workspace. */
@@ -95,7 +100,12 @@ public interface RunInputs {
     /** Like {@link #load}, but skips modules that cannot be loaded. {@link #problems} reports these. */
     Map<String, LoadedModule> loadCorrect(Collection<String> modules);
 
-    record WorkspaceInputs(OpenWorkspace opened) implements RunInputs {
+    record WorkspaceInputs(OpenWorkspace opened, boolean job) implements RunInputs {
+
+        @Override
+        public RunInputs loadingFor(Run run) {
+            return new WorkspaceInputs(opened, run.job() != null);
+        }
 
         @Override
         public Surroundings surroundings() {
@@ -185,7 +195,7 @@ public interface RunInputs {
         @Override
         public List<Problem> problems(Run run) {
             Directory directory = opened.resolveForReading(run, KeyPath.ROOT);
-            return ModuleChecks.load(WorkspaceFacade.layered(opened), directory.nodes(), true)
+            return ModuleChecks.load(WorkspaceFacade.layered(opened), directory, true)
                     .check(directory)
                     .problems();
         }
@@ -202,12 +212,13 @@ public interface RunInputs {
 
         @Override
         public Map<String, LoadedModule> load(Collection<String> modules) {
-            return new ModuleLoader(WorkspaceFacade.layered(opened)).loadAll(modules);
+            return new ModuleLoader(WorkspaceFacade.layered(opened)).forJob(job).loadAll(modules);
         }
 
         @Override
         public Map<String, LoadedModule> loadCorrect(Collection<String> modules) {
             return new ModuleLoader(WorkspaceFacade.layered(opened))
+                    .forJob(job)
                     .load(modules, true)
                     .correct();
         }

@@ -10,6 +10,8 @@ import dev.suil.internal.plan.node.DeclaredNode;
 import dev.suil.internal.state.memory.RunElsewhere;
 import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.state.prune.RemovalOrder;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.command.CommandResource;
 import dev.suil.internal.types.service.UnitWatch;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedResource;
@@ -30,6 +32,7 @@ import dev.suil.ssh.internal.node.plan.Assertions;
 import dev.suil.ssh.internal.node.plan.CheckedPlan;
 import dev.suil.ssh.internal.remote.ApplyRefusedException;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -205,10 +208,27 @@ public final class NodeApply {
     private List<Desired> toCheck(Set<String> changed) {
         Set<String> affected = AffectedModules.of(declared.node(), changed);
         return desired.stream()
+                .map(this::withoutCommandsThatRan)
                 .map(module -> module.with(
                         module.touched() && affected.contains(module.module()) && (cleaningUp || !isLast(module)),
                         false))
                 .toList();
+    }
+
+    /** A command of a job runs once in each apply if nothing shows that it has run, so the check leaves it out. */
+    private Desired withoutCommandsThatRan(Desired module) {
+        if (session.context().directory().run().job() == null) {
+            return module;
+        }
+        Set<ResourceId> ran = new HashSet<>(journal.done());
+        ran.addAll(journal.with(ChangeStatus.FAILED));
+        return module.with(
+                module.resources().stream()
+                        .filter(item -> !(ran.contains(item.id())
+                                && BuiltInResource.innermost(item.applied()) instanceof CommandResource command
+                                && command.when().leavesNoSign()))
+                        .toList(),
+                module.handlers());
     }
 
     /** Returns the modules whose declarations have changed. */
