@@ -66,6 +66,10 @@ record YamlResources(
      */
     private static final List<String> OWNER = List.of("owner", "group");
 
+    /** The fields that only say how to remove something. */
+    private static final Set<String> OF_REMOVAL =
+            Set.of("autoremove", "end_processes", "purge", "remove_data", "remove_home");
+
     /**
      * The settings that an item inherits from its enclosing groups.
      *
@@ -289,22 +293,25 @@ record YamlResources(
         return fields;
     }
 
-    /**
-     * The fields that apply. If the data makes the item {@code absent}, the fields that describe a present item are
-     * ignored.
-     */
+    /** The fields that apply. If the data decides {@code absent}, the fields for the other case are ignored. */
     private Map<String, Texts> written(YamlItem.Typed item, Variables variables) {
         @Nullable Texts absent = item.fields().get("absent");
-        if (absent == null
-                || absent.parts().stream().allMatch(Text.Literal.class::isInstance)
-                || !absent.render(variables, new Problems())
-                        .filter(value -> isAbsent(value.value(absent.place()), variables))
-                        .isPresent()) {
+        if (absent == null || absent.parts().stream().allMatch(Text.Literal.class::isInstance)) {
             return item.fields();
         }
+        @Nullable
+        Value decided = absent.render(variables, new Problems())
+                .map(value -> value.value(absent.place()))
+                .orElse(null);
+        if (decided instanceof Scalar word && variables.isUnknown(word.text())) {
+            return item.fields();
+        }
+        boolean removed = Truth.of(decided);
         Map<String, Texts> written = new LinkedHashMap<>(item.fields());
         item.type().fields().stream()
-                .filter(field -> !field.name().equals("absent") && !field.canBeWithAbsent())
+                .filter(field -> removed
+                        ? !field.name().equals("absent") && !field.canBeWithAbsent()
+                        : field.canBeWithAbsent() && OF_REMOVAL.contains(field.name()))
                 .forEach(field -> written.remove(field.name()));
         return written;
     }
