@@ -9,7 +9,8 @@ enum Release {
     FIRST("5ae3d9c5"),
     SECOND("325a8d5d"),
     THIRD("93f00bfb"),
-    FOURTH("fa5a5e6c");
+    FOURTH("fa5a5e6c"),
+    FIFTH("06bd0724");
 
     private final String commit;
 

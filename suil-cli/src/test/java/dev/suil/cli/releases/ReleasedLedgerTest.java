@@ -18,6 +18,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag(Tier.VERIFY)
 final class ReleasedLedgerTest {
     private static final String APPLY = "apply --node kept --confirm --set deployment.workspace=released";
+    private static final String COMMIT =
+            "git init -q && git add . && git -c user.name=Bob -c user.email=bob@example.com commit -qm Start";
 
     @TempDir
     Path folder;
@@ -43,6 +45,25 @@ final class ReleasedLedgerTest {
             assertThat(site.host.resolve("edited")).hasContent("k=old\nother");
             assertThat(site.host.resolve("handled")).hasContent("ran\nran");
             assertThat(site.host.resolve("app/replaced")).hasContent("old");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(from = "FIFTH")
+    @Needs(programs = "git")
+    void endedAccessDoesNotReturnFromAnOlderCheckout(Release release) throws IOException {
+        try (UpgradedSite site = new UpgradedSite(release, folder, "access/")) {
+            new ProcessBuilder("sh", "-c", COMMIT)
+                    .directory(site.workspace.toFile())
+                    .start()
+                    .onExit()
+                    .join();
+
+            assertThat(site.suil.line("suil " + APPLY.replace("kept", "keys")).all())
+                    .contains("lacks the commit "
+                            + Files.readString(release.file("access/commit")).substring(0, 7))
+                    .containsPattern("give back access .* bob");
+            assertThat(site.host.resolve("authorized_keys")).hasContent("ssh-ed25519 AAAA ann");
         }
     }
 

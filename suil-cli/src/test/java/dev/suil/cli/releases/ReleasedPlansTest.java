@@ -68,7 +68,9 @@ final class ReleasedPlansTest {
         "THIRD, sources, 'strip: 1', 'strip: 2', archive /suil-released/app",
         "THIRD, sources, 'depth: 1', 'depth: 2', git /suil-released/tree",
         "FOURTH, files, test -s, test -e, file /suil-released/checked",
-        "FOURTH, sources, 'strip: 1', 'strip: 2', archive /suil-released/app"
+        "FOURTH, sources, 'strip: 1', 'strip: 2', archive /suil-released/app",
+        "FIFTH, files, test -s, test -e, file /suil-released/checked",
+        "FIFTH, sources, 'strip: 1', 'strip: 2', archive /suil-released/app"
     })
     void onlyAStepThatDiffersIsRefused(Release release, String module, String reviewed, String other, String step)
             throws IOException {
@@ -94,6 +96,18 @@ final class ReleasedPlansTest {
         assertThat(SavedPlan.read(json.toByteArray())).isEqualTo(plan);
     }
 
+    @ParameterizedTest
+    @EnumSource(from = "FIFTH")
+    void planIsRefusedForAnotherMachine(Release release) throws IOException {
+        try (UpgradedSite site = site(release)) {
+            site.copy("plans/steps.json", site.workspace.resolve("steps.json"));
+
+            assertThat(site.suil.line("suil apply --plan steps.json --confirm").all())
+                    .contains("the plan was made for the machine at local");
+            assertThat(site.host.resolve("word")).doesNotExist();
+        }
+    }
+
     /** Compares the node with its plan in a dry run. */
     private List<String> refusals(UpgradedSite site, Release release, String node) throws IOException {
         SavedPlan plan = SavedPlan.read(Files.readAllBytes(site.workspace.resolve(node + ".json")));
@@ -113,6 +127,12 @@ final class ReleasedPlansTest {
     private UpgradedSite site(Release release) throws IOException {
         UpgradedSite site = new UpgradedSite(release, folder);
         site.copy("plans", site.workspace);
+        if (release.compareTo(Release.FIFTH) >= 0) {
+            String address = site.node.deployment().get("ssh_host") + ":" + site.node.port();
+            for (String plan : List.of("files.json", "sources.json", "steps.json")) {
+                site.edit(plan, "\"address\": \"local\"", "\"address\": \"" + address + "\"");
+            }
+        }
         FileTrees.delete(site.host.resolve("var/lib/suil"));
         for (String name : List.of("systemctl", "rc-service")) {
             Path program = site.host.resolve("bin").resolve(name);

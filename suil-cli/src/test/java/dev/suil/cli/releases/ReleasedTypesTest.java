@@ -114,6 +114,7 @@ final class ReleasedTypesTest {
     @EnumSource
     void releasedPlanIsAccepted(Build build) throws IOException {
         assertThat(result(build, Release.FOURTH, "plan").message()).isNull();
+        assertThat(result(build, Release.FIFTH, "plan").message()).isNull();
     }
 
     @ParameterizedTest

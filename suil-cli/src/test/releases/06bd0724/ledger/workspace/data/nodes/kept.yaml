@@ -1,0 +1,2 @@
+role: kept
+kept: {sum: '814fb61b03866810dda0d1bfed39ece495ac25f030813833e66398470b0d7a68'}

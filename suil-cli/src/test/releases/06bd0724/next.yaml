@@ -1,0 +1,4 @@
+role: web
+site:
+  port: 81
+  password: !ENC[YWdlLWVuY3J5cHRpb24ub3JnL3YxCi0+IFgyNTUxOSB5eDVvaXRyN2xNZkpib2lreFRvOWo4SDZRMHA4ckk3K0dZditUck1yd1VvCk5uTVNRSE5rNVYzcTd4a1RQNlI3bTFsSC9QNitVZFpzcWlWam5GbWtzUkkKLS0tIFhsazk2N3BDTDhFamFhdjFzcldrTzB2T05PdTgyS3lxc0hNeDYxdGFIaU0K/mz/+b6vyWELY+OFacHUHyFXQuQTy6JeQAQMhwZf+01OefWZatQruwjwoJkBCQ==]
