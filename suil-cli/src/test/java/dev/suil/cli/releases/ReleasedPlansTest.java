@@ -49,7 +49,9 @@ final class ReleasedPlansTest {
         "THIRD, reviewed, other",
         "THIRD, echo ran, echo other",
         "FOURTH, reviewed, other",
-        "FOURTH, echo ran, echo other"
+        "FOURTH, echo ran, echo other",
+        "FIFTH, reviewed, other",
+        "FIFTH, echo ran, echo other"
     })
     void changeThatThePlanDoesNotShowIsRefused(Release release, String reviewed, String other) throws IOException {
         try (UpgradedSite site = site(release)) {
