@@ -129,7 +129,9 @@ final class RealNodesAccountsEndTest {
         nodes.shell(HOST, "sed -i '2s/^/no-pty /' ~bob/.ssh/authorized_keys; install -g files /dev/null /srv/data");
 
         resources("  - {user: bob}\n" + rest);
-        assertThat(apply()).contains("password of user bob", "shell of user bob", "membership of user bob in adm");
+        assertThat(apply())
+                .contains("password of user bob", "membership of user bob in adm")
+                .doesNotContain("shell of", "comment of", "expires of");
         assertThat(nodes.shell(HOST, "id -Gn bob")).contains("adm");
 
         resources("  []");
@@ -137,11 +139,32 @@ final class RealNodesAccountsEndTest {
         assertThat(logsIn("bob", "new")).isFalse();
         assertThat(ssh("bob", "old", "id -Gn; getent passwd bob | cut -d : -f 5-")
                         .lines())
-                .containsExactly("bob staff", ":/home/bob:/bin/sh");
+                .containsExactly("bob staff", "Bob:/home/bob:/bin/bash");
         assertThat(nodes.shell(HOST, "getent shadow bob | cut -d : -f 2,8; stat -c %G /srv/data; ls /etc/ssh"))
                 .startsWith("*:47117\nfiles\n")
                 .doesNotContain("known_hosts");
         assertThat(settled()).contains("user bob", "such as /srv/data");
+    }
+
+    @Test
+    void deletedFieldIsPrunedOnlyIfThatEndsAccess() {
+        nodes.shell(HOST, "useradd -s /usr/sbin/nologin -e 2098-01-01 daemon2");
+        resources("""
+                  - {user: cleo, shell: /bin/bash, comment: Cleo, password_expire_warn: 20, password_expire_max: 90}
+                  - {user: daemon2, shell: /bin/bash, comment: Daemon, expires: never}
+                """);
+        apply();
+
+        resources("  - {user: [cleo, daemon2]}\n");
+
+        assertThat(apply()).contains("shell of user daemon2").doesNotContain("of user cleo", "comment of");
+        apply("--prune");
+        assertThat(nodes.shell(
+                                HOST,
+                                "getent passwd cleo daemon2 | cut -d : -f 5,7; getent shadow cleo daemon2 | cut -d : -f 5,6,8")
+                        .lines())
+                .containsExactly("Cleo:/bin/bash", "Daemon:/usr/sbin/nologin", "90:20:", "99999:7:46752");
+        settled();
     }
 
     @Test

@@ -110,6 +110,8 @@ final class RealNodesRightsEndTest {
         apply(site, given.replace("ann: {password: x}", "ann: {password: x, attributes: []}"));
         assertThat(psql("ann", "x", "")).contains("not permitted to log in");
         apply(site, given, "--prune");
+        assertThat(psql("ann", "x", "")).contains("not permitted to log in");
+        apply(site, given.replace("ann: {password: x}", "ann: {password: x, attributes: [login]}"));
         assertThat(psql("ann", "x", "")).isEqualTo("yes");
         assertThat(psql("bob", "x", "FROM a")).isEqualTo("yes");
         assertThat(apply(site, given.replaceFirst("bob: .*", "bob: {absent: yes}")))

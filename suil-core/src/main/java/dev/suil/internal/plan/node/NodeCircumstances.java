@@ -8,6 +8,7 @@ import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.resolve.lookup.NodeLookup;
 import dev.suil.internal.state.prune.Circumstances;
+import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.state.prune.Revisions;
 import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.resource.NodeContext;
@@ -118,6 +119,11 @@ final class NodeCircumstances implements Circumstances {
     @Override
     public boolean overrules(String name) {
         return !workspace().isEmpty() && scope.overruled().test(name);
+    }
+
+    @Override
+    public boolean isReviewed(String name) {
+        return scope.reviewed().test(Removing.TYPE + " " + name);
     }
 
     @Override

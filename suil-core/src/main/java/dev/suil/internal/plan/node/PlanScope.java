@@ -11,6 +11,7 @@ import java.util.function.Predicate;
  * @param prune whether the run asks for pruning, whatever the data says
  * @param anyFailed whether a node of the run could not be read, so that lookups may lack its values
  * @param overruled tells by its name whether a leftover is to go in spite of any doubt
+ * @param reviewed tells by its resource whether the run's saved plan has a step
  */
 public record PlanScope(
         Directory directory,
@@ -18,4 +19,5 @@ public record PlanScope(
         boolean prune,
         boolean anyFailed,
         Predicate<String> overruled,
+        Predicate<String> reviewed,
         Revisions checkout) {}

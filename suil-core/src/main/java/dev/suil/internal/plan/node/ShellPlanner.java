@@ -98,7 +98,8 @@ public final class ShellPlanner {
                     declarer.withLateFacts(Facts.none()).declare(node, host, revealer, false),
                     declarer.facts(node, host));
             Set<ResourceId> elsewhere = elsewhere(declared, facts(NodePlanner.reads(declared.desired())));
-            PlanScope scope = new PlanScope(directory, declarer, false, false, leftover -> false, Revisions.UNKNOWN);
+            PlanScope scope = new PlanScope(
+                    directory, declarer, false, false, leftover -> false, step -> false, Revisions.UNKNOWN);
             NodePlan plan = withUnknowns(
                     new NodePlanner(scope, declared).plan(elsewhere, (desired, facts) -> desired, this::facts),
                     declared,

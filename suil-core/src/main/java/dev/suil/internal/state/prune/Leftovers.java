@@ -103,6 +103,9 @@ public final class Leftovers {
             String why = Messages.text("Leftovers.otherNode", holding.applied().node());
             Inquiry nothing = new Inquiry(Removal.kept(why), false, List.of());
             candidates.add(new Unclaimed(holding, new Untouchable(why, thing.givesAccess()), cover, nothing, false));
+        } else if (!thing.isLeftover(holding.beginning() == Holding.Beginning.CREATED ? null : holding.found())
+                && !run.isReviewed(holding.name())) {
+            cleared.add(holding.key());
         } else {
             boolean touched = holding.beginning() == Holding.Beginning.CREATED
                     || holding.beginning() == Holding.Beginning.CHANGED;

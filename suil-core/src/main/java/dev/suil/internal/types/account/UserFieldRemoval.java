@@ -25,7 +25,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes back one field of a user, unless the earlier value would allow more.
+ * Takes back one field of a user, if that ends access. The saved plans of releases up to 0.4.0 can also take back
+ * other fields, such as the comment.
  *
  * @param field its name in a {@code module.yaml}
  * @param declared the value that suil set; for the comment, its {@link #digest}
@@ -37,17 +38,18 @@ public record UserFieldRemoval(String name, String field, String declared) imple
     private static final String GROUP = "group";
     private static final String LOCK = "password_lock";
 
+    private static final List<Days> LIMITS = List.of(Days.MAX, Days.INACTIVE, Days.EXPIRES);
+
     /** The number of days that stands for no limit. */
     private static final long NEVER = 99_999;
 
-    /** Not the ID and the home: the user's files need them. */
+    /** The fields that can give access. Not the ID and the home: the user's files need them. */
     static List<Claim> claims(UserResource user) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         fields.put(SHELL, user.shell());
-        fields.put(COMMENT, user.comment() == null ? null : digest(user.comment()));
         fields.put(GROUP, user.group());
         fields.put(LOCK, user.expiry().locked());
-        for (Days days : Days.values()) {
+        for (Days days : LIMITS) {
             fields.put(days.key(), user.expiry().days().get(days));
         }
         List<Claim> claims = new ArrayList<>();
@@ -66,6 +68,16 @@ public record UserFieldRemoval(String name, String field, String declared) imple
 
     private Optional<Days> days() {
         return Stream.of(Days.values()).filter(days -> days.key().equals(field)).findFirst();
+    }
+
+    @Override
+    public boolean isLeftover(@Nullable String found) {
+        if (found != null && found.isEmpty()) {
+            return false;
+        }
+        return field.equals(GROUP)
+                ? allows(declared) > 0
+                : allows(Objects.requireNonNullElseGet(found, this::ofNewUser)) < allows(declared);
     }
 
     @Override
@@ -162,7 +174,7 @@ public record UserFieldRemoval(String name, String field, String declared) imple
         } else if (field.equals(GROUP)) {
             return value.equals(name) || value.matches("users|nogroup|nobody") ? 0 : value.equals(declared) ? 1 : 2;
         }
-        return days().filter(days -> days != Days.MIN && days != Days.WARN)
+        return days().filter(LIMITS::contains)
                 .map(days -> Long.parseLong(value) < 0 ? NEVER : Math.min(NEVER, Long.parseLong(value)))
                 .orElse(0L);
     }

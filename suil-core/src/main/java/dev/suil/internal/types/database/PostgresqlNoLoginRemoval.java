@@ -11,26 +11,24 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
-import dev.suil.resource.Removal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Takes back a list of attributes without {@code login}. A role that suil created and that is still declared can
- * then log in, like a new one. A role that suil found stays locked.
+ * Takes back a list of attributes without {@code login}, so that a role that suil created can log in again. That gives
+ * access, so only the saved plans of releases up to 0.4.0 ask for it.
  */
 public record PostgresqlNoLoginRemoval(PostgresqlRoleRemoval of) implements DatabaseThing {
 
     private static final String FIELD = PostgresqlRightRemoval.ATTRIBUTES;
 
-    Claim claim() {
-        return DatabaseThing.part(
-                "attribute nologin",
-                of.id(),
-                Removal.of("postgresql nologin", of.server().instance(), of.role()));
+    @Override
+    public boolean isLeftover(@Nullable String found) {
+        return false;
     }
 
     @Override

@@ -158,9 +158,6 @@ public record PostgresqlUserType(
             claims.add(PostgresqlRightRemoval.exact(id(), field));
             all.forEach(one -> claims.add(new PostgresqlRightRemoval(role, field, one).claim(revoke)));
         });
-        if (attributes.filter(all -> !all.contains("login")).isPresent()) {
-            claims.add(new PostgresqlNoLoginRemoval(role).claim());
-        }
         if (password.isPresent()) {
             claims.add(new PostgresqlRightRemoval(role, PostgresqlRightRemoval.PASSWORD, "").claim(revoke));
         }

@@ -7,6 +7,7 @@ import dev.suil.resource.Footprint;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One thing on a host, as pruning sees it. It is built from the arguments of a {@code Removal} alone. The host stores
@@ -33,6 +34,15 @@ public interface Removable {
     /** The thing with what the host remembers from {@link #absence} and {@link #left}. */
     default Removable asLeftover(String absence, String left) {
         return this;
+    }
+
+    /**
+     * Whether it is a leftover once it has left the data. If not, it stays as it is, and the host forgets it.
+     *
+     * @param found the {@link #note} from before suil's first change; empty if there was no change, null if suil created it
+     */
+    default boolean isLeftover(@Nullable String found) {
+        return true;
     }
 
     /** Whether a leftover is still there. It may throw like {@link #note}. */

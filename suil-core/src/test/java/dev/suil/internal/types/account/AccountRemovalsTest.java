@@ -39,6 +39,30 @@ final class AccountRemovalsTest {
         assertThat(verdict.stays() == null).isEqualTo(restored);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "shell, , /bin/bash, false",
+        "shell, /bin/sh, /bin/bash, false",
+        "shell, /bin/bash, /usr/sbin/nologin, false",
+        "shell, /usr/sbin/nologin, /bin/bash, true",
+        "shell, /usr/bin/git-shell, /bin/bash, true",
+        "comment, Ann, 0123abcd, false",
+        "group, ann, users, false",
+        "group, ann, docker, true",
+        "group, '', docker, false",
+        "password_lock, false, true, false",
+        "password_lock, true, false, true",
+        "password_expire_warn, 7, 20, false",
+        "password_expire_max, 30, 90, true",
+        "expires, , 47117, false",
+        "expires, '', 47117, false",
+        "expires, 47117, -1, true"
+    })
+    void fieldIsALeftoverOnlyIfTakingItBackEndsAccess(String field, String found, String declared, boolean leftover) {
+        assertThat(new UserFieldRemoval("ann", field, declared).isLeftover(found))
+                .isEqualTo(leftover);
+    }
+
     @Test
     void passwordThatTheUserChangedStays() {
         Removable password = new UserPasswordRemoval("ann");

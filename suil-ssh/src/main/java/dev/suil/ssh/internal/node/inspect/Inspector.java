@@ -35,6 +35,7 @@ import dev.suil.ssh.internal.record.LeftoverCache;
 import dev.suil.ssh.internal.record.RecordedMemory;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -188,6 +189,12 @@ public final class Inspector {
                 prepared.anyFailed(),
                 name -> context.settings().pruneAnyway().stream()
                         .anyMatch(new PlannedLeftover("", name, false, PlannedLeftover.KEPT, null)::matches),
+                step ->
+                        Optional.ofNullable(context.settings().plan())
+                                .flatMap(plan -> plan.node(session.name()))
+                                .stream()
+                                .flatMap(node -> node.resources().stream())
+                                .anyMatch(reviewed -> reviewed.resource().equals(step)),
                 context.source().checkout());
     }
 
