@@ -61,5 +61,9 @@ suil_log() (
   [ -z "$said" ] || printf '%s\n' "$said"
 ) </dev/null 2>/dev/null
 
-# Prints what the unit $1 has logged. If that is nothing, prints what systemd says about it.
-suil_reason() { suil_log _SYSTEMD_UNIT="$1" | grep . || suil_log _PID=1 UNIT="$1"; }
+# Prints what the unit $1 has logged. If that is nothing, prints what systemd says about it, apart from the progress
+# of its jobs. systemd logs the unset variables of a command under the unit's name.
+suil_reason() {
+  suil_log _SYSTEMD_UNIT="$1" | grep -v 'Referenced but unset environment variable' | grep . ||
+    suil_log _PID=1 UNIT="$1" | grep -vE '^(Start|Stopp|Reload)(ing|ed) |^(Finished|Failed to start|Reload failed for) ' || :
+}

@@ -23,9 +23,18 @@ public final class Reason {
 
     private Reason() {}
 
-    /** The line of {@code output} that most likely names the cause; empty if there is no output. */
+    /** The line of {@code output} that most likely names the cause; empty if no line can. */
     public static Optional<String> in(String output) {
-        List<String> lines = output.lines().filter(line -> !line.isBlank()).toList();
+        List<String> all = output.lines().filter(line -> !line.isBlank()).toList();
+        List<String> lines =
+                all.stream().filter(line -> !SystemdLines.isRoutine(line)).toList();
+        // What a script has printed before a unit failed says nothing about that unit.
+        List<String> latest = all.stream().anyMatch(SystemdLines::reportsFailure)
+                ? all.stream()
+                        .dropWhile(line -> !SystemdLines.isOfSystemd(line))
+                        .filter(lines::contains)
+                        .toList()
+                : lines;
         Optional<String> error = IntStream.range(0, lines.size())
                 .filter(i -> ERROR.matcher(lines.get(i)).find())
                 // A line that ends in a colon names only the place.
@@ -34,9 +43,10 @@ public final class Reason {
                                 ? " " + lines.get(i + 1).strip()
                                 : ""))
                 .findFirst();
-        return error.or(() -> lines.stream()
+        return error.or(() -> latest.stream()
                         .filter(line -> !AFTERWARDS.matcher(line).find())
                         .reduce((first, second) -> second))
+                .or(() -> SystemdLines.outcome(all))
                 .or(() -> lines.stream().reduce((first, second) -> second))
                 .map(String::strip);
     }

@@ -58,6 +58,32 @@ final class ReasonTest {
                 Arguments.of(
                         "AH00526: Syntax error on line 1 of /a:\nInvalid command 'X'\nThe error log may have more.\n",
                         "AH00526: Syntax error on line 1 of /a: Invalid command 'X'"),
+                Arguments.of("""
+                        munin-node.service was started and failed at once
+                        munin-node.service: Referenced but unset environment variable evaluates to an empty string: DAEMON_ARGS
+                        munin-node.service: Main process exited, code=exited, status=1/FAILURE
+                        munin-node.service: Failed with result 'exit-code'.
+                        Stopped munin-node.service - Munin Node.
+                        """, "munin-node.service exited with status 1; look in its own log"),
+                Arguments.of("""
+                        shop.service: Main process exited, code=killed, status=9/KILL
+                        shop.service: Scheduled restart job, restart counter is at 1.
+                        """, "shop.service was killed by signal KILL"),
+                Arguments.of("""
+                        shop.service: Can't open PID file /run/shop.pid (yet?) after start: No such file or directory
+                        shop.service: Failed with result 'protocol'.
+                        Failed to start shop.service - Shop.
+                        """, "shop.service: Can't open PID file"),
+                Arguments.of("""
+                        restarting the shop
+                        Job for shop.service failed because the control process exited with error code.
+                        See "systemctl status shop.service" and "journalctl -xeu shop.service" for details.
+                        """, "shop.service failed; look in its own log"),
+                Arguments.of("""
+                        Job for shop.service failed because the control process exited with error code.
+                        Dec 30 12:00:00 web-01 shop[70]: Failed to start the server: the port is in use
+                        Dec 30 12:00:00 web-01 systemd[1]: Failed to start shop.service - Shop.
+                        """, "Dec 30 12:00:00 web-01 shop[70]: Failed to start the server"),
                 Arguments.of("step 1\nstep 2\nthe disk is full\n", "the disk is full"),
                 Arguments.of("\tonly this\n", "only this"));
     }

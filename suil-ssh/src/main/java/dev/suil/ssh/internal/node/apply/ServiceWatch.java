@@ -20,6 +20,7 @@ import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeSession;
+import dev.suil.ssh.internal.node.SystemdLines;
 import dev.suil.ssh.internal.node.journal.Journal;
 import dev.suil.ssh.internal.node.journal.JournalEntry;
 import dev.suil.ssh.internal.node.plan.CheckedPlan;
@@ -160,7 +161,7 @@ public record ServiceWatch(NodeSession session, CheckedPlan plan, OperationRunne
     /** The message of a crash after {@code step}, with the unit's log. */
     public NodeFailure cause(String step, Crash crash) {
         String log = session.safe()
-                .ofOutput(String.join("\n", crash.log()))
+                .ofOutput(String.join("\n", SystemdLines.telling(crash.log())))
                 .lines()
                 .map(line -> "\n  | " + line)
                 .collect(Collectors.joining());

@@ -4,6 +4,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.HandlerRef;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.internal.node.NodeFailure;
+import dev.suil.ssh.internal.node.SystemdLines;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -150,8 +151,9 @@ final class WentBack {
         if (rejected && !kept.isEmpty()) {
             all.add(Messages.text("WentBack.kept", kept));
         }
-        if (withLog && !log.isEmpty()) {
-            all.add(Messages.text("WentBack.log", String.join("\n  | ", log)));
+        List<String> telling = SystemdLines.telling(log);
+        if (withLog && !telling.isEmpty()) {
+            all.add(Messages.text("WentBack.log", String.join("\n  | ", telling)));
         }
         return new NodeFailure(String.join("\n  ", all), failed ? Messages.text("WentBack.failedHint") : hint);
     }

@@ -1,0 +1,78 @@
+package dev.suil.cli.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.suil.cli.SuilCommand;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What suil says about a service that fails without writing to the journal, with systemd 252 and 257. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.FAILURES)
+@Needs(hosts = {"web-01", "web-03@trixie"})
+final class RealNodesReasonsTest {
+    private static final List<String> HOSTS = List.of("web-01.example.com", "web-03.example.com");
+
+    /** The arguments are the name and the type of the unit. */
+    private static final String UNIT = """
+            cat >/usr/local/bin/%1$s <<'END'
+            #!/bin/sh
+            case $(cat /etc/%1$s) in late) sleep 1; exit 7 ;; bad) exit 7 ;; esac
+            case $1 in simple) exec sleep infinity ;; forking) sleep infinity & ;; esac
+            END
+            chmod 755 /usr/local/bin/%1$s; printf good >/etc/%1$s
+            printf '%%s\\n' '[Unit]' Description=Quiet '[Service]' Type=%2$s 'ExecStart=/usr/local/bin/%1$s %2$s $ARGS' \\
+              'ExecReload=/usr/local/bin/%1$s reload $ARGS' >/etc/systemd/system/%1$s.service
+            systemctl daemon-reload""";
+
+    private final RealNodes nodes = RealNodes.of(HOSTS.get(0), HOSTS.get(1));
+
+    @TempDir
+    private Path scratch;
+
+    static Stream<Arguments> failures() {
+        return HOSTS.stream()
+                .flatMap(host -> Stream.of(
+                        Arguments.of(host, "start", "forking", "bad"),
+                        Arguments.of(host, "start", "simple", "bad"),
+                        Arguments.of(host, "restart", "forking", "bad"),
+                        Arguments.of(host, "restart", "simple", "bad"),
+                        Arguments.of(host, "restart", "simple", "late"),
+                        Arguments.of(host, "reload", "simple", "bad"),
+                        Arguments.of(host, "own", "forking", "bad"),
+                        Arguments.of(host, "own", "simple", "late")));
+    }
+
+    @ParameterizedTest
+    @MethodSource("failures")
+    void silentFailureGivesItsStatusAndWhereToLook(String host, String step, String type, String setting) {
+        String unit = step + "-" + type + "-" + setting;
+        nodes.shell(host, UNIT.formatted(unit, type) + (step.equals("start") ? "" : "; systemctl start " + unit));
+        String notify = step.equals("start") ? "[]" : step.equals("own") ? "restart it" : step + " " + unit;
+        ExampleSite site = ExampleSite.in(scratch, nodes.host(host)).node(nodes.host(host), "own", "deploy");
+        site.file("data/roles/own.yaml", "modules: [own]\n");
+        site.file("modules/own/module.yaml", """
+                resources:
+                  - {file: /etc/%1$s, content: %2$s, notify: %3$s}
+                  - {service: %1$s, running: yes}
+                handlers:
+                  restart it: {command: systemctl restart %1$s}
+                """.formatted(unit, setting, notify));
+
+        SuilCommand.Result result = site.suil().run(ExampleSite.applyArguments("--all"));
+
+        assertThat(result.exit()).as(result.all()).isEqualTo(1);
+        assertThat(result.all()).contains(unit + ".service exited with status 7; look in its own log");
+        assertThat(result.all().lines().filter(line -> !line.strip().startsWith("|")))
+                .noneMatch(line -> line.matches(".*(Quiet|Referenced but unset|Job for|Failed with result).*"));
+    }
+}
