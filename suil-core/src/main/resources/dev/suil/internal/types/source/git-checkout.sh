@@ -34,7 +34,8 @@ check_out() {
     { echo "the repository has no $version" >&2; exit 1; }
   # shellcheck disable=SC2154 # set earlier: $force
   # shellcheck disable=SC2086 # split into words on purpose
-  tree checkout -q $force --detach "$commit"
+  said=$(tree checkout -q $force --detach "$commit" 2>&1) ||
+    { printf '%s\n' "$said" | grep -vE '^(Please |Aborting)' >&2; exit 1; } # nobody can commit or stash here
   [ -z "$submodules" ] || [ ! -e "$at/.gitmodules" ] || {
     tree submodule -q sync --recursive
     # shellcheck disable=SC2086 # split into words on purpose

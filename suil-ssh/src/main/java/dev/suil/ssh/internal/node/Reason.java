@@ -56,6 +56,9 @@ public final class Reason {
         if (output.contains("Operation not permitted")) {
             return Messages.text("Reason.notPermitted");
         }
+        if (output.contains("would be overwritten by checkout")) {
+            return Messages.text("Reason.changedTree");
+        }
         Matcher unknown = Pattern.compile("Unable to locate package ([a-z0-9][a-z0-9.+-]*)")
                 .matcher(output);
         return unknown.find()

@@ -104,7 +104,7 @@ final class WentBack {
                 .filter(path -> paths.getOrDefault(path, false))
                 .toList();
         List<String> access = paths.keySet().stream()
-                .filter(path -> secret.contains(path) || decidesAccess(path))
+                .filter(path -> secret.contains(path) ? restored.contains(path) : decidesAccess(path))
                 .toList();
         if (!access.isEmpty()) {
             lines.add(Messages.text("WentBack.access", String.join(", ", access)));

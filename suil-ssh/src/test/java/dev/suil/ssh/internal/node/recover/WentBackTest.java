@@ -1,0 +1,30 @@
+package dev.suil.ssh.internal.node.recover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class WentBackTest {
+
+    @ParameterizedTest
+    @CsvSource({
+        "/etc/shop.env, true, true, false",
+        "/etc/nginx/htpasswd, true, true, false",
+        "/etc/shop.env, false, true, true",
+        "/etc/shop.env, false, false, false",
+        "/etc/ssh/sshd_config.d/keys-only.conf, true, false, true"
+    })
+    void newFileWithASecretOpensNoAccessWhenItGoes(String path, boolean isNew, boolean secret, boolean warns) {
+        WentBack report = new WentBack(false, true);
+
+        report.files(Map.of(path, isNew), secret ? Set.of(path) : Set.of());
+
+        assertThat(report.failure(List.of(), null).getMessage())
+                .contains(path)
+                .matches(text -> text.contains("open again") == warns);
+    }
+}
