@@ -14,6 +14,7 @@ import dev.suil.internal.host.Declarer;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleSupport;
 import dev.suil.internal.module.OfflineHost;
+import dev.suil.internal.module.config.ItemFields;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.module.yaml.LastResults;
 import dev.suil.internal.plan.DeclarationChecks;
@@ -158,18 +159,17 @@ public final class ModuleChecks {
         return all;
     }
 
-    private void checkScripts(Desired module, String node) {
+    private void checkItems(Desired module, String node) {
         for (Desired.Item item : module.resources()) {
+            List<String> texts =
+                    new ArrayList<>(ItemFields.warnings(item.declared().fields()));
             if (item.declared().resource() instanceof FileResource file
                     && file.wanted() instanceof GivenContent given) {
-                given.scriptWarning()
-                        .ifPresent(text -> warn(
-                                node,
-                                Problem.of(
-                                        ProblemCode.MODULE_RESOURCE,
-                                        item.declared().place(),
-                                        item.id() + ": " + text)));
+                given.scriptWarning().ifPresent(texts::add);
             }
+            texts.forEach(text -> warn(
+                    node,
+                    Problem.of(ProblemCode.MODULE_RESOURCE, item.declared().place(), item.id() + ": " + text)));
         }
     }
 
@@ -335,7 +335,7 @@ public final class ModuleChecks {
                 skipped.add(module.name());
             }
             if (result.desired() != null) {
-                checkScripts(result.desired(), node.name());
+                checkItems(result.desired(), node.name());
                 desired.add(result.desired());
             }
             return List.of();

@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -30,17 +31,28 @@ import org.jspecify.annotations.Nullable;
  * @param resources receives the resources
  * @param problems receives the problems
  * @param path the path of the items in their file; null if they are declared in Java
+ * @param fromData the fields of the items whose values the data decides
  */
 public record ResourceList(
         NodeContext node,
         ModuleContent content,
         List<DeclaredResource> resources,
         Problems problems,
-        @Nullable KeyPath path) {
+        @Nullable KeyPath path,
+        Set<String> fromData) {
 
     private static final Pattern USER = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]*\\$?");
 
     private static final List<String> GUARDS = List.of("creates", "removes", "unless", "only_if", "triggers");
+
+    public ResourceList(
+            NodeContext node,
+            ModuleContent content,
+            List<DeclaredResource> resources,
+            Problems problems,
+            @Nullable KeyPath path) {
+        this(node, content, resources, problems, path, Set.of());
+    }
 
     /** Whether {@code text} is a valid name for a user to run operations as. */
     public static boolean isUser(String text) {
@@ -89,7 +101,7 @@ public record ResourceList(
                             options.once(),
                             options.retries(),
                             options.title(),
-                            new ItemFields(declared, one, files.read())));
+                            new ItemFields(declared, one, files.read(), fromData)));
                 }
             }
         } catch (BadResource e) {

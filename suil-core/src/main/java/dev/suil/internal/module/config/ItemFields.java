@@ -2,6 +2,7 @@ package dev.suil.internal.module.config;
 
 import dev.suil.SuilException;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.IdleFields;
 import dev.suil.internal.types.base.RunAs;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Command;
@@ -16,6 +17,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -34,6 +36,7 @@ public final class ItemFields extends AbstractMap<String, Object> {
     private final Resource resource;
     private final @Nullable ResourceType item;
     private final Map<String, Bytes> read;
+    private final Set<String> fromData;
     private volatile @Nullable Map<String, Object> fields;
 
     /**
@@ -41,9 +44,26 @@ public final class ItemFields extends AbstractMap<String, Object> {
      * @param read the content that the item's type has read, by its path in the module
      */
     public ItemFields(Resource resource, @Nullable ResourceType item, Map<String, Bytes> read) {
+        this(resource, item, read, Set.of());
+    }
+
+    /** @param fromData the fields whose values the data decides */
+    public ItemFields(Resource resource, @Nullable ResourceType item, Map<String, Bytes> read, Set<String> fromData) {
+        this.fromData = fromData;
         this.resource = resource;
         this.item = item;
         this.read = read;
+    }
+
+    /** The warnings about the {@link IdleFields} of an item. It has none if its fields are not all known. */
+    public static List<String> warnings(Map<String, Object> fields) {
+        if (!(fields instanceof ItemFields own) || !(own.item instanceof IdleFields type)) {
+            return List.of();
+        }
+        return type.idleFields().stream()
+                .filter(idle -> Collections.disjoint(idle.causes(), own.fromData))
+                .map(IdleFields.Idle::warning)
+                .toList();
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.suil.internal.module.ModuleScope;
 import dev.suil.internal.module.Texts;
 import dev.suil.internal.module.config.TypeRecord;
 import dev.suil.internal.module.template.Expression;
+import dev.suil.internal.module.template.Text;
 import dev.suil.internal.module.template.Variables;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -13,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** An item under {@code resources} of a {@code module.yaml}. */
@@ -80,6 +83,14 @@ sealed interface YamlItem {
         /** The text that names its resources. A command can have a name of its own. */
         Texts identity() {
             return type.name().equals("command") ? fields.getOrDefault("name", names) : names;
+        }
+
+        /** The fields that have a placeholder. */
+        Set<String> fromData() {
+            return fields.entrySet().stream()
+                    .filter(field -> !field.getValue().parts().stream().allMatch(Text.Literal.class::isInstance))
+                    .map(Map.Entry::getKey)
+                    .collect(Collectors.toSet());
         }
 
         public Typed {

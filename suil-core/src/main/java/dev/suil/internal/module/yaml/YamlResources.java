@@ -228,7 +228,13 @@ record YamlResources(
         List<String> handlers = offline ? notifies.stream().map(Unknown::shown).toList() : notifies;
         OfflineItems.Binding binding = (about, given, found) -> {
             List<DeclaredResource> own = new ArrayList<>();
-            new ResourceList(node, new ModuleContent(folder, templates, variables), own, found, RESOURCES)
+            new ResourceList(
+                            node,
+                            new ModuleContent(folder, templates, variables),
+                            own,
+                            found,
+                            RESOURCES,
+                            typed.fromData())
                     .add(
                             typed.type(),
                             typed.place(),

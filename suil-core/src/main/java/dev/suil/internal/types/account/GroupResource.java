@@ -5,6 +5,7 @@ import dev.suil.internal.types.account.GroupsSource.Group;
 import dev.suil.internal.types.base.Accounts;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.IdleFields;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
@@ -39,11 +40,22 @@ public record GroupResource(
         boolean system,
 
         @Description("Remove the group. Default: no.") boolean absent)
-        implements ResourceType, BuiltInResource {
+        implements ResourceType, BuiltInResource, IdleFields {
+
+    private static final long FIRST_ORDINARY_ID = 1000;
 
     public GroupResource {
         Check.newAccount(Messages.text("Check.group"), name);
         gid.ifPresent(number -> Check.id("gid", number));
+    }
+
+    @Override
+    public List<Idle> idleFields() {
+        return IdleFields.because(
+                system && gid.orElse(0L) >= FIRST_ORDINARY_ID,
+                Messages.text("GroupResource.idleSystem"),
+                "gid",
+                "system");
     }
 
     @Override

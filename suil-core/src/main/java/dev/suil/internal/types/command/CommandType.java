@@ -2,6 +2,7 @@ package dev.suil.internal.types.command;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.IdleFields;
 import dev.suil.internal.types.base.ReadContent;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Command;
@@ -64,7 +65,7 @@ record CommandType(
         @Description("The services that `irreversible` is about. Default: all of this module, and of the modules that"
                 + " require it.")
         Optional<List<String>> affects)
-        implements ResourceType {
+        implements ResourceType, IdleFields {
 
     CommandType {
         if (timeout.orElse(1L) < 1) {
@@ -73,6 +74,14 @@ record CommandType(
         if (affects.isPresent() && irreversible.isEmpty()) {
             throw new BadResource(Messages.text("CommandType.affectsAlone"));
         }
+    }
+
+    @Override
+    public List<Idle> idleFields() {
+        return IdleFields.because(
+                affects.isPresent() && !irreversible.orElse(false),
+                Messages.text("CommandType.idleAffects"),
+                "irreversible");
     }
 
     @Override

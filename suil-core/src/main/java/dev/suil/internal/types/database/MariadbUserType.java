@@ -2,6 +2,7 @@ package dev.suil.internal.types.database;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.IdleFields;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
 import dev.suil.resource.Bytes;
@@ -44,7 +45,7 @@ public record MariadbUserType(
         boolean revoke,
 
         @Description("Remove the user. Default: no.") boolean absent)
-        implements ResourceType, BuiltInResource {
+        implements ResourceType, BuiltInResource, IdleFields {
 
     private static final DatabaseServer SERVER = DatabaseServer.MARIADB;
 
@@ -104,6 +105,11 @@ public record MariadbUserType(
                 QUERY.replace("@grants@", SERVER.literal("SHOW GRANTS FOR " + quoted(name)))
                         .replace("@user@", SERVER.literal(name.substring(0, at)))
                         .replace("@host@", SERVER.literal(name.substring(at + 1))));
+    }
+
+    @Override
+    public List<Idle> idleFields() {
+        return IdleFields.withAbsent(absent && revoke, "revoke");
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.suil.internal.types.database;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.IdleFields;
 import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
@@ -57,7 +58,7 @@ public record PostgresqlUserType(
 
         @Description("Remove the role. Its privileges are removed too. Default: no.")
         boolean absent)
-        implements ResourceType, BuiltInResource {
+        implements ResourceType, BuiltInResource, IdleFields {
 
     private static final List<String> ATTRIBUTES =
             List.of("login", "superuser", "createdb", "createrole", "replication", "bypassrls");
@@ -131,6 +132,11 @@ public record PostgresqlUserType(
     /** The fact for a role. */
     static Fact<Question, Entry> fact(DatabaseServer server, String name) {
         return DatabaseEdit.fact("postgresql_user " + name, server, null, QUERY.formatted(server.literal(name)));
+    }
+
+    @Override
+    public List<Idle> idleFields() {
+        return IdleFields.withAbsent(absent && revoke, "revoke");
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.IdleFields;
 import dev.suil.resource.Description;
 import dev.suil.resource.ModuleFiles;
 import dev.suil.resource.NodeContext;
@@ -41,7 +42,16 @@ record LineType(
         EditFields edit,
 
         @Description("Remove the line. Default: no.") boolean absent)
-        implements ResourceType {
+        implements ResourceType, IdleFields {
+
+    @Override
+    public List<Idle> idleFields() {
+        boolean searches = match.isPresent()
+                || searchString.isPresent()
+                || edit.after().isPresent()
+                || edit.before().filter(line -> !line.equals(Anchor.TOP)).isPresent();
+        return IdleFields.without(firstmatch && !searches, "firstmatch", "match", "search_string", "after", "before");
+    }
 
     @Override
     public List<Resource> resources(NodeContext node, ModuleFiles files) {

@@ -4,6 +4,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.base.IdleFields;
 import dev.suil.internal.types.base.OwnerFields;
 import dev.suil.resource.Description;
 import dev.suil.resource.Mode;
@@ -52,13 +53,19 @@ record DirectoryType(
         @Description("The module itself deletes old entries of the directory, such as old releases. They are not"
                 + " [leftovers](pruning.md) while this item is declared. Default: no.")
         boolean rotates)
-        implements ResourceType {
+        implements ResourceType, IdleFields {
 
     DirectoryType {
         path = Check.pathBelowRoot(path);
         if (recurse && !absent && owner.attributes(mode).equals(Attributes.ANY)) {
             throw new BadResource(Messages.text("DirectoryType.recurseAlone"));
         }
+    }
+
+    @Override
+    public List<Idle> idleFields() {
+        return IdleFields.because(
+                fileMode.isPresent() && source.isEmpty(), Messages.text("DirectoryType.idleFileMode"), "source");
     }
 
     @Override

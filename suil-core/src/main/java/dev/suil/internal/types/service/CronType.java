@@ -2,14 +2,18 @@ package dev.suil.internal.types.service;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.IdleFields;
 import dev.suil.resource.Description;
 import dev.suil.resource.ModuleFiles;
 import dev.suil.resource.NodeContext;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceType;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 @Description("A cron job, in its own file in `/etc/cron.d`. The value is the name of that file.")
@@ -31,19 +35,35 @@ record CronType(
         @Description("The months. Default: `*`.") Optional<String> month,
         @Description("The days of the week. Default: `*`.") Optional<String> weekday,
 
-        @Description("Variables for the job, as a mapping or as lines of `NAME=value`.")
+        @Description(
+                "Variables for the job, as a mapping or as lines of `NAME=value`. cron does not expand `$NAME` in them, so suil warns about that.")
         Optional<Map<String, String>> environment,
 
         @Description("Keep the job in its file, but commented out, so that it does not run. Default: no.")
         boolean disabled,
 
         @Description("Remove the job. Default: no.") boolean absent)
-        implements ResourceType {
+        implements ResourceType, IdleFields {
+
+    private static final Pattern VARIABLE = Pattern.compile("\\$(?:[A-Za-z_]\\w*|\\{[A-Za-z_]\\w*})");
+    private static final Pattern PASSWORD_HASH = Pattern.compile("\\$(?:\\d\\w?|y|apr1|argon2\\w+)\\$");
 
     CronType {
         if (!name.matches("[A-Za-z0-9_][A-Za-z0-9_-]*")) {
             throw new BadResource(Messages.text("CronType.invalidName", name));
         }
+    }
+
+    @Override
+    public List<Idle> idleFields() {
+        List<Idle> idle = new ArrayList<>();
+        environment.orElse(Map.of()).forEach((variable, value) -> {
+            Matcher used = VARIABLE.matcher(value);
+            if (used.find() && !PASSWORD_HASH.matcher(value).lookingAt()) {
+                idle.add(new Idle(Messages.text("CronType.notExpanded", used.group(), variable), List.of()));
+            }
+        });
+        return idle;
     }
 
     @Override

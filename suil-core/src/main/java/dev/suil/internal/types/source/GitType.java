@@ -2,6 +2,7 @@ package dev.suil.internal.types.source;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.IdleFields;
 import dev.suil.resource.Description;
 import dev.suil.resource.ModuleFiles;
 import dev.suil.resource.NodeContext;
@@ -44,13 +45,25 @@ record GitType(
 
         @Description("Remove the tree with everything in it. Default: no.")
         boolean absent)
-        implements ResourceType {
+        implements ResourceType, IdleFields {
 
     GitType {
         path = Check.pathBelowRoot(path);
         if (depth.orElse(1L) < 1) {
             throw new BadResource(Messages.text("GitType.invalidDepth"));
         }
+    }
+
+    @Override
+    public List<Idle> idleFields() {
+        // A submodule can come over SSH even if its repository does not.
+        boolean noSsh = !submodules.orElse(true) && repository.orElse("").matches("(https?|git|file)://.*|/.*");
+        String field = keyFile.isPresent() ? "key_file" : "accept_hostkey";
+        return IdleFields.because(
+                noSsh && (keyFile.isPresent() || acceptHostkey),
+                Messages.text("GitType.idleWithoutSsh", field),
+                "repository",
+                "submodules");
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.suil.internal.types.system;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.IdleFields;
 import dev.suil.internal.types.base.Mounts;
 import dev.suil.resource.Description;
 import dev.suil.resource.ModuleFiles;
@@ -38,7 +39,7 @@ record MountType(
 
         @Description("Unmount it and remove the entry; the directory stays. Default: no.")
         boolean absent)
-        implements ResourceType {
+        implements ResourceType, IdleFields {
 
     private static final String SWAP = "swap";
 
@@ -47,6 +48,11 @@ record MountType(
             throw new BadResource(Messages.text("MountType.invalidSwap"));
         }
         path = Check.path(path);
+    }
+
+    @Override
+    public List<Idle> idleFields() {
+        return IdleFields.withAbsent(absent && !type.orElse(SWAP).equals(SWAP), "type");
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.node.inspect;
 
+import dev.suil.internal.module.config.ItemFields;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.plan.LateItem;
 import dev.suil.internal.state.StateFolder;
@@ -37,6 +38,10 @@ public final class HostObstacles {
                 .collect(Collectors.toSet());
         for (Desired module : desired) {
             for (Desired.Item item : module.resources()) {
+                if (module.touched()) {
+                    ItemFields.warnings(item.declared().fields())
+                            .forEach(text -> warnings.add(Messages.text("HostObstacles.warning", item.id(), text)));
+                }
                 if (module.touched()
                         && !losing.contains(item.id().toString())
                         && item.declared().resource() instanceof BuiltInResource resource
