@@ -94,7 +94,7 @@ final class NewPaths implements Shortcut {
     @Override
     public Operation operation(String summary) {
         Tar tar = new Tar();
-        Map<Attributes, List<String>> byOwner = new LinkedHashMap<>();
+        Map<Attributes, List<String>> alike = new LinkedHashMap<>();
         for (Effect.NewPath one : paths) {
             if (one.content() != null) {
                 tar.addFile(name(one), mode(one), one.content());
@@ -103,17 +103,17 @@ final class NewPaths implements Shortcut {
             } else {
                 tar.addFolder(name(one), mode(one));
             }
-            byOwner.computeIfAbsent(
-                            new Attributes(
-                                    one.attributes().owner(), one.attributes().group(), null),
-                            any -> new ArrayList<>())
-                    .add(name(one));
+            // A default ACL narrows the mode that tar gives a new path, so each mode is set again.
+            Attributes attributes = new Attributes(
+                    one.attributes().owner(), one.attributes().group(), one.target() == null ? mode(one) : null);
+            alike.computeIfAbsent(attributes, any -> new ArrayList<>()).add(name(one));
         }
-        byOwner.remove(Attributes.ANY);
+        alike.remove(Attributes.ANY);
         StringBuilder script = new StringBuilder(FolderScripts.STAGE)
                 .append(Bundled.script(NewPaths.class, "new-paths.sh"))
                 .append("suil_enter " + Sh.quote(top) + "\nsuil_unpack\n");
-        byOwner.forEach((owner, owned) -> script.append(owner.script(Sh.words(owned))));
+        alike.forEach(
+                (attributes, words) -> script.append("set -- " + Sh.words(words) + "\n" + attributes.script("\"$@\"")));
         return Operation.of(summary, script + "suil_place_all\n").withInput(tar.content());
     }
 }
