@@ -2,11 +2,14 @@ package dev.suil.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.testing.Needs;
 import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,6 +46,26 @@ final class ShortcutsTest extends PruningHost {
         resources();
         prune();
         assertThat(host.resolve("tree")).doesNotExist();
+    }
+
+    @Test
+    @Needs(linux = true, programs = "setfacl")
+    void defaultAclDoesNotNarrowTheModes() throws Exception {
+        assertThat(new ProcessBuilder("setfacl", "-d", "-m", "g::-,o::-", host.toString())
+                        .start()
+                        .waitFor())
+                .isZero();
+        resources("{directory: HOST/tree, source: tree}", "{each: [1, 2, 3, 4], directory: 'HOST/tree/{{ item }}'}");
+
+        apply();
+
+        try (Stream<Path> paths = Files.walk(host.resolve("tree"))) {
+            assertThat(paths)
+                    .hasSizeGreaterThan(NAMES.size())
+                    .allSatisfy(path -> assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(path)))
+                            .as("%s", path)
+                            .isEqualTo(Files.isDirectory(path) ? "rwxr-xr-x" : "rw-r--r--"));
+        }
     }
 
     @Test
@@ -84,6 +107,23 @@ final class ShortcutsTest extends PruningHost {
 
         assertThat(suil(1, "apply --all --confirm")).contains("line HOST/conf: c (modules/m/module.yaml");
         assertThat(host.resolve("conf")).hasContent("old\na\nb");
+    }
+
+    @Test
+    void itemsOfAKilledGroupAreUnknownUntilAnApplyReachesThem() throws IOException {
+        resources(LINES.formatted(", validate: 'test -s %s && kill -KILL $PPID'"));
+        assertThat(suil(1, "apply --all --confirm")).contains("line HOST/conf: a (modules/m/module.yaml");
+        resources();
+        assertThat(suil(0, "apply --all --dry-run")).doesNotContain("can be pruned");
+        Files.writeString(host.resolve("conf"), "old\ne\n");
+        assertThat(suil(0, "apply --all --dry-run")).contains("line HOST/conf: e (stays");
+
+        resources(LINES.formatted(""));
+        apply();
+        resources();
+        prune();
+
+        assertThat(host.resolve("conf")).hasContent("old\ne");
     }
 
     @Test

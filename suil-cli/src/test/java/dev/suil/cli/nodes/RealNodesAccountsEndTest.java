@@ -6,6 +6,7 @@ import dev.suil.testing.Needs;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,6 +40,30 @@ final class RealNodesAccountsEndTest {
                 .file("modules/own/module.yaml", "resources: []\n")
                 .file("data/roles/server.yaml", "modules: [own]\n");
         logInAs("deploy");
+    }
+
+    @Test
+    void accountsBeforeAFullDiskAreRecordedAndClosed() {
+        // A home takes a page for each of three files and for the key, so the fifth key does not fit.
+        nodes.shell(HOST, "mkdir /srv/homes; mount -t tmpfs -o nr_blocks=19,mode=755 tmpfs /srv/homes");
+        List<String> names = List.of("u1", "u2", "u3", "u4", "u5", "u6");
+        StringBuilder items = new StringBuilder("resources:\n");
+        for (String name : names) {
+            items.append("- {user: %s, home: /srv/homes/%<s, shell: /bin/sh}\n".formatted(name))
+                    .append("- {authorized_key: %s, key: '%s'}\n".formatted(name, key(name)));
+        }
+        site.file("modules/own/module.yaml", items.toString());
+
+        assertThat(site.suil().run("apply", "--all", "--confirm").all())
+                .containsPattern("No space left.*authorized_key u5")
+                .contains("after changing 9 resources");
+
+        nodes.shell(HOST, "mount -o remount,nr_blocks=100 /srv/homes");
+        apply();
+        assertThat(names).allMatch(name -> logsIn(name, name));
+        site.file("modules/own/module.yaml", "resources: []\n");
+        assertThat(apply("--prune")).doesNotContain("as suil found it");
+        assertThat(names).noneMatch(name -> logsIn(name, name));
     }
 
     @Test

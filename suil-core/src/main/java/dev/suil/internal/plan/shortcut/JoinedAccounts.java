@@ -31,6 +31,7 @@ final class JoinedAccounts implements Shortcut {
     @Override
     public Operation operation(String summary) {
         List<Bytes> script = new ArrayList<>(List.of(Bytes.of(FolderScripts.STAGE + OtherUsers.AS)));
+        int finished = 0;
         for (Operation operation : operations) {
             byte[] input = operation.input();
             if (input != null) {
@@ -42,6 +43,7 @@ final class JoinedAccounts implements Shortcut {
                             ? "(\n" + operation.script().replace(FolderScripts.STAGE, "") + "\n)\n"
                             : Sh.words(List.of("suil_as", operation.user(), "set -e\numask 022\n" + operation.script()))
                                     + "\n"));
+            script.add(Bytes.of("suil_finished " + Sh.quote(FINISHED + ++finished) + "\n"));
         }
         return Operation.of(summary, Bundled.script(JoinedAccounts.class, "joined-accounts.sh"))
                 .withInput(Bytes.joining(script));

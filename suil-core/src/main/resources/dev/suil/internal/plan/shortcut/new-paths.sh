@@ -17,5 +17,6 @@ suil_place_all() {
     ! suil_is "../../$entry" || suil_fail "$entry exists already"
     set -- "$@" "./$entry"
   done
-  mv -f -- "$@" ../../
+  # Some entries may be in place after a failure. See Shortcut.CUT_OFF.
+  mv -f -- "$@" ../../ || exit 128
 }

@@ -280,6 +280,7 @@ final class Applier {
         boolean failed = entry.status() == ChangeStatus.FAILED || entry.status() == ChangeStatus.SENT;
         if (failed
                 && resource.operations().size() <= 1
+                && !runner.mayBeHalfDone(resource)
                 && !Undo.files(entry.footprint()).isEmpty()) {
             journal.set(entry.id(), ChangeStatus.FAILED, LedgerChange.NONE);
         } else if (failed || entry.isDone() && ledger.isUnpredictable(resource)) {

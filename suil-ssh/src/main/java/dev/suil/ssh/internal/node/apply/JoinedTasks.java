@@ -4,6 +4,7 @@ import dev.suil.internal.plan.shortcut.Shortcut;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Retries;
+import dev.suil.ssh.internal.remote.Outcome;
 import dev.suil.ssh.internal.remote.Request;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -12,10 +13,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Replaces consecutive tasks with a {@link Shortcut}, if one can do their work. */
 final class JoinedTasks {
+    private static final Pattern FINISHED = Pattern.compile("\n?" + Shortcut.FINISHED + "(\\d{1,4})\n");
+
     private JoinedTasks() {}
 
     /** Takes the next task to send. A shortcut is made only now, because it holds the content of its files. */
@@ -44,6 +48,27 @@ final class JoinedTasks {
                 && request.operation().trigger() == null
                 && request.operation().timeout() == null
                 && request.notified().equals(first.request().notified());
+    }
+
+    /** How many parts of a failed shortcut are done. The last part always runs again, so that the failure has a task. */
+    static int finished(Task shortcut, Outcome outcome) {
+        int reported = FINISHED.matcher(outcome.output() + "\n")
+                .results()
+                .mapToInt(line -> Integer.parseInt(line.group(1)))
+                .max()
+                .orElse(0);
+        return Math.min(reported, shortcut.parts().size() - 1);
+    }
+
+    /** Whether a failed shortcut may have done more than it has reported. */
+    static boolean isCutOff(Outcome outcome) {
+        return outcome.status() == Outcome.TIMED_OUT || outcome.status() >= Shortcut.CUT_OFF;
+    }
+
+    /** The outcome of a shortcut without the lines that count its parts. */
+    static Outcome withoutCount(Outcome outcome) {
+        String output = FINISHED.matcher(outcome.output() + "\n").replaceAll("");
+        return new Outcome(outcome.number(), outcome.status(), output, outcome.took());
     }
 
     private static Task joined(List<Task> parts, Shortcut shortcut) {

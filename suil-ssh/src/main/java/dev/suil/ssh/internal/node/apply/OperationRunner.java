@@ -13,6 +13,7 @@ import dev.suil.plan.PlannedResource;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
+import dev.suil.resource.ResourceId;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.NodeFailure;
@@ -42,6 +43,7 @@ public final class OperationRunner implements AutoCloseable {
     private final Tasks tasks;
     private final Confirmation confirmation;
     private final Rebooter rebooter;
+    private final Set<ResourceId> cutOff = new HashSet<>();
     private ApplyChannel channel;
 
     public OperationRunner(NodeSession session, Inspection found, Journal journal)
@@ -190,11 +192,11 @@ public final class OperationRunner implements AutoCloseable {
                 if (outcome.status() == Outcome.SKIPPED) {
                     move(first, ChangeStatus.SENT, ChangeStatus.PLANNED);
                 } else if (outcome.status() == 0) {
-                    succeeded(first, outcome);
+                    succeeded(first, first.parts().isEmpty() ? outcome : JoinedTasks.withoutCount(outcome));
                 } else if (!first.parts().isEmpty()) {
-                    move(first, ChangeStatus.SENT, ChangeStatus.PLANNED);
-                    new ArrayDeque<>(first.parts()).descendingIterator().forEachRemaining(waiting::addFirst);
-                    repeats = first.parts().size();
+                    List<Task> rest = unfinished(first, outcome);
+                    new ArrayDeque<>(rest).descendingIterator().forEachRemaining(waiting::addFirst);
+                    repeats = rest.size();
                 } else if (first.retries().times() > 0 && log.awaitRetry(first, outcome, channel)) {
                     waiting.addFirst(first.again());
                 } else {
@@ -205,7 +207,40 @@ public final class OperationRunner implements AutoCloseable {
         } catch (TransportException e) {
             all.forEach(task -> move(task, ChangeStatus.SENT, ChangeStatus.UNKNOWN));
             throw log.lost(sent, started, e);
+        } finally {
+            for (Task task : all) {
+                if (task.changes().stream().anyMatch(this::mayBeHalfDone)) {
+                    move(task, ChangeStatus.PLANNED, ChangeStatus.SENT);
+                    move(task, ChangeStatus.SENT, ChangeStatus.UNKNOWN);
+                }
+            }
         }
+    }
+
+    /** Records the parts that a failed shortcut has finished, and returns the others. */
+    private List<Task> unfinished(Task shortcut, Outcome outcome) throws TransportException {
+        List<Task> parts = shortcut.parts();
+        int finished = JoinedTasks.finished(shortcut, outcome);
+        for (Task part : parts.subList(0, finished)) {
+            if (!part.equals(parts.get(0))) {
+                log.started(part);
+            }
+            succeeded(
+                    part,
+                    new Outcome(part.request().number(), 0, "", outcome.took().dividedBy(finished + 1L)));
+            channel.journal(HostJournal.done(part.request().entries().numbers()));
+        }
+        move(shortcut, ChangeStatus.SENT, ChangeStatus.PLANNED);
+        List<Task> rest = parts.subList(finished, parts.size());
+        if (JoinedTasks.isCutOff(outcome)) {
+            rest.forEach(part -> part.changes().forEach(change -> cutOff.add(change.id())));
+        }
+        return rest;
+    }
+
+    /** Whether the change was a part of a shortcut that was cut off. A failure of its own then does not show what is left. */
+    boolean mayBeHalfDone(PlannedResource change) {
+        return cutOff.contains(change.id());
     }
 
     /** A shortcut or an optional operation must end first: if it fails, other operations follow. */
