@@ -1,6 +1,7 @@
 package dev.suil.resource;
 
 import com.fasterxml.jackson.annotation.JsonValue;
+import dev.suil.internal.types.base.FolderScripts;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -50,6 +51,12 @@ public record Operation(
     @Override
     public byte @Nullable [] input() {
         return inputBytes == null ? input : inputBytes.toArray();
+    }
+
+    /** The whole script. A plan of thousands of files holds the functions that they share only once. */
+    @Override
+    public String script() {
+        return FolderScripts.whole(script);
     }
 
     public Operation withInput(byte[] input) {

@@ -2,6 +2,8 @@ package dev.suil.internal.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.Effect;
 import dev.suil.internal.types.base.FileScripts;
 import dev.suil.internal.types.base.FolderScripts;
 import dev.suil.plan.PlannedResource;
@@ -111,6 +113,21 @@ final class BatcherTest {
                                                 .toList())
                                 : "with " + resource.with().name()))
                 .toList();
+    }
+
+    @Test
+    void eachOfThousandsOfScriptsIsWhole() {
+        String script = FileScripts.write("/a", Attributes.ANY, Attributes.ANY, null);
+        Operation write = new Effect.NewPath("/a", Attributes.ANY, null, null).of(Operation.of("write", script));
+        Batcher batcher = new Batcher();
+
+        for (int i = 0; i < 2600; i++) {
+            batcher.add(planned("f" + i, write));
+        }
+
+        assertThat(batcher.joined())
+                .hasSize(2600)
+                .allMatch(resource -> resource.operations().get(0).script().equals(script));
     }
 
     @Test

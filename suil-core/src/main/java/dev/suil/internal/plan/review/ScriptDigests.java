@@ -3,7 +3,6 @@ package dev.suil.internal.plan.review;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.plan.Planner;
 import dev.suil.internal.support.text.ReleasedText;
-import dev.suil.internal.types.base.FolderScripts;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.PlannedResource;
@@ -63,7 +62,7 @@ public final class ScriptDigests {
             byte[] input = file == null || file.isInMemory()
                     ? operation.input()
                     : file.sha256().getBytes(StandardCharsets.UTF_8);
-            add(fields, own.apply(FolderScripts.whole(operation.script())).getBytes(StandardCharsets.UTF_8));
+            add(fields, own.apply(operation.script()).getBytes(StandardCharsets.UTF_8));
             add(fields, input == null ? new byte[0] : input);
             add(fields, Objects.toString(operation.user(), "").getBytes(StandardCharsets.UTF_8));
         }

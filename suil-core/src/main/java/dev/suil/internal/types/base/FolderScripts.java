@@ -59,7 +59,7 @@ public final class FolderScripts {
         return "." + path.substring(folder.length());
     }
 
-    /** A short form of {@code script}, for plans with thousands of files. Only {@link #whole} can run. */
+    /** A short form of {@code script}, for plans with thousands of files. An operation returns it {@link #whole}. */
     public static String shortened(String script) {
         return script.replace(STAGE, STAGE_LEFT_OUT);
     }

@@ -1,7 +1,6 @@
 package dev.suil.ssh.internal.remote;
 
 import dev.suil.internal.support.text.Bundled;
-import dev.suil.internal.types.base.FolderScripts;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Sh;
@@ -126,7 +125,7 @@ public record Request(
             return Bundled.text(Request.class, "feed.sh") + variables(operation.script(), null, time) + "run_fed\n";
         }
         try {
-            return variables(FolderScripts.whole(operation.script()), operation.input(), timeout()) + "run\n";
+            return variables(operation.script(), operation.input(), timeout()) + "run\n";
         } catch (UncheckedIOException e) {
             String reason = Transfer.reason(Objects.requireNonNull(e.getCause()));
             return variables("printf '%s\\n' " + Sh.quote(reason) + "; exit 1", null, timeout()) + "run\n";
