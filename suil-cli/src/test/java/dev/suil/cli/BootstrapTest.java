@@ -6,6 +6,7 @@ import dev.suil.cli.SuilCommand.Result;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import dev.suil.testkit.ssh.EmbeddedNode;
+import dev.suil.testkit.ssh.OpenSshServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,6 +72,21 @@ final class BootstrapTest {
         write("data/nodes/a.yaml", node());
 
         assertThat(suil.run("exec", "--all", "true").err()).contains("bootstrap", "1 node: OK");
+    }
+
+    @Test
+    void bootstrapUsesItsOwnKeyIfTheOthersAreLocked() throws IOException {
+        Path locked = scratch.resolve("locked");
+        OpenSshServer.keygen(locked, "ed25519", "a passphrase");
+        ordinary.remove("ssh_key");
+        ordinary.put("connector", "ssh");
+        ordinary.put(
+                "ssh_config_file",
+                Files.writeString(scratch.resolve("config"), "IdentityAgent none\nIdentityFile " + locked)
+                        .toString());
+
+        assertThat(apply("--dry-run").all()).contains("bootstrap", "is encrypted", "1 would change");
+        assertThat(host.connections()).isPositive();
     }
 
     @Test

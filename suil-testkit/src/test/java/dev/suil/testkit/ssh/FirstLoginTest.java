@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.Connection;
+import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.transport.SameHost;
@@ -19,6 +20,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apache.sshd.server.SshServer;
+import org.apache.sshd.server.auth.UserAuthNoneFactory;
+import org.apache.sshd.server.keyprovider.SimpleGeneratorHostKeyProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -79,6 +83,34 @@ class FirstLoginTest {
         assertThat(log(web) + log(bastion)).doesNotContain("preauth", "Accepted");
         logsIn(site.to("web").keyPassword("right"));
         assertThat(notices).isEmpty();
+    }
+
+    @Test
+    void hostThatNeedsNoKeyIsTriedIfOnlyDefaultKeysAreLocked() throws Exception {
+        Path key = Files.createDirectory(folder.resolve(".ssh")).resolve("id_ed25519");
+        OpenSshServer.keygen(key, "ed25519", "right");
+        site.configure("IdentityFile " + key);
+        String home = System.setProperty("user.home", folder.toString());
+        try (SshServer open = SshServer.setUpDefaultServer();
+                Transport openSsh = OpenSshConnectorTest.unattended();
+                Transport attended = new MinaConnector(SshCredentials.ofUser(), deployment -> true)) {
+            open.setHost("127.0.0.1");
+            open.setKeyPairProvider(new SimpleGeneratorHostKeyProvider());
+            open.setUserAuthFactories(List.of(UserAuthNoneFactory.INSTANCE));
+            open.start();
+            Deployment to = site.to("127.0.0.1")
+                    .port(open.getPort())
+                    .knownHosts(Files.createFile(folder.resolve("known")))
+                    .acceptUnknown()
+                    .build();
+
+            builtIn.connect(to, FirstLoginTest::plain).close();
+            openSsh.connect(to, FirstLoginTest::plain).close();
+            assertThat(assertThrows(TransportException.class, () -> attended.connect(to, FirstLoginTest::plain)))
+                    .hasMessageContaining("did not connect");
+        } finally {
+            System.setProperty("user.home", home);
+        }
     }
 
     @Test

@@ -124,9 +124,11 @@ public final class NodeLink implements AutoCloseable {
     /** Opens the bootstrap login, or throws {@code refusal} if that is not to be tried. */
     private void bootstrap(Deployment to, TransportException refusal) throws TransportException {
         @Nullable Deployment fresh = to.bootstrap();
+        // The user's other keys, which may be locked, do not concern a bootstrap login that has its own.
+        boolean otherKeys = refusal.kind() == Kind.KEY && to.key() == null && to.secretKey() == null;
         if (fresh == null
                 || proven
-                || !NOT_IN.contains(refusal.kind())
+                || !(NOT_IN.contains(refusal.kind()) || otherKeys)
                 || Banner.isBooting(refusal)
                 || interruption.asked()) {
             throw refusal;

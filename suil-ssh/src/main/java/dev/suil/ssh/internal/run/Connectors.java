@@ -47,7 +47,7 @@ final class Connectors implements Transport {
                         true,
                         text -> listener.on(new RunEvent.Notice(null, text, NoticeCode.OPENSSH_FALLBACK)))
                 : null;
-        this.ssh = new MinaConnector(credentials);
+        this.ssh = new MinaConnector(credentials, this::asksForPassphrase);
     }
 
     static Transport of(RunSettings settings, RunListener listener) {
@@ -106,6 +106,10 @@ final class Connectors implements Transport {
         if (usesSsh(deployment)) {
             client(deployment).prepare(deployment);
         }
+    }
+
+    private boolean asksForPassphrase(Deployment deployment) {
+        return fallback != null && !deployment.connectorSet() && suitsProgram(deployment) && fallback.canAsk();
     }
 
     private boolean usesSsh(Deployment deployment) {

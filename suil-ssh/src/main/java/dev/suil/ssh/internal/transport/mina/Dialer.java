@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.sshd.client.SshClient;
 import org.apache.sshd.client.session.ClientSession;
@@ -43,11 +44,13 @@ final class Dialer {
 
     private final Supplier<SshClient> client;
     private final SshCredentials credentials;
+    private final Predicate<Deployment> asks;
     private final SshConfigReader configs;
     private final Map<String, ConnectionLimiter> limiters = new ConcurrentHashMap<>();
 
     /** @param client called as late as possible, because it may still be starting */
-    Dialer(Supplier<SshClient> client, SshCredentials credentials) {
+    Dialer(Supplier<SshClient> client, SshCredentials credentials, Predicate<Deployment> asks) {
+        this.asks = asks;
         this.client = client;
         this.credentials = credentials;
         this.configs = credentials.isOfUser() ? new SshConfigReader() : SshConfigReader.withoutUser();
@@ -94,7 +97,7 @@ final class Dialer {
             throws TransportException {
         SshAddress.checkJumps(depth);
         target.requireSupport();
-        List<Path> locked = LockedKeys.check(target);
+        List<Path> locked = LockedKeys.check(target, () -> asks.test(target.deployment()));
         Proxy proxy = jumps.isEmpty() ? command(target) : jump(target, jumps, login, depth);
         try {
             // a ProxyCommand accepts one connection only, so there is no second attempt

@@ -11,11 +11,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
  * Finds out before any connection that none of a login's keys can be used. fail2ban and sshd count a connection that
- * offers no key as a failed login.
+ * offers no key as a failed login. A host for which no key is named may need none, and gets one attempt.
  */
 public final class LockedKeys {
 
@@ -26,7 +27,7 @@ public final class LockedKeys {
             throws TransportException {
         Target target = new Target(label, deployment, SshCredentials.ofUser(), config, jump, null, null);
         List<KeyHeader> keys = deployment.keyPassword() == null ? onlyKeys(target) : List.of();
-        if (!keys.isEmpty() && keys.stream().allMatch(key -> key.encrypted() || !key.isPrivate())) {
+        if (!mayNeedNoKey(target, keys) && keys.stream().allMatch(key -> key.encrypted() || !key.isPrivate())) {
             throw failure(target, keys.get(0));
         }
     }
@@ -34,9 +35,10 @@ public final class LockedKeys {
     /**
      * Throws if the built-in client cannot use {@code ssh_key}, or has only keys that it cannot use.
      *
+     * @param asks whether {@code ssh} would take over, and ask for a passphrase
      * @return the files of which {@code ssh_key_password} must open one; empty if there is another way in
      */
-    static List<Path> check(Target target) throws TransportException {
+    static List<Path> check(Target target, BooleanSupplier asks) throws TransportException {
         boolean passphrase = target.deployment().keyPassword() != null;
         Path named = target.key();
         if (named != null) {
@@ -51,10 +53,16 @@ public final class LockedKeys {
                 .filter(key -> opens(key, passphrase))
                 .map(KeyHeader::file)
                 .toList();
-        if (files.isEmpty() && !keys.isEmpty()) {
+        if (files.isEmpty() && !keys.isEmpty() && (!mayNeedNoKey(target, keys) || asks.getAsBoolean())) {
             throw failure(target, keys.get(0));
         }
         return files;
+    }
+
+    private static boolean mayNeedNoKey(Target target, List<KeyHeader> keys) {
+        return keys.isEmpty()
+                || target.key() == null
+                        && keys.stream().allMatch(key -> key.encrypted() && Target.isDefaultKey(key.file()));
     }
 
     private static boolean opens(KeyHeader key, boolean passphrase) {

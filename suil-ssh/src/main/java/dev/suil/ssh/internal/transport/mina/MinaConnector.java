@@ -16,6 +16,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.sshd.client.SshClient;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +48,12 @@ public final class MinaConnector implements Transport {
     }
 
     public MinaConnector(SshCredentials credentials) {
-        this.dialer = new Dialer(this::client, credentials);
+        this(credentials, deployment -> false);
+    }
+
+    /** @param asks whether {@code ssh} takes over a login whose keys are locked, and asks for a passphrase */
+    public MinaConnector(SshCredentials credentials, Predicate<Deployment> asks) {
+        this.dialer = new Dialer(this::client, credentials, asks);
     }
 
     /** Starts MINA in the background, so that the first connection need not wait for it. */

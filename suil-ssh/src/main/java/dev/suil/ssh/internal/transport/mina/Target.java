@@ -57,12 +57,15 @@ record Target(
 
     /** The other keys to try, from the ssh configuration. */
     List<Path> identityFiles() {
-        Path ssh = home().resolve(".ssh");
         return config.identityFiles().stream()
-                .filter(file -> deployment.lookForKeys()
-                        || !ssh.equals(file.getParent())
-                        || !DEFAULT_KEYS.contains(file.getFileName().toString()))
+                .filter(file -> deployment.lookForKeys() || !isDefaultKey(file))
                 .toList();
+    }
+
+    /** Whether ssh tries this file for every host, so that it says nothing about this one. */
+    static boolean isDefaultKey(Path file) {
+        return home().resolve(".ssh").equals(file.getParent())
+                && DEFAULT_KEYS.contains(file.getFileName().toString());
     }
 
     /** The socket of the agent to use; null for none. */

@@ -102,9 +102,13 @@ public final class OpenSshConnector implements Transport {
         return configs.address(deployment);
     }
 
+    boolean canAsk() {
+        return user.isPresent();
+    }
+
     /** Whether ssh is installed, and can ask the user if it has to. */
     boolean canOvercome(ClientLimit limit, Deployment deployment) throws TransportException {
-        return (!limit.needsUser() || user.isPresent())
+        return (!limit.needsUser() || canAsk())
                 && configs.read(deployment, sshAddress(deployment)).fromClient();
     }
 

@@ -51,6 +51,11 @@ public final class OpenSshFallback implements AutoCloseable {
         return call.with(openSsh);
     }
 
+    /** Whether ssh can ask the user for a passphrase. */
+    public boolean canAsk() {
+        return openSsh.canAsk();
+    }
+
     /** Other nodes wait here, so that no question of ssh comes before the notice. */
     private synchronized void report(Deployment deployment, ClientLimit limit) {
         if (!reported) {
