@@ -9,6 +9,7 @@ import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.workspace.EarlierFiles;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -36,18 +37,23 @@ public final class LikelyMistakes {
      * have that module any more.
      */
     public Optional<String> hiding(String module) {
+        return hiding(module, EarlierFiles.UNKNOWN);
+    }
+
+    /** @param earlier the files from which the host last got that thing */
+    public Optional<String> hiding(String module, EarlierFiles earlier) {
         return Optional.ofNullable(modules.get(module))
-                .flatMap(this::inCode)
+                .flatMap(loaded -> inCode(loaded, earlier))
                 .or(() -> inConfiguration(module))
                 .or(() -> new LookupTypos(directory)
                         .of(node, ResolvedNode.of(node).lookups(module)).stream()
                                 .map(typo -> typo.place() + ": " + typo.message())
                                 .findFirst())
-                .or(() -> inFiles(module));
+                .or(() -> inFiles(module, earlier));
     }
 
-    private Optional<String> inCode(LoadedModule module) {
-        return module.likelyMistake()
+    private Optional<String> inCode(LoadedModule module, EarlierFiles earlier) {
+        return module.likelyMistake(earlier)
                 .or(() -> RunChecks.impossibleConditions(directory, module).stream()
                         .map(problem -> problem.place() + ": " + problem.message())
                         .findFirst());
@@ -76,12 +82,12 @@ public final class LikelyMistakes {
         return key.name().equals(node.moduleNames().contains(module) ? module : "modules");
     }
 
-    private Optional<String> inFiles(String module) {
+    private Optional<String> inFiles(String module, EarlierFiles earlier) {
         WorkspaceData data = ResolvedRun.of(directory).workspace();
         if (inFiles == null && data != null) {
             inFiles = new NodeMistakes(data, node, directory.warnings(), this::hasKey);
         }
-        return inFiles == null ? Optional.empty() : inFiles.hiding(module);
+        return inFiles == null ? Optional.empty() : inFiles.hiding(module, earlier);
     }
 
     private boolean hasKey(String module, String key) {

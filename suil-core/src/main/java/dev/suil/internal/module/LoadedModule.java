@@ -5,6 +5,7 @@ import dev.suil.data.Secret;
 import dev.suil.internal.plan.Declarations;
 import dev.suil.internal.plan.prepared.PreparedType;
 import dev.suil.internal.secret.Secrets;
+import dev.suil.internal.workspace.EarlierFiles;
 import dev.suil.module.Supports;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Fact;
@@ -115,7 +116,7 @@ public interface LoadedModule {
     }
 
     /** A mistake in the module's code, with its place, that can make it declare less than intended. */
-    default Optional<String> likelyMistake() {
+    default Optional<String> likelyMistake(EarlierFiles earlier) {
         return Optional.empty();
     }
 

@@ -15,6 +15,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.YamlFiles;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.DataFiles;
+import dev.suil.internal.workspace.EarlierFiles;
 import dev.suil.internal.workspace.Layer;
 import dev.suil.internal.workspace.LayerPattern;
 import dev.suil.internal.workspace.NearNames;
@@ -47,8 +48,11 @@ public final class NodeMistakes {
     private final List<Layer> layers = new ArrayList<>();
     private final List<Mistake> found = new ArrayList<>();
 
-    /** @param hides tests the name of a module */
-    private record Mistake(String reason, Predicate<String> hides) {}
+    /**
+     * @param hides tests the name of a module
+     * @param wasIn whether an earlier commit had the same
+     */
+    private record Mistake(String reason, Predicate<String> hides, Predicate<EarlierFiles> wasIn) {}
 
     /**
      * @param ofRun the warnings of the run, which may have seen more nodes
@@ -79,8 +83,14 @@ public final class NodeMistakes {
 
     /** The first mistake that can hide something of {@code module}. */
     public Optional<String> hiding(String module) {
+        return hiding(module, EarlierFiles.UNKNOWN);
+    }
+
+    /** The first such mistake that {@code earlier} did not have. */
+    public Optional<String> hiding(String module, EarlierFiles earlier) {
         return found.stream()
-                .filter(mistake -> mistake.hides().test(module))
+                .filter(mistake ->
+                        mistake.hides().test(module) && !mistake.wasIn().test(earlier))
                 .map(Mistake::reason)
                 .findFirst();
     }
@@ -147,7 +157,10 @@ public final class NodeMistakes {
             int index = layer.data().has(key) ? layer.data().indexOf(key) : -1;
             if (index >= 0 && layer.data().keyOrigin(index).equals(place)) {
                 misspelt(key, place, layer);
-                add(Messages.text("NodeMistakes.unused", place, key), module -> isSettingOf(module, layer, index));
+                add(
+                        Messages.text("NodeMistakes.unused", place, key),
+                        module -> isSettingOf(module, layer, index),
+                        sameKey(layer.file(), key));
             }
         }
     }
@@ -166,7 +179,8 @@ public final class NodeMistakes {
                     case MODULES -> unlisted(layer.data().get(key));
                     case "labels", "hierarchy" -> module -> true;
                     default -> near::equals;
-                });
+                },
+                sameKey(layer.file(), key));
     }
 
     /** Whether the top-level key at {@code index} looks like a setting of {@code module} without its indentation. */
@@ -199,24 +213,32 @@ public final class NodeMistakes {
 
     private void emptyModuleFile(LayerLookup layer) {
         String module = layer.module();
-        ReadFile file = module == null ? null : files.layer(YamlFiles.asYaml(layer.file()));
-        if (file != null && entries(file).size() == 0) {
-            add(Messages.text("NodeMistakes.emptyData", files.stored(layer.file())), other -> other.equals(module));
+        if (module != null) {
+            emptyFile(YamlFiles.asYaml(layer.file()), module::equals);
+        }
+    }
+
+    private void emptyFile(String path, Predicate<String> hides) {
+        ReadFile file = files.layer(path);
+        if (file != null && file.blank()) {
+            String stored = files.stored(path);
+            add(
+                    Messages.text("NodeMistakes.empty", stored),
+                    hides,
+                    earlier -> earlier.had(stored, old -> entries(old).size() == 0));
         }
     }
 
     private void emptyParts() {
-        String role = data.roleFile(node.role());
-        if (entries(files.layer(role)).size() == 0) {
-            add(Messages.text("NodeMistakes.empty", files.stored(role)), module -> true);
-        }
+        emptyFile(data.roleFile(node.role()), module -> true);
         for (Layer layer : layers) {
             Entries<? extends Written> entries =
                     entries(layer.file().startsWith("data/") ? files.layer(layer.file()) : null);
             if (isNull(entries.get(MODULES))) {
                 add(
                         Messages.text("NodeMistakes.noValue", entries.keyOrigin(entries.indexOf(MODULES)), MODULES),
-                        unlisted(null));
+                        unlisted(null),
+                        sameKey(layer.file(), MODULES));
             }
         }
     }
@@ -236,8 +258,10 @@ public final class NodeMistakes {
                 String name = labels.key(i);
                 Origin place = labels.keyOrigin(i);
                 Suggest.nearest(name, known.contains(name) ? List.of() : missing)
-                        .ifPresent(
-                                near -> add(Messages.text("NodeMistakes.misspelt", place, name, near), module -> true));
+                        .ifPresent(near -> add(
+                                Messages.text("NodeMistakes.misspelt", place, name, near),
+                                module -> true,
+                                sameKey(file, "labels").and(sameKey(CommonFile.FILE, "hierarchy"))));
             }
         }
     }
@@ -271,7 +295,40 @@ public final class NodeMistakes {
     }
 
     private void add(String reason, Predicate<String> hides) {
-        found.add(new Mistake(reason, hides));
+        add(reason, hides, earlier -> false);
+    }
+
+    private void add(String reason, Predicate<String> hides, Predicate<EarlierFiles> wasIn) {
+        found.add(new Mistake(reason, hides, wasIn));
+    }
+
+    /** Whether a layer had the top-level key with the same content. */
+    private Predicate<EarlierFiles> sameKey(String layer, String key) {
+        String path = YamlFiles.asYaml(layer);
+        return earlier -> {
+            ReadFile now = files.layer(path);
+            return now != null
+                    && earlier.had(
+                            WorkspaceFiles.place(now, path).file(),
+                            old -> words(entries(old).get(key))
+                                    .equals(words(entries(now).get(key))));
+        };
+    }
+
+    /** The keys and values, without their places. */
+    private static List<String> words(@Nullable Written value) {
+        Entries<? extends Written> entries = Contents.entries(value);
+        List<String> words = new ArrayList<>();
+        if (entries != null) {
+            for (int i = 0; i < entries.size(); i++) {
+                words.add(entries.key(i));
+                words.addAll(words(entries.value(i)));
+            }
+        } else if (value != null) {
+            words.add("");
+            Contents.leaves(value).forEach(leaf -> words.add(leaf instanceof Scalar scalar ? scalar.text() : ""));
+        }
+        return words;
     }
 
     private static boolean isNull(@Nullable Written value) {

@@ -22,6 +22,7 @@ import dev.suil.internal.support.data.Truth;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.workspace.EarlierFiles;
 import dev.suil.internal.workspace.yaml.ReadFile;
 import dev.suil.internal.workspace.yaml.YamlReader;
 import dev.suil.module.Supports;
@@ -36,7 +37,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -136,31 +136,39 @@ record ModuleYaml(
                 new SupportsReader(problems).read(mapping.entries().get("supports")));
     }
 
-    /** Describes the file if it is empty, or else its first {@code resources:} without a value. */
-    static Optional<String> emptyPart(ModuleFolder folder) {
+    /** Describes the file if it is empty, or else a {@code resources:} without a value, unless it was so before. */
+    static Optional<String> emptyPart(ModuleFolder folder, EarlierFiles earlier) {
         try {
             Origin place = folder.place(FILE);
-            Written root = YamlReader.readPlain(folder.read(".", FILE).orElse(new byte[0]), place.file())
-                    .root();
-            return root instanceof Mapping mapping && mapping.entries().size() > 0
-                    ? emptyPart(mapping)
-                    : Optional.of(Messages.text("NodeMistakes.empty", place));
+            ReadFile file = YamlReader.readPlain(folder.read(".", FILE).orElse(new byte[0]), place.file());
+            if (file.blank()) {
+                return Optional.of(Messages.text("NodeMistakes.empty", place))
+                        .filter(any -> !earlier.had(
+                                place.file(),
+                                old -> old.root() instanceof Mapping was
+                                        && was.entries().size() == 0));
+            }
+            List<String> parts = emptyParts(file.root());
+            return parts.stream()
+                    .findFirst()
+                    .filter(any -> !earlier.had(
+                            place.file(), old -> emptyParts(old.root()).size() >= parts.size()));
         } catch (IOException e) {
             return Optional.empty(); // loading the module reports it
         }
     }
 
-    private static Optional<String> emptyPart(Mapping group) {
-        Entries<Value> entries = group.entries();
+    private static List<String> emptyParts(@Nullable Written group) {
+        Entries<Value> entries = group instanceof Mapping mapping ? mapping.entries() : Entries.empty();
         Value items = entries.get(ModuleKeys.ITEMS);
         if (items instanceof Sequence list) {
             return list.items().stream()
-                    .flatMap(item -> item instanceof Mapping inner ? emptyPart(inner).stream() : Stream.<String>empty())
-                    .findFirst();
+                    .flatMap(item -> emptyParts(item).stream())
+                    .toList();
         }
         return items == null
-                ? Optional.empty()
-                : Optional.of(Messages.text(
+                ? List.of()
+                : List.of(Messages.text(
                         "NodeMistakes.noValue",
                         entries.keyOrigin(entries.indexOf(ModuleKeys.ITEMS)),
                         ModuleKeys.ITEMS));

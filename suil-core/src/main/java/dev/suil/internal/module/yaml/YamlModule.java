@@ -23,6 +23,7 @@ import dev.suil.internal.plan.prepared.PreparedType;
 import dev.suil.internal.secret.Secrets;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.workspace.EarlierFiles;
 import dev.suil.module.Supports;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -202,10 +203,10 @@ record YamlModule(
     }
 
     @Override
-    public Optional<String> likelyMistake() {
+    public Optional<String> likelyMistake(EarlierFiles earlier) {
         return folder.ready()
                 ? Optional.empty()
-                : ModuleYaml.emptyPart(folder)
+                : ModuleYaml.emptyPart(folder, earlier)
                         .or(() -> keys.misspelt().stream()
                                 .map(problem -> problem.place() + ": " + problem.message())
                                 .findFirst());

@@ -128,10 +128,18 @@ final class NodeCircumstances implements Circumstances {
 
     @Override
     public Optional<String> mistake(String module) {
+        return mistake(module, "");
+    }
+
+    @Override
+    public Optional<String> mistake(String module, String commit) {
         if (mistakes == null) {
             mistakes = new LikelyMistakes(scope.directory(), scope.declarer(), declared.node());
         }
-        return hidden.computeIfAbsent(module, mistakes::hiding);
+        LikelyMistakes all = mistakes;
+        return hidden.computeIfAbsent(
+                commit + " " + module,
+                any -> all.hiding(module, path -> checkout().file(commit, path)));
     }
 
     @Override

@@ -45,6 +45,11 @@ public interface Circumstances {
     /** A likely mistake in the input that can hide what {@code module} declared; empty for none. */
     Optional<String> mistake(String module);
 
+    /** Like {@link #mistake(String)}, but without the oddities that {@code commit} had too. */
+    default Optional<String> mistake(String module, String commit) {
+        return mistake(module);
+    }
+
     Revisions checkout();
 
     /** The modules that the node has only because of the run's job. */

@@ -74,7 +74,8 @@ record Doubts(Circumstances run, Set<String> modules) {
         } else if (!dataOnly.isEmpty() && !modules.contains(applied.module())) {
             return Optional.of(Messages.text("Leftovers.dataOnly", dataOnly.get(0)));
         }
-        return run.mistake(applied.module()).or(() -> run.checkout().doubt(applied.revisions()));
+        return run.mistake(applied.module(), applied.commit())
+                .or(() -> run.checkout().doubt(applied.revisions()));
     }
 
     private static boolean isAlias(Unclaimed candidate, Facts facts) {

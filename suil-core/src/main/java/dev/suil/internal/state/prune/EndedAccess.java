@@ -158,7 +158,7 @@ public final class EndedAccess {
                                     || thing.wholePath()
                                             .filter(path -> AccessFiles.limits(path, ""))
                                             .isPresent())) {
-                run.mistake(claim.module().module())
+                run.mistake(claim.module().module(), holding.applied().commit())
                         .ifPresent(mistake -> doubted.computeIfAbsent(mistake, any -> new TreeSet<>())
                                 .add(claim.item().id().toString()));
             }

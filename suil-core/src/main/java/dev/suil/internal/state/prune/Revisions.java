@@ -46,6 +46,11 @@ public interface Revisions {
         return latest;
     }
 
+    /** A file of the workspace as the commit has it; empty if Git cannot show it. */
+    default Optional<byte[]> file(String commit, String path) {
+        return Optional.empty();
+    }
+
     default boolean hasCommit() {
         return false;
     }

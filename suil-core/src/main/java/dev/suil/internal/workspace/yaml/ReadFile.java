@@ -11,9 +11,14 @@ import org.jspecify.annotations.Nullable;
  * @param root the data; an empty mapping for an empty file; null if reading ended early. There may be data and
  *     problems, because reading continues after most problems
  * @param problems the problems in the file
+ * @param blank whether the file has no content, not even {@code {}}. Its root is then an empty mapping
  */
-public record ReadFile(@Nullable Written root, List<Problem> problems) {
+public record ReadFile(@Nullable Written root, List<Problem> problems, boolean blank) {
     public ReadFile {
         problems = List.copyOf(problems);
+    }
+
+    public ReadFile(@Nullable Written root, List<Problem> problems) {
+        this(root, problems, false);
     }
 }

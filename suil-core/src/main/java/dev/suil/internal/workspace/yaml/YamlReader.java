@@ -40,7 +40,7 @@ public final class YamlReader {
             return read;
         }
         if (isEmpty(root)) {
-            return new ReadFile(new Mapping(Entries.empty(), root.origin()), read.problems());
+            return new ReadFile(new Mapping(Entries.empty(), root.origin()), read.problems(), true);
         }
         String what = root instanceof Tagged tagged ? "a " + tagged.tag() + " " + Kinds.of(root) : Kinds.one(root);
         List<Problem> problems = new ArrayList<>(read.problems());
@@ -67,7 +67,7 @@ public final class YamlReader {
         ReadFile read = read(bytes, file, TagSet.PLAIN, texts);
         Written root = read.root();
         return root != null && isEmpty(root)
-                ? new ReadFile(new Mapping(Entries.empty(), root.origin()), read.problems())
+                ? new ReadFile(new Mapping(Entries.empty(), root.origin()), read.problems(), true)
                 : read;
     }
 

@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.git;
 import dev.suil.internal.workspace.revision.Revision;
 import dev.suil.resource.Bytes;
 import dev.suil.ssh.internal.git.GitProgram.GitException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -127,6 +128,18 @@ final class CheckoutHistory {
             digests.add(digest(String.join(" ", ids.subList(at, at + INPUT.size()))));
         }
         return digests;
+    }
+
+    /** Empty if the repository lacks the commit, or the commit lacks the file. */
+    Optional<byte[]> file(String commit, String path) {
+        try {
+            return commit.matches("[0-9a-f]{40,64}")
+                    ? Optional.of(git.run(workspace, "cat-file", "blob", commit + ":./" + path)
+                            .getBytes(StandardCharsets.UTF_8))
+                    : Optional.empty();
+        } catch (GitException e) {
+            return Optional.empty();
+        }
     }
 
     /** False also if the repository does not have {@code other}. */

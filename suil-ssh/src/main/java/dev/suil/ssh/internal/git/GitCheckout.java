@@ -44,6 +44,7 @@ public final class GitCheckout implements Revisions {
     private final String place;
 
     private final Map<String, Boolean> older = new HashMap<>();
+    private final Map<String, Optional<byte[]>> files = new HashMap<>();
     private @Nullable Head head;
     private @Nullable Set<String> ancestors;
     private @Nullable Boolean shallow;
@@ -199,6 +200,12 @@ public final class GitCheckout implements Revisions {
                 .findFirst()
                 .map(displaced -> own + INSTEAD + displaced)
                 .orElse(own);
+    }
+
+    @Override
+    public synchronized Optional<byte[]> file(String commit, String path) {
+        return files.computeIfAbsent(
+                commit + ":" + path, any -> hasCommit() ? history.file(commit, path) : Optional.empty());
     }
 
     @Override
