@@ -142,6 +142,17 @@ public final class Declarer {
         return only.contains(module);
     }
 
+    /** The secrets in the data and in the files of all modules of {@code node}, also of those that the run leaves out. */
+    public List<Secrets.Use> allSecrets(Node node) {
+        List<Secrets.Use> uses = new ArrayList<>();
+        node.moduleNames()
+                .forEach(name -> uses.addAll(Secrets.find(node.name(), config(node, name), KeyPath.of(name))));
+        node.modules().stream()
+                .flatMap(module -> Stream.ofNullable(modules.get(module.code())))
+                .forEach(module -> uses.addAll(module.ownSecrets()));
+        return uses;
+    }
+
     /** The secrets needed to apply {@code node}. */
     public List<Secrets.Use> secrets(Node node) {
         List<Secrets.Use> uses = new ArrayList<>();

@@ -1,7 +1,6 @@
 package dev.suil.ssh.internal.node.inspect;
 
 import dev.suil.Node;
-import dev.suil.data.KeyPath;
 import dev.suil.internal.host.Declarer;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.plan.Desired;
@@ -77,10 +76,8 @@ public final class NodeModules {
         RunContext context = session.context();
         NodeContext host = probe.context(node).with(answers);
         declarer.maskSecretFacts(node, host, revealer);
-        if (context.applies()
-                && !declarer.isWhole()
-                && context.settings().modules().isEmpty()) {
-            maskOtherModules(node);
+        if (!context.factsOnly()) {
+            maskAllSecrets(node);
         }
         Map<String, Map<String, @Nullable Object>> named = declarer.facts(node, host);
         List<Desired> desired;
@@ -100,17 +97,13 @@ public final class NodeModules {
         return new DeclaredNode(node, probe, desired, named);
     }
 
-    /** A command of a job, or of a run that skips a module, can print the files of the other modules. */
-    private void maskOtherModules(Node node) {
-        for (String module : node.moduleNames()) {
-            for (Secrets.Use use : node.config(module)
-                    .map(data -> Secrets.find(node.name(), data, KeyPath.of(module)))
-                    .orElse(List.of())) {
-                try {
-                    revealer.mask(revealer.apply(use.secret()));
-                } catch (SecretException e) {
-                    // The run needs no key for a module that it leaves out.
-                }
+    /** A command can print any file of the host, whichever module has written it. */
+    private void maskAllSecrets(Node node) {
+        for (Secrets.Use use : declarer.allSecrets(node)) {
+            try {
+                revealer.mask(revealer.apply(use.secret()));
+            } catch (SecretException e) {
+                // The run needs no key for a module that it leaves out.
             }
         }
     }
