@@ -75,9 +75,7 @@ public final class Undo {
     public static Set<String> saving(PlannedResource change, boolean originals) {
         Resource resource = change.declared().resource();
         boolean builtIn = BuiltInResource.innermost(resource) instanceof BuiltInResource;
-        boolean content = change.changes().stream()
-                .anyMatch(one -> !ATTRIBUTES.contains(one.change().what()));
-        String ofFile = content
+        String ofFile = changesContent(change)
                 ? originals ? "original " : ""
                 : builtIn && !change.changes().isEmpty() ? "attributes " : "";
         Set<String> calls = new LinkedHashSet<>();
@@ -92,6 +90,12 @@ public final class Undo {
             calls.add("secret");
         }
         return calls;
+    }
+
+    /** Whether more changes than owner, group and mode. */
+    public static boolean changesContent(PlannedResource change) {
+        return change.changes().stream()
+                .anyMatch(one -> !ATTRIBUTES.contains(one.change().what()));
     }
 
     /** suil's own types list the files that they put into a folder, or only remove from it. */

@@ -19,6 +19,7 @@ import dev.suil.internal.state.prune.Ledger;
 import dev.suil.internal.state.prune.Leftovers;
 import dev.suil.internal.state.prune.RemovalOrder;
 import dev.suil.internal.state.prune.Removing;
+import dev.suil.internal.state.undo.Undo;
 import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.RunHandlers;
@@ -116,7 +117,7 @@ public final class HostRecorder {
             try (ApplyChannel channel = session.lock()) {
                 channel.forget(plan.work().forgotten());
                 steps.finished(Set.of(), channel);
-                write(declared(result).withAfter(false).withLedger(now), channel);
+                write(declared(result, Set.of()).withAfter(false).withLedger(now), channel);
                 if (worthLogging) {
                     log(result, new Journal(), channel);
                 }
@@ -173,7 +174,7 @@ public final class HostRecorder {
         try {
             if (failure == null && applied.result() != NodeResult.INTERRUPTED) {
                 readWhatIsLeft(applied, journal, channel);
-                write(declared(applied).withLedger(succeeded(applied, journal)), channel);
+                write(declared(applied, replaced(journal)).withLedger(succeeded(applied, journal)), channel);
             } else if (journal.isComplete() && !channel.isUnconfirmed()) {
                 // Otherwise the host knows more than suil, and the next run reads the journal there.
                 write(
@@ -239,7 +240,7 @@ public final class HostRecorder {
 
     /** A difference in lookups alone is ignored, because it caused no change. */
     private boolean isOutdated(ApplyResult result, Ledger things) {
-        HostMemory now = declared(result);
+        HostMemory now = declared(result, Set.of());
         return !new HostMemory(now.digests(), now.resources(), now.secrets(), memory.lookups(), false)
                         .withAsserts(now.asserts())
                         .withReceived(now.received())
@@ -267,8 +268,23 @@ public final class HostRecorder {
         channel.remember(fresh);
     }
 
-    /** Returns the state to store once the host matches its configuration. */
-    private HostMemory declared(ApplyResult applied) {
+    /** The resources whose old content is gone. An edit can leave an old secret in the rest of its file. */
+    private static Set<String> replaced(Journal journal) {
+        return journal.entries()
+                .filter(JournalEntry::isDone)
+                .map(JournalEntry::resource)
+                .filter(change -> Undo.changesContent(change)
+                        && change.declared().resource().edits().isEmpty())
+                .map(change -> change.id().toString())
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * Returns the state to store once the host matches its configuration.
+     *
+     * @param replaced the resources that no longer hold an earlier secret
+     */
+    private HostMemory declared(ApplyResult applied, Set<String> replaced) {
         List<Desired> touched = touched(applied.desired());
         Map<String, String> digests = untouched(memory.digests());
         for (LoadedModule module : context.declarer().touched(node)) {
@@ -276,10 +292,8 @@ public final class HostRecorder {
         }
         Map<String, Set<String>> resources = untouched(memory.resources());
         Set<String> secrets = new TreeSet<>(memory.secrets());
-        for (Desired module : touched) {
-            resources.put(module.module(), resources(module));
-            secrets.removeAll(resources(module));
-        }
+        secrets.removeAll(replaced);
+        touched.forEach(module -> resources.put(module.module(), resources(module)));
         return new HostMemory(digests, resources, union(secrets, secrets(touched)), lookups(touched), memory.after())
                 .withAsserts(applied.asserts())
                 .withReceived(received(true));
