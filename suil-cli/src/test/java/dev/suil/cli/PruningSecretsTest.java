@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A secret that suil wrote goes with its declaration, or the plan says that it stays. */
 @Tag(Tier.VERIFY)
@@ -63,6 +65,58 @@ final class PruningSecretsTest extends PruningHost {
         apply();
 
         assertThat(Path.of(host + "/var/lib/suil/originals" + host, "conf")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{file: HOST/conf, content: open, force: no}",
+                "{file: HOST/conf, mode: '0640'}",
+                "{file: HOST/conf, content: open, validate: 'false %s', optional: yes}"
+            })
+    void fileIsSecretUntilItsContentIsReplaced(String meanwhile) throws IOException {
+        resources(CONF);
+        apply();
+        write("data/roles/web.yaml", "modules: [m]");
+        resources(meanwhile);
+        apply();
+        assertThat(host.resolve("conf")).hasContent("tr0ub4dor");
+
+        resources("{file: HOST/conf, content: open}");
+        assertThat(apply()).doesNotContain("tr0ub4dor");
+
+        resources("{file: HOST/conf, content: next}");
+        assertThat(apply()).contains("-open");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--confirm", "--dry-run"})
+    void runOfOneModuleMasksTheSecretsOfTheOthers(String mode) throws IOException {
+        resources(CONF);
+        apply();
+        Files.copy(host.resolve("conf"), host.resolve("copy"));
+        write("data/nodes/a.yaml", "role: web\nmodules: !merge [o]");
+        module("o", """
+                resources:
+                  - {file: HOST/copy, content: open}
+                  - {command: 'cat HOST/conf; false', creates: /never}
+                """);
+
+        assertThat(suil(mode.equals("--confirm") ? 1 : 0, "apply --all --module o " + mode))
+                .contains("***")
+                .doesNotContain("tr0ub4dor");
+    }
+
+    @Test
+    void planShowsTheModeOfAFileThatAnEditCreates() throws IOException {
+        resources(
+                "{line: HOST/closed, text: 'pw={{ secret }}', match: ^pw=, create: yes}",
+                "{block: HOST/open, content: a, create: yes}");
+
+        assertThat(apply())
+                .containsPattern("HOST/closed[^/]*mode: [^/]*0600")
+                .containsPattern("HOST/open[^/]*mode: [^/]*0644");
+        assertThat(Files.getPosixFilePermissions(host.resolve("closed"))).hasSize(2);
     }
 
     @Test

@@ -101,9 +101,11 @@ public record KeyFile(String user, String path) {
         Bytes content = is.content() == null ? Bytes.of("") : is.content();
         KeysEdit edit = wanted.apply(lines(content));
         Plan plan = new EditedFile(path, true, null, false).plan(edit, facts, force);
-        boolean known = plan.changes().stream().anyMatch(Change.Content.class::isInstance);
-        Parts parts = new Parts(facts, force)
-                .add("", known ? new Plan(edit.changes(content), plan.operations(), plan.predicted()) : plan);
+        List<Change> changes = new ArrayList<>(plan.changes());
+        if (changes.removeIf(Change.Content.class::isInstance)) {
+            changes.addAll(edit.changes(content));
+        }
+        Parts parts = new Parts(facts, force).add("", new Plan(changes, plan.operations(), plan.predicted()));
         if (is.type() == Type.FILE && isOpen(is)) {
             FileState then = SAFE.predict(Type.FILE, is, "0644").withContent(edit.apply(content));
             Operation safe = Operation.of(

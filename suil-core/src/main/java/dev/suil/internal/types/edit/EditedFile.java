@@ -89,10 +89,14 @@ public record EditedFile(
             throw new PlanException(FileEdit.AGAIN);
         }
         FileState after = (is.exists() ? is : owners.predict(Type.FILE, is, newMode())).withContent(then);
-        Change change = new Change.Content("content", is.exists() ? old.toArray() : null, then.toArray());
+        List<Change> changes = new ArrayList<>();
+        if (!is.exists()) {
+            changes.add(new Change.Attribute("mode", null, after.modeText()));
+        }
+        changes.add(new Change.Content("content", is.exists() ? old.toArray() : null, then.toArray()));
         Effect effect = new Effect.Edit(
                 path, is.exists() ? old : null, then, owners.or(newMode()), Validators.of(path, validate));
-        return new Plan(List.of(change), List.of(effect.of(operation)), FilesSource.predict(path, after));
+        return new Plan(changes, List.of(effect.of(operation)), FilesSource.predict(path, after));
     }
 
     private Bytes content(FileState is) {

@@ -23,8 +23,12 @@ public final class PlanWording {
 
     private final Wording wording;
 
+    /** Releases up to 0.4.0 did not show the mode of a file that an edit creates. */
+    private final boolean showsNewModes;
+
     PlanWording(SavedPlan plan) {
         wording = plan.messages().isEmpty() ? Released.WORDING : new Wording(plan.messages());
+        showsNewModes = !Objects.toString(plan.suil(), "0.1.0").matches("0\\.[1-4]\\..*");
     }
 
     private static final class Released {
@@ -86,16 +90,24 @@ public final class PlanWording {
                 old.module(),
                 now.resource(),
                 old.place(),
-                old.changes().stream()
-                        .map(change -> now.changes().stream()
-                                .filter(other -> isSameChange(change, other))
-                                .findFirst()
-                                .orElse(change))
-                        .toList(),
+                translateChanges(old.changes(), now.changes()),
                 translateAll(old.operations(), now.operations()),
                 old.undecided(),
                 old.digest(),
                 old.title());
+    }
+
+    private List<ShownChange> translateChanges(List<ShownChange> old, List<ShownChange> now) {
+        List<ShownChange> translated = old.stream()
+                .map(change -> now.stream()
+                        .filter(other -> isSameChange(change, other))
+                        .findFirst()
+                        .orElse(change))
+                .toList();
+        List<ShownChange> withoutNewModes = now.stream()
+                .filter(change -> change.from() != null || !change.what().matches("(.* )?mode"))
+                .toList();
+        return !showsNewModes && translated.equals(withoutNewModes) ? now : translated;
     }
 
     private List<String> translateAll(List<String> old, List<String> now) {
@@ -119,7 +131,7 @@ public final class PlanWording {
                 : old.resource().equals(now.resource());
     }
 
-    private static boolean isRemoval(PlannedNode.Resource step) {
+    static boolean isRemoval(PlannedNode.Resource step) {
         return step.resource().startsWith(Removing.TYPE + " ");
     }
 
