@@ -41,6 +41,17 @@ final class PruningConsentTest extends PruningHost {
     }
 
     @Test
+    void savedPlanWhoseRemovalsAreDoneHasNothingToDo() throws IOException {
+        resources("{file: HOST/gone, content: a}");
+        prune();
+        resources();
+        suil(0, "apply --all --dry-run --prune --out plan.json");
+        prune();
+
+        assertThat(suil(0, "apply --plan plan.json --confirm")).contains("nothing to do");
+    }
+
+    @Test
     void reviewedRemovalIsDriftAndFailsTheNodeUnchanged() throws IOException {
         prune("reviewed");
         resources("{file: HOST/old, content: a}");

@@ -126,6 +126,7 @@ final class PlanReview {
                                 item.id().toString(), item.declared().resource())));
         List<String> lacking = plan.node(node.name()).filter(saved -> saved.address() != null).stream()
                 .flatMap(saved -> saved.resources().stream())
+                .filter(step -> !PlanWording.isRemoval(step)) // nothing declares a leftover
                 .filter(step -> !step.undecided() && !PlanDigests.mayBeOf(declared.get(step.resource()), step.digest()))
                 .map(PlannedNode.Resource::resource)
                 .limit(SHOWN)
