@@ -111,10 +111,11 @@ final class RealNodesRightsEndTest {
         assertThat(psql("ann", "x", "")).contains("not permitted to log in");
         apply(site, given, "--prune");
         assertThat(psql("ann", "x", "")).contains("not permitted to log in");
-        apply(site, given.replace("ann: {password: x}", "ann: {password: x, attributes: [login]}"));
+        String unlocked = given.replace("ann: {password: x}", "ann: {password: x, attributes: [login]}");
+        apply(site, unlocked);
         assertThat(psql("ann", "x", "")).isEqualTo("yes");
         assertThat(psql("bob", "x", "FROM a")).isEqualTo("yes");
-        assertThat(apply(site, given.replaceFirst("bob: .*", "bob: {absent: yes}")))
+        assertThat(apply(site, unlocked.replaceFirst("bob: .*", "bob: {absent: yes}")))
                 .doesNotContain("leftover");
 
         apply(site, "modules: []", "--prune");

@@ -16,13 +16,30 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What a plan says of a service when its module leaves the node. */
+/** What a plan lists when a module leaves the node. */
 final class LeftoversTest {
 
     @Test
     void serviceIsNotSaidToStayIfItsPackageGoes() {
         assertThat(listed(Holding.Beginning.CREATED)).containsExactly("package web");
         assertThat(listed(Holding.Beginning.FOUND)).containsExactly("unit web.service", "package web");
+    }
+
+    @Test
+    void commentOfAUserIsALeftoverOnlyForAReleasedPlanThatRemovesIt() {
+        Removal comment = Removal.of("user field", "ann", "comment", "0123abcd");
+        Ledger ledger =
+                new Ledger(List.of(holding("comment of user ann", comment, Holding.Beginning.CREATED)), Map.of());
+        Circumstances withPlan = new Pruning() {
+            @Override
+            public boolean isReviewed(String name) {
+                return name.equals("comment of user ann");
+            }
+        };
+
+        assertThat(new Leftovers(ledger, List.of(), new Pruning()).outcome())
+                .containsExactly(Map.entry("comment of user ann", Optional.empty()));
+        assertThat(new Leftovers(ledger, List.of(), withPlan).expected()).hasSize(1);
     }
 
     /** A package starts its service, so suil finds that as it is declared. */
@@ -50,7 +67,7 @@ final class LeftoversTest {
         return new Holding(key, key, key, removal, List.of(), applied, beginning, "", "", List.of(), "", false);
     }
 
-    private static final class Pruning implements Circumstances {
+    private static class Pruning implements Circumstances {
 
         @Override
         public NodeContext host() {

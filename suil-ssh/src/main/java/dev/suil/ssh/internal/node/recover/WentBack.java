@@ -151,9 +151,9 @@ final class WentBack {
         if (rejected && !kept.isEmpty()) {
             all.add(Messages.text("WentBack.kept", kept));
         }
-        List<String> telling = SystemdLines.telling(log);
-        if (withLog && !telling.isEmpty()) {
-            all.add(Messages.text("WentBack.log", String.join("\n  | ", telling)));
+        if (withLog && !log.isEmpty()) {
+            List<String> telling = SystemdLines.telling(log);
+            all.add(Messages.text("WentBack.log", String.join("\n  | ", telling.isEmpty() ? log : telling)));
         }
         return new NodeFailure(String.join("\n  ", all), failed ? Messages.text("WentBack.failedHint") : hint);
     }
