@@ -2,6 +2,7 @@ package dev.suil.internal.module;
 
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.service.UnitFiles;
 import dev.suil.internal.workspace.Names;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +32,9 @@ public record Notifications(Set<String> own, Set<String> skipped) {
     public Optional<String> refuse(String name) {
         if (own.contains(name) || name.equals("reboot") || isOfService(name) || isOther(name)) {
             return Optional.empty();
+        }
+        if (UnitFiles.namesReload(name)) {
+            return Optional.of(Messages.text("UnitFiles.reloadHint"));
         }
         int space = name.indexOf(' ');
         String word = space < 0 ? name : name.substring(0, space);

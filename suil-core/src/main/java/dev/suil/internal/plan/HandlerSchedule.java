@@ -1,5 +1,6 @@
 package dev.suil.internal.plan;
 
+import dev.suil.internal.types.service.UnitFiles;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.PlannedHandler;
 import dev.suil.resource.ResourceId;
@@ -48,7 +49,9 @@ final class HandlerSchedule {
         Set<HandlerRef> forgotten = new LinkedHashSet<>();
         for (HandlerRef handler : pending) {
             int part = ModulePart.first(parts, handler.module());
-            if (!handlers.isDeclared(handler)) {
+            if (handler.equals(UnitFiles.RELOAD)) {
+                need(0, handler);
+            } else if (!handlers.isDeclared(handler)) {
                 forgotten.add(handler);
             } else if (part >= 0) {
                 need(part, handler);

@@ -3,13 +3,16 @@ package dev.suil.internal.plan;
 import dev.suil.data.Origin;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.service.OpenRcServiceResource;
 import dev.suil.internal.types.service.SystemdServiceResource;
+import dev.suil.internal.types.service.UnitFiles;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.PlannedHandler;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Operation;
+import dev.suil.resource.Resource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -31,10 +34,10 @@ final class Handlers {
         for (Desired module : desired) {
             modules.put(module.module(), module);
             for (Desired.Item item : module.resources()) {
-                if (item.applied() instanceof SystemdServiceResource unit && Boolean.FALSE.equals(unit.running())
-                        || item.applied() instanceof OpenRcServiceResource script
-                                && Boolean.FALSE.equals(script.running())) {
-                    stopped.add(item.id().name());
+                Resource resource = BuiltInResource.innermost(item.applied());
+                if (resource instanceof SystemdServiceResource unit && Boolean.FALSE.equals(unit.running())
+                        || resource instanceof OpenRcServiceResource script && Boolean.FALSE.equals(script.running())) {
+                    stopped.add(resource.id().name());
                 }
             }
         }
@@ -73,7 +76,8 @@ final class Handlers {
 
     /** The operation of {@code handler} if an earlier apply left it pending and no changed resource notifies it now. */
     Optional<Operation> pending(HandlerRef handler) {
-        return operation(handler, BuiltInHandlers::findPending);
+        return operation(handler, BuiltInHandlers::findPending)
+                .or(() -> Optional.of(handler).filter(UnitFiles.RELOAD::equals).map(reload -> UnitFiles.reload()));
     }
 
     private Optional<Operation> operation(HandlerRef handler, Function<String, Optional<Operation>> builtIn) {
@@ -109,7 +113,10 @@ final class Handlers {
                         ProblemCode.MODULE_RESOURCE,
                         place,
                         Messages.text("Handlers.unknownHandler", meant.module(), meant.name()))
-                .withHint(Suggest.hint(meant.name(), known));
+                .withHint(
+                        UnitFiles.namesReload(notify)
+                                ? Messages.text("UnitFiles.reloadHint")
+                                : Suggest.hint(meant.name(), known));
     }
 
     /**

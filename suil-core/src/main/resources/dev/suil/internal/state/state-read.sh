@@ -2,6 +2,7 @@
 #   read_memory      state.json. A file of more than 12 MiB is not from suil: it is cut, and refused as damaged
 #   read_journal     the journal of an apply that did not record its end. A newer state.json has replaced it
 #   read_pending     the pending handlers. A reboot is pending until the host restarts, which empties /run
+#   unit_files       a line for each of systemd's unit files, which differs after any change of the file
 #   read_last_apply  whether the host waits for a confirmation, or undid an apply. The next apply clears both
 #   read_waiting     a line if a process waits to undo an apply
 #   read_log TIME    the log of applies from that time on. Each entry starts with its time
@@ -17,7 +18,13 @@ read_journal() {
   else tail -c 2097152 "$state/journal"
   fi
 }
+unit_files() {
+  # shellcheck disable=SC2086 # a list of paths
+  find -H $unit_paths ! -type d ! -name suil-undo.service -exec stat -c '%n %i %z' {} + 2>/dev/null | sort
+}
+has_unread_units() { [ -e "$locks/unit-files" ] && [ "$(unit_files)" != "$(cat "$locks/unit-files")" ]; }
 read_pending() {
+  ! has_unread_units || echo systemd/daemon-reload
   if [ ! -e "$state/owed" ]; then :
   elif [ -e "$locks/reboot" ]; then cat "$state/owed"
   else grep -v -e '/reboot$' "$state/owed" || :

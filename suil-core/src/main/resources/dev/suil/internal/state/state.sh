@@ -61,6 +61,12 @@ set_pending() (
 # Removes the lines that grep finds. If this fails, they stay pending, which does no harm.
 remove_pending() { [ ! -e "$state/owed" ] || set_pending "$(grep -v "$@" "$state/owed")"; }
 
+# ---- systemd's unit files. Their list is beside the lock in /run, because systemd reads them all after a reboot.
+# Lists them before a step that may change one, unless an earlier change still waits for the reload.
+list_unit_files() { [ -e "$locks/unit-files" ] || [ ! -d /run/systemd/system ] || unit_files >"$locks/unit-files"; }
+reload_units() { systemctl daemon-reload && rm -f "$locks/unit-files"; }
+reload_changed_units() { if has_unread_units; then reload_units; else [ ! -e "$locks/unit-files" ] || rm "$locks/unit-files"; fi; }
+
 # ---- Triggers
 
 # Records the value with which a command succeeded: $1 is its key, a salt and the digest.

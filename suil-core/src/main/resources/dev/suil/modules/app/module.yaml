@@ -132,7 +132,6 @@ resources:
         when: not (item contains " first")
       - file: "/etc/systemd/system/{{ item | split | first }}"
         absent: yes
-        notify: read the unit files
   - each: apps
     when: not item.absent
     resources:
@@ -145,7 +144,6 @@ resources:
           - file: "/etc/systemd/system/{{ outer.key }}-{{ key }}.service"
             template: job.service
             mode: "0644"
-            notify: read the unit files
           - file: "/etc/systemd/system/{{ outer.key }}-{{ key }}.timer"
             template: job.timer
             mode: "0644"
@@ -170,8 +168,6 @@ resources:
         recurse: yes
 
 handlers:
-  read the unit files:
-    command: systemctl daemon-reload
   remove old releases:
     command: |
       apps={{ apps | keys | join(" ") | sh }}

@@ -73,6 +73,7 @@ final class AnsibleTasks {
         }
         return switch (name) {
             case "state" -> state(value, known).orElseGet(() -> Suggest.hint(name, known));
+            case "daemon_reload", "daemon-reload" -> Messages.text("UnitFiles.reloadHint");
             case "become" -> Messages.text("AnsibleTasks.become");
             case "tags" -> Messages.text("AnsibleTasks.tags");
             case "register" -> Messages.text("AnsibleTasks.register");

@@ -13,6 +13,7 @@ import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.command.WaitForResource;
 import dev.suil.internal.types.service.SystemdUnitName;
 import dev.suil.internal.types.service.SystemdUnits;
+import dev.suil.internal.types.service.UnitFiles;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
@@ -175,7 +176,10 @@ public final class Foresight {
             // A resource that declares the unit has its own check.
             report(
                     step,
-                    Messages.text("Foresight.noUnit", unit.name()),
+                    Messages.text("Foresight.noUnit", unit.name())
+                            + (UnitFiles.namesReload(handler.name())
+                                    ? "; " + Messages.text("UnitFiles.reloadHint")
+                                    : ""),
                     cause,
                     cause.undecided() || earlier.stream().anyMatch(Foresight::mayBringUnit));
         }

@@ -78,6 +78,11 @@ public record FileRemoval(String path, Part part, String written, List<String> m
         return new Removal("file", arguments, false, false);
     }
 
+    /** Whether {@code removal} is that of a file which the data wants to stay. */
+    public static boolean keeps(Removal removal) {
+        return removal.kind().equals("file") && removal.arguments().indexOf(Part.PRECIOUS.name()) == 1;
+    }
+
     /** Reads the arguments of {@link #stated}. A path alone stands for a file of which nothing more is known. */
     public static FileRemoval of(List<String> arguments) {
         int size = arguments.size();
@@ -171,7 +176,7 @@ public record FileRemoval(String path, Part part, String written, List<String> m
             return Verdict.keep(Messages.text("FileRemoval.changed"));
         }
         Verdict restored = restored(path, found, facts);
-        return restored.changes() ? Verdict.remove(reloading(restored.plan(), List.of())) : restored;
+        return restored.changes() ? Verdict.remove(withUnits(restored.plan(), List.of())) : restored;
     }
 
     private Verdict removed(Past past) {
@@ -184,7 +189,7 @@ public record FileRemoval(String path, Part part, String written, List<String> m
                 List.of(new Change.Attribute("type", FileState.Type.FILE.toString(), FileState.Type.ABSENT.toString())),
                 List.of(Operation.of(Messages.text("Operation.remove", path), FileScripts.remove(path))),
                 FilesSource.predict(path, FileState.ABSENT));
-        Plan whole = reloading(plan, before);
+        Plan whole = withUnits(plan, before);
         // A unit that was declared too has its own removal, which names this risk.
         return Verdict.remove(
                 unit().filter(unit -> !before.isEmpty() && !past.going().contains("unit " + unit))
@@ -192,15 +197,14 @@ public record FileRemoval(String path, Part part, String written, List<String> m
                         .orElse(whole));
     }
 
-    /** Makes systemd forget a file that it has read. */
-    private Plan reloading(Plan plan, List<Operation> before) {
+    /** Without a unit file, other services can be in another state. */
+    private Plan withUnits(Plan plan, List<Operation> before) {
         if (!path.startsWith("/etc/systemd/system/") && !path.startsWith("/etc/containers/systemd/")) {
             return plan;
         }
         List<Operation> operations = new ArrayList<>(before);
         operations.addAll(plan.operations());
-        operations.add(Operation.of(
-                Messages.text("FileRemoval.reload"), "[ ! -d /run/systemd/system ] || systemctl daemon-reload\n"));
+
         return new Plan(plan.changes(), operations, plan.predicted(), true);
     }
 

@@ -38,7 +38,7 @@ put_pruned() {
     for name in $(lost_packages); do left "package $name, which was removed"; done
   fi
   put_scripted early "$wanted"
-  ! has_systemd || systemctl daemon-reload
+  ! has_systemd || reload_units
   for unit in $returned; do
     ! has_systemd || unit=$(suil_property Id "$unit")
     awk -v unit="$unit" '$1 == unit' "$undo/services"

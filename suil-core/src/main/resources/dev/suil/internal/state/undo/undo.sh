@@ -439,7 +439,7 @@ put_back() {
     stop_services
     put_files
     put_scripted early
-    ! has_systemd || systemctl daemon-reload
+    ! has_systemd || reload_units
     put_handlers
     put_services
     put_scripted late

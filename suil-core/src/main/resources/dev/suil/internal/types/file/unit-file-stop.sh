@@ -5,7 +5,6 @@
 for folder in /usr/lib /lib /usr/local/lib; do
   [ ! -e "$folder/systemd/system/$unit" ] || exit 0
 done
-systemctl daemon-reload
 case $unit in
   *@.*) systemctl --no-ask-password stop -- "${unit%%@*}@*.${unit##*.}" </dev/null ;;
   *) [ "$(systemctl show -p ActiveState -- "$unit")" = ActiveState=inactive ] ||

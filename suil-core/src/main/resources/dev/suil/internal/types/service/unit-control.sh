@@ -129,8 +129,8 @@ suil_check_start() {
 }
 suil_unit() {
   known=$(systemctl show -p NeedDaemonReload,LoadState,UnitFileState,ActiveState,ControlGroup,TriggeredBy,Type,SourcePath -- "$unit") || :
-  # systemd does not notice a new file for a generator, such as a quadlet of podman or one of its drop-ins.
-  case $1:$known in *NeedDaemonReload=yes* | *start:*=generated*) systemctl daemon-reload ;; *mask:*) ;;
+  # suil has reloaded systemd for its own changes. These are for files that were changed by hand.
+  case $1:$known in *NeedDaemonReload=yes*) systemctl daemon-reload ;; *mask:*) ;;
     *=not-found*) systemctl daemon-reload; suil_quadlet_errors ;;
   esac
   # A generator decides if its unit starts at boot.

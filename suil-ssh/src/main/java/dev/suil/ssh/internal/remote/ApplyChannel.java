@@ -274,6 +274,22 @@ public final class ApplyChannel implements AutoCloseable {
         keep("keep add_pending " + Sh.quote(handler.toString()));
     }
 
+    /** Makes the host note the state of systemd's unit files, for {@link #reloadUnits}. Call this only while no operation is running. */
+    public void listUnitFiles() throws TransportException {
+        send("list_unit_files </dev/null 2>/dev/null 9>&-\n");
+    }
+
+    /** Reloads systemd if a unit file has changed since {@link #listUnitFiles}. Returns the reason if that fails. */
+    public Optional<String> reloadUnits() throws TransportException {
+        send("busy\nkeep reload_changed_units\nidle\n");
+        try (Deadline deadline = new Deadline(UNDO_LIMIT, shell::close)) {
+            return Optional.of(frame(new Tail(OUTPUT)))
+                    .filter(answer -> !answer.equals("kept"))
+                    .map(answer -> answer.replaceFirst("^broken ", "")
+                            + (deadline.passed() ? Messages.text("ApplyChannel.takesTooLong") : ""));
+        }
+    }
+
     /** Lets the host run the operations of resources again, after one has failed. */
     public void resume() throws TransportException {
         send("failed=\n");

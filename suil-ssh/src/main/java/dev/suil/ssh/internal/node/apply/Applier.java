@@ -92,6 +92,9 @@ final class Applier {
             if (failure.isEmpty() && !session.isInterrupted()) {
                 failure = handlers(late.into(module));
             }
+            if (failure.isEmpty()) {
+                failure = reloadSystemd(module);
+            }
             failure = failure.map(cause -> cause.in(late.into(module)));
             if (session.isInterrupted()) {
                 return failure;
@@ -161,7 +164,11 @@ final class Applier {
         Deque<PlannedResource> left = new ArrayDeque<>(module.resources());
         while (!left.isEmpty() && !session.isInterrupted()) {
             List<PlannedResource> next = next(left);
-            if (isSettled(next.get(0))) {
+            Optional<ApplyFailure> unread =
+                    next.stream().anyMatch(SystemdReload::controlsUnit) ? reloadSystemd(module) : Optional.empty();
+            if (unread.isPresent()) {
+                return unread;
+            } else if (isSettled(next.get(0))) {
                 Optional<ApplyFailure> crash = next.stream().anyMatch(Applier::removes)
                         ? watchFirst(
                                 module, earlier -> earlier.handler().module().equals(module.module()))
@@ -189,6 +196,10 @@ final class Applier {
         return Optional.empty();
     }
 
+    private Optional<ApplyFailure> reloadSystemd(ModulePlan module) throws TransportException {
+        return runner.reloadSystemd().map(cause -> ApplyFailure.ofResources(cause, List.of(), false, module));
+    }
+
     /** Takes the next resources that can be changed together, or read again together. */
     private List<PlannedResource> next(Deque<PlannedResource> left) {
         List<PlannedResource> next = new ArrayList<>(List.of(left.remove()));
@@ -200,6 +211,9 @@ final class Applier {
                     && (isSettled(resource) != first
                             || goesAlone(resource)
                             || goesAlone(next.get(0))
+                            || first
+                                    && SystemdReload.controlsUnit(resource)
+                                    && next.stream().anyMatch(SystemdReload::mayChangeFiles)
                             || !Collections.disjoint(resource.reads(), unsettled)
                             || first && !ledger.readsAtItsTurn(resource).isEmpty()
                             || first && ledger.isUnpredictable(next.get(next.size() - 1)))) {

@@ -9,6 +9,7 @@ import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.state.prune.LedgerChanges;
 import dev.suil.internal.state.undo.Undo;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.service.UnitFiles;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.PlannedHandler;
@@ -117,7 +118,9 @@ final class LateTurns {
     /** Returns the handler with the latest values, like {@link #plan}. */
     PlannedHandler handler(PlannedHandler handler) throws NodeFailure, TransportException {
         HandlerRef name = handler.handler();
-        Optional<LateItem> item = module(desired, name.module()).late(LateItem.id(name.name()));
+        Optional<LateItem> item = name.equals(UnitFiles.RELOAD)
+                ? Optional.empty()
+                : module(desired, name.module()).late(LateItem.id(name.name()));
         if (item.isPresent()) {
             declare(name.module(), item.get(), false);
             Desired.handler(desired, name).ifPresent(now -> handlers.put(name, now.applied()));

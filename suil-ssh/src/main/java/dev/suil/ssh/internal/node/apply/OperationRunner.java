@@ -1,11 +1,13 @@
 package dev.suil.ssh.internal.node.apply;
 
+import dev.suil.internal.plan.Desired;
 import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.state.prune.HostJournal;
 import dev.suil.internal.state.prune.LedgerChange;
 import dev.suil.internal.state.prune.LedgerChanges;
 import dev.suil.internal.state.undo.Undo;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.service.UnitFiles;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.PlannedHandler;
@@ -44,6 +46,7 @@ public final class OperationRunner implements AutoCloseable {
     private final Confirmation confirmation;
     private final Rebooter rebooter;
     private final Set<ResourceId> cutOff = new HashSet<>();
+    private final SystemdReload systemd;
     private ApplyChannel channel;
 
     public OperationRunner(NodeSession session, Inspection found, Journal journal)
@@ -61,6 +64,7 @@ public final class OperationRunner implements AutoCloseable {
                 found.build().confirm().orElse(found.deployment().confirm()));
         this.rebooter =
                 new Rebooter(session.name(), session.context(), session.link(), session.reader(), found.deployment());
+        this.systemd = new SystemdReload(found.probe().pending().contains(UnitFiles.RELOAD));
         this.channel = session.lock();
     }
 
@@ -82,12 +86,28 @@ public final class OperationRunner implements AutoCloseable {
      *
      * @throws NodeFailure if the connection was lost
      */
-    Optional<NodeFailure> change(String module, List<PlannedResource> resources) throws NodeFailure {
+    Optional<NodeFailure> change(String module, List<PlannedResource> resources)
+            throws NodeFailure, TransportException {
+        if (resources.stream().anyMatch(SystemdReload::mayChangeFiles)) {
+            systemd.beforeChange(channel);
+        }
         return stream(tasks.of(module, resources));
     }
 
+    /** Reloads systemd if the changes so far have touched a unit file, and returns its failure. */
+    public Optional<NodeFailure> reloadSystemd() throws TransportException {
+        return systemd.ifChanged(channel);
+    }
+
     /** Runs a handler unless the run is interrupted, like {@link #change}. */
-    public Optional<NodeFailure> run(ModulePlan module, PlannedHandler handler, HandlerUnits units) throws NodeFailure {
+    public Optional<NodeFailure> run(ModulePlan module, PlannedHandler handler, HandlerUnits units)
+            throws NodeFailure, TransportException {
+        Optional<NodeFailure> unread = reloadSystemd();
+        if (unread.isPresent()) {
+            throw unread.get();
+        } else if (Desired.handler(units.desired(), handler.handler()).isPresent()) {
+            systemd.beforeChange(channel);
+        }
         int before = journal.operations().size();
         ChangeStatus status = ChangeStatus.UNKNOWN;
         try {

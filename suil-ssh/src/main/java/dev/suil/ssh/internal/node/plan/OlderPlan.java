@@ -3,6 +3,8 @@ package dev.suil.ssh.internal.node.plan;
 import dev.suil.internal.state.prune.RemovalOrder;
 import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.support.text.Wording;
+import dev.suil.internal.types.service.UnitFiles;
+import dev.suil.plan.HandlerRef;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.SavedPlan;
 import java.util.ArrayList;
@@ -12,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -80,6 +83,46 @@ public final class OlderPlan {
                 removalsAsSaved(now.resources(), reviewed),
                 now.handlers(),
                 now.risks());
+    }
+
+    /**
+     * Returns {@code plan} without the reloads of systemd, which no plan binds. Up to 0.4.0 they were steps: the last
+     * operation of a removal, and a handler of the module {@code app}.
+     *
+     * @param other the plan that it is compared with
+     * @param byScripts whether its digests cover the scripts, and so these operations
+     */
+    static PlannedNode withoutReloads(PlannedNode plan, PlannedNode other, boolean byScripts) {
+        String reload = UnitFiles.reload().summary();
+        Set<String> others =
+                other.handlers().stream().map(PlannedNode.Handler::handler).collect(Collectors.toSet());
+        return new PlannedNode(
+                plan.name(),
+                plan.phase(),
+                plan.result(),
+                plan.message(),
+                plan.commands(),
+                plan.resources().stream()
+                        .map(step -> !step.resource().startsWith(Removing.TYPE + " ")
+                                        || !step.operations().contains(reload)
+                                ? step
+                                : new PlannedNode.Resource(
+                                        step.module(),
+                                        step.resource(),
+                                        step.place(),
+                                        step.changes(),
+                                        step.operations().stream()
+                                                .filter(one -> !one.equals(reload))
+                                                .toList(),
+                                        step.undecided(),
+                                        byScripts ? null : step.digest()))
+                        .toList(),
+                plan.handlers().stream()
+                        .filter(one -> !new HandlerRef(one.module(), one.handler()).equals(UnitFiles.RELOAD))
+                        .filter(one ->
+                                !one.handler().equals(UnitFiles.RELOAD_OF_APP.name()) || others.contains(one.handler()))
+                        .toList(),
+                plan.risks());
     }
 
     /** Puts the removals at their places in the saved plan. */

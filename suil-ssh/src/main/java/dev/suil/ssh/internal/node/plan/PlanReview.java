@@ -85,8 +85,10 @@ final class PlanReview {
             requireReached(plan, planned);
             return;
         }
-        PlannedNode now = PlannedNode.of(node.name(), node.phase(), "", null, reported);
+        PlannedNode shown = PlannedNode.of(node.name(), node.phase(), "", null, reported);
+        PlannedNode now = OlderPlan.withoutReloads(shown, shown, false);
         Optional<PlannedNode> expected = plan.node(node.name())
+                .map(saved -> OlderPlan.withoutReloads(saved, now, OlderPlan.is(plan)))
                 .map(saved -> saved.differences(now).isEmpty() ? saved : new PlanWording(plan).translate(saved, now));
         Optional<UnfinishedPlan> unfinished =
                 expected.isEmpty() || expected.get().differences(now).isEmpty()

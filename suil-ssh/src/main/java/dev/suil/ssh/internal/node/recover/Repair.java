@@ -72,6 +72,9 @@ final class Repair {
             if (part != null) {
                 runHandlers(part, halted);
             }
+            if (!runner.channel().isLost() && runner.channel().pending() == 0) {
+                runner.reloadSystemd().ifPresent(this::add);
+            }
             judgeServices();
         } catch (NodeFailure | TransportException e) {
             return failure.and(NodeFailure.of(e));

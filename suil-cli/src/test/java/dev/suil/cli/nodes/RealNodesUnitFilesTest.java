@@ -1,0 +1,162 @@
+package dev.suil.cli.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.suil.cli.SuilCommand;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** systemd reads the unit files that suil changes. Debian 12 has a systemd that does not notice a new drop-in folder. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.APPLY)
+@Needs(hosts = "web-01", packages = Debs.READY)
+final class RealNodesUnitFilesTest {
+
+    private static final String HOST = "web-01.example.com";
+    private static final String FOLDER = "/etc/systemd/system/shop.service.d";
+    private static final String DIRECTORY = "{directory: " + FOLDER + "}";
+    private static final String DROP_IN = "{file: " + FOLDER + "/a.conf, content: \"[Service]\\nLimitNOFILE=%s\\n\"%s}";
+    private static final String RESTART = ", notify: restart shop";
+
+    private final RealNodes nodes = RealNodes.of(HOST);
+
+    @TempDir
+    private Path scratch;
+
+    private ExampleSite site;
+
+    @BeforeEach
+    void runningShop() {
+        nodes.reset(HOST);
+        shell("""
+                printf '[Service]\\nExecStart=/bin/sleep infinity\\nLimitNOFILE=1000\\n' >/lib/systemd/system/shop.service
+                systemctl daemon-reload; systemctl start shop""");
+        site = ExampleSite.in(scratch, nodes.host(HOST))
+                .node(nodes.host(HOST), "own", "deploy")
+                .file("data/roles/own.yaml", "modules: [own]\n");
+    }
+
+    @Test
+    @Tag(Tier.CI)
+    void filesAreReadOnceBeforeTheRestart() {
+        int before = reloads();
+        apply(0, DIRECTORY, DROP_IN.formatted(4321, RESTART), "{file: " + FOLDER + "/b.conf, content: ''}");
+        assertThat(limitOfProcess()).isEqualTo("4321");
+        assertThat(reloads()).isEqualTo(before + 1);
+
+        apply(0, "{file: /etc/systemd/other.conf, content: x}", "{command: touch /x, creates: /x" + RESTART + "}");
+        assertThat(reloads()).isEqualTo(before + 1);
+    }
+
+    @Test
+    void changeByAnyTypeIsReadAndRestartsNothing() {
+        site.file("modules/own/files/units/a.conf", "[Service]\nLimitNOFILE=2001\n");
+        shell("""
+                cd /srv; printf '[Service]\\nLimitNOFILE=2002\\n' >linked.conf
+                printf '[Service]\\nLimitNOFILE=2004\\n' >d.conf; tar -cf units.tar d.conf""");
+        int limit = 2001;
+        for (String item : new String[] {
+            "{directory: " + FOLDER + ", source: units}",
+            "{link: " + FOLDER + "/b.conf, target: /srv/linked.conf}",
+            "{line: " + FOLDER + "/c.conf, section: Service, text: LimitNOFILE=2003, create: yes}",
+            "{archive: " + FOLDER + ", url: 'file:///srv/units.tar'}",
+            "{command: 'cd " + FOLDER + "; sed s/2004/2005/ d.conf >e.conf', triggers: [1]}"
+        }) {
+            apply(0, item);
+            assertThat(limitOfUnit()).as(item).isEqualTo(String.valueOf(limit++));
+        }
+        apply(0, "{directory: " + FOLDER + ", absent: yes, recurse: yes}");
+        assertThat(limitOfUnit()).isEqualTo("1000");
+        assertThat(limitOfProcess()).isEqualTo("1000");
+    }
+
+    @Test
+    void prunedDropInIsForgottenWithOneReload() {
+        apply(0, DIRECTORY, DROP_IN.formatted(4321, RESTART), "{file: " + FOLDER + "/b.conf, content: ''}");
+        int before = reloads();
+        site.file("data/roles/own.yaml", "modules: [own]\ndeployment: {prune: yes, workspace: shop}\n");
+        apply(0, DIRECTORY, DROP_IN.formatted(4321, RESTART), "{file: " + FOLDER + "/b.conf, content: ''}");
+        apply(0, DIRECTORY);
+        assertThat(limitOfProcess()).isEqualTo("1000");
+        assertThat(reloads()).isEqualTo(before + 1);
+    }
+
+    @Test
+    void failedApplyLeavesSystemdWithTheFilesThatStay() {
+        apply(1, DIRECTORY, DROP_IN.formatted(4321, ""), "{command: 'false', unless: 'false'}");
+        assertThat(limitOfUnit()).isEqualTo("4321");
+
+        assertThat(apply(1, DIRECTORY, DROP_IN.formatted("5000\\nExecStartPre=/bin/false", RESTART)))
+                .contains("went back");
+        assertThat(limitOfUnit()).isEqualTo("4321");
+        assertThat(apply(0, DIRECTORY, DROP_IN.formatted(4321, RESTART))).contains("1 unchanged");
+    }
+
+    @Test
+    void reloadIsPendingUntilItHasRun() {
+        site.file("data/roles/own.yaml", "modules: [own]\ndeployment: {confirm: 0}\n");
+        // The shell of the apply holds the lock.
+        String cut =
+                "{command: 'touch /cut; kill -9 $(find /proc/[0-9]*/fd -lname /run/suil/lock | cut -d/ -f3)', creates: /cut}";
+        apply(1, DIRECTORY, DROP_IN.formatted(4321, ""), cut);
+        assertThat(limitOfUnit()).isEqualTo("1000");
+
+        assertThat(site.suil().run("apply", "--all", "--dry-run").all()).contains("daemon-reload");
+        apply(0, DIRECTORY, DROP_IN.formatted(4321, ""), cut);
+        assertThat(limitOfUnit()).isEqualTo("4321");
+        assertThat(apply(0, DIRECTORY, DROP_IN.formatted(4321, ""), cut)).contains("1 unchanged");
+    }
+
+    @Test
+    void killedNginxOfTheReadmeComesBack() throws IOException {
+        Matcher role = Pattern.compile("(?s)```yaml data/roles/web.yaml\n(.*?)```")
+                .matcher(Files.readString(Path.of("../README.md")));
+        assertThat(role.find()).isTrue();
+        Path empty = Files.createDirectories(scratch.resolve("empty"));
+        site = ExampleSite.copy(empty, Files.createDirectories(scratch.resolve("readme")), nodes.host(HOST))
+                .web(nodes.host(HOST))
+                .file("data/roles/web.yaml", role.group(1));
+
+        site.apply("--all");
+        String before = shell("systemctl show -p MainPID --value nginx");
+        assertThat(shell("systemctl show -p Restart nginx")).isNotEqualTo("Restart=no");
+        shell("systemctl kill -s KILL nginx");
+        RealNodes.await("a new nginx", () -> {
+            String now = shell("systemctl show -p MainPID --value nginx");
+            return !now.equals("0") && !now.equals(before);
+        });
+    }
+
+    private String apply(int exit, String... items) {
+        site.file("modules/own/module.yaml", "resources: [" + String.join(", ", items) + "]\n");
+        SuilCommand.Result result = site.suil().run(ExampleSite.applyArguments("--all"));
+        assertThat(result.exit()).as(result.all()).isEqualTo(exit);
+        return result.all();
+    }
+
+    private String limitOfUnit() {
+        return shell("systemctl show -p LimitNOFILE --value shop");
+    }
+
+    private String limitOfProcess() {
+        return shell("awk '/open files/ { print $4 }' /proc/$(systemctl show -p MainPID --value shop)/limits");
+    }
+
+    private int reloads() {
+        return Integer.parseInt(shell("journalctl --sync; journalctl -q -o cat -t systemd | grep -c '^Reloading[.]$'"));
+    }
+
+    private String shell(String line) {
+        return nodes.shell(HOST, line);
+    }
+}

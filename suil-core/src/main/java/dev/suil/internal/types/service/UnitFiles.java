@@ -1,0 +1,43 @@
+package dev.suil.internal.types.service;
+
+import dev.suil.internal.state.StateFolder;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.plan.HandlerRef;
+import dev.suil.resource.Backup;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Operation;
+
+/** The files from which systemd loads or generates its units. It sees a change of them only after a reload. */
+public final class UnitFiles {
+
+    /** The handler that a host reports as pending if an apply was cut off between such a change and the reload. */
+    public static final HandlerRef RELOAD = new HandlerRef("systemd", "daemon-reload");
+
+    /** Up to 0.4.0 the ready module {@code app} had its own handler for the reload. Saved plans and workspaces can name it. */
+    public static final HandlerRef RELOAD_OF_APP = new HandlerRef("app", "read the unit files");
+
+    private UnitFiles() {}
+
+    /** The operation of {@link #RELOAD}. */
+    public static Operation reload() {
+        return Operation.of(Messages.text("FileRemoval.reload"), "systemctl daemon-reload\n");
+    }
+
+    /** Whether a handler or field of this name is meant to reload systemd, which suil does by itself. */
+    public static boolean namesReload(String name) {
+        return name.matches("(?i).*(daemon[-_ ]?reload|reload[-_ ](systemd|systemctl|daemon)|systemd[-_ ]reload)");
+    }
+
+    /** Whether a resource has a path in or above one of {@link StateFolder#UNIT_PATHS}, or does not say what it changes, as a command. */
+    public static boolean mayChange(Footprint footprint) {
+        return footprint.claims().stream()
+                .anyMatch(claim -> claim.backup() instanceof Backup.Impossible
+                        || (claim.kind().equals(Claim.PATH) || claim.kind().equals(Claim.ENTRIES))
+                                && StateFolder.UNIT_PATHS.stream().anyMatch(path -> overlap(path, claim.name())));
+    }
+
+    private static boolean overlap(String one, String other) {
+        return (one + "/").startsWith(other + "/") || (other + "/").startsWith(one + "/");
+    }
+}
