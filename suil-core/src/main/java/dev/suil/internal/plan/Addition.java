@@ -1,6 +1,7 @@
 package dev.suil.internal.plan;
 
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
@@ -50,8 +51,23 @@ record Addition(Resource resource, ResourceId id) implements BuiltInResource {
     }
 
     @Override
+    public Resource skipping(List<PathAttributes> below) {
+        return new Addition(BuiltInResource.skipping(resource, below), id);
+    }
+
+    @Override
     public Resource confidential() {
         return new Addition(resource.confidential(), id);
+    }
+
+    @Override
+    public List<String> warnings(Facts facts) {
+        return resource instanceof BuiltInResource own ? own.warnings(facts) : List.of();
+    }
+
+    @Override
+    public List<String> declaredRisks() {
+        return resource.declaredRisks();
     }
 
     @Override

@@ -1,10 +1,14 @@
 package dev.suil.internal.plan;
 
+import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.internal.types.base.RealPaths;
+import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
@@ -23,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The paths that all modules of a node claim. Homes and links give a file several names, and a resource that clears a
- * folder must spare it under each of them.
+ * folder, or sets the owners in it, must spare it under each of them.
  */
 final class ClaimedPaths {
 
@@ -32,6 +36,12 @@ final class ClaimedPaths {
 
     /** The folders whose entries a planned resource claims. */
     private final Set<String> cleared = new LinkedHashSet<>();
+
+    /** The folders in which a planned resource sets the attributes of everything. */
+    private final Set<String> recursive = new LinkedHashSet<>();
+
+    /** The attributes that declarations set, by the folder of their paths. Empty if no folder is {@link #recursive}. */
+    private final Map<String, List<PathAttributes>> attributes = new LinkedHashMap<>();
 
     /** The homes that users will get, by names such as {@code ~ann}. */
     private final Map<String, String> homes = new HashMap<>();
@@ -42,17 +52,30 @@ final class ClaimedPaths {
                 for (Claim claim : item.declared().resource().footprint().claims()) {
                     add(claim, module.touched());
                 }
+                if (module.touched()) {
+                    DirectoryResource.recursive(item.declared().resource()).ifPresent(recursive::add);
+                }
             }
+        }
+        for (Desired module : recursive.isEmpty() ? List.<Desired>of() : modules) {
+            module.resources().stream()
+                    .flatMap(item -> PathAttributes.of(item.declared().resource()).stream())
+                    .filter(set -> !set.attributes().equals(Attributes.ANY))
+                    .forEach(set -> attributes
+                            .computeIfAbsent(Check.parent(set.path()), any -> new ArrayList<>())
+                            .add(set));
         }
     }
 
-    /** For planning only these resources. It has no paths unless one of them clears a folder. */
+    /** For planning only these resources. It has no paths unless one of them works on all that is in a folder. */
     static ClaimedPaths neededBy(Set<ResourceId> resources, List<Desired> modules) {
         boolean clears = modules.stream()
                 .flatMap(module -> module.resources().stream())
                 .filter(item -> resources.contains(item.id()))
-                .flatMap(item -> item.declared().resource().footprint().claims().stream())
-                .anyMatch(claim -> claim.kind().equals(Claim.ENTRIES));
+                .map(item -> item.declared().resource())
+                .anyMatch(resource -> DirectoryResource.recursive(resource).isPresent()
+                        || resource.footprint().claims().stream()
+                                .anyMatch(claim -> claim.kind().equals(Claim.ENTRIES)));
         return new ClaimedPaths(clears ? modules : List.of());
     }
 
@@ -80,14 +103,12 @@ final class ClaimedPaths {
         claimed.computeIfAbsent(folder, any -> new ArrayList<>()).add(part);
     }
 
-    /** The facts that {@link #spared} needs; none if no resource clears a folder. */
+    /** The facts that {@link #spared} needs; none if no resource works on all that is in a folder. */
     Set<Fact<?, ?>> reads() {
         Set<Fact<?, ?>> reads = new LinkedHashSet<>();
-        if (!cleared.isEmpty()) {
-            for (String folder : cleared) {
-                reads.add(RealPaths.of(folder));
-            }
-            for (String folder : claimed.keySet()) {
+        for (Set<String> folders : List.of(
+                cleared, recursive, cleared.isEmpty() ? Set.<String>of() : claimed.keySet(), attributes.keySet())) {
+            for (String folder : folders) {
                 reads.add(RealPaths.of(folder));
                 reads.add(RealPaths.of(inNewHome(folder)));
             }
@@ -95,8 +116,11 @@ final class ClaimedPaths {
         return reads;
     }
 
-    /** Returns {@code resource}, adapted to the claimed paths in the folders that it clears. */
-    Resource spared(Resource resource, Facts facts) {
+    /** Returns {@code resource}, adapted to the claimed paths in its folders. */
+    Resource spared(Resource declared, Facts facts) {
+        Resource resource = DirectoryResource.recursive(declared)
+                .map(top -> BuiltInResource.skipping(declared, attributesBelow(top, facts)))
+                .orElse(declared);
         if (cleared.isEmpty()) {
             return resource;
         }
@@ -113,19 +137,41 @@ final class ClaimedPaths {
     private Set<String> below(String top, Facts facts) {
         Set<String> tops = names(top, facts);
         Set<String> below = new HashSet<>();
-        for (Map.Entry<String, List<String>> folder : claimed.entrySet()) {
-            for (String name : names(folder.getKey(), facts)) {
-                for (String above : tops) {
-                    if (name.equals(above) || name.startsWith(above + "/")) {
-                        for (String part : folder.getValue()) {
-                            below.add(top + name.substring(above.length()) + part);
-                        }
-                    }
+        claimed.forEach((folder, parts) -> {
+            Set<String> names = names(folder, facts);
+            parts.forEach(part -> below.addAll(within(top, tops, names, part)));
+        });
+        below.remove(top);
+        return below;
+    }
+
+    /** Like {@link #below}. An archive at {@code top} itself counts too, because it is about the entries. */
+    private List<PathAttributes> attributesBelow(String top, Facts facts) {
+        Set<String> tops = names(top, facts);
+        List<PathAttributes> below = new ArrayList<>();
+        attributes.forEach((folder, all) -> {
+            Set<String> names = names(folder, facts);
+            for (PathAttributes set : all) {
+                within(top, tops, names, set.path().substring(set.path().lastIndexOf('/'))).stream()
+                        .filter(path -> set.deep() || !path.equals(top))
+                        .forEach(path -> below.add(new PathAttributes(path, set.attributes(), set.deep())));
+            }
+        });
+        return below;
+    }
+
+    /** The names that start with {@code top} of the path {@code part} in a folder. */
+    private static List<String> within(String top, Set<String> tops, Set<String> folders, String part) {
+        List<String> names = new ArrayList<>();
+        for (String folder : folders) {
+            String path = folder.equals("/") ? part : folder + part;
+            for (String above : tops) {
+                if (path.equals(above) || path.startsWith(above + "/")) {
+                    names.add(top + path.substring(above.length()));
                 }
             }
         }
-        below.remove(top);
-        return below;
+        return names;
     }
 
     /** The names of {@code path} now and after the operations planned so far. */

@@ -99,7 +99,9 @@ public final class Planner {
         this.otherPackages = applied;
         Set<Fact<?, ?>> reads = new HashSet<>();
         desired.forEach(module -> reads.addAll(module.reads()));
-        this.asked = new AskedFacts(reads);
+        this.asked = new AskedFacts(
+                reads,
+                desired.stream().flatMap(module -> module.resources().stream()).map(Desired.Item::applied));
         this.dependent = asked.stream()
                 .filter(fact -> fact.source().dependsOnAnything())
                 .collect(Collectors.toUnmodifiableSet());

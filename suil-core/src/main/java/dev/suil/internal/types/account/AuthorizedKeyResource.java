@@ -4,6 +4,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.Parts;
+import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
@@ -91,6 +92,11 @@ public record AuthorizedKeyResource(
             claims.add(UserRemoval.loginOf(file.user()));
         }
         return new Footprint(claims);
+    }
+
+    @Override
+    public List<PathAttributes> pathAttributes() {
+        return file.pathAttributes();
     }
 
     @Override

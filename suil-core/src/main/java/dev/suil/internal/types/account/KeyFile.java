@@ -3,6 +3,7 @@ package dev.suil.internal.types.account;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.Effect;
 import dev.suil.internal.types.base.FileScripts;
 import dev.suil.internal.types.base.FileState;
@@ -11,6 +12,7 @@ import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.OtherUsers;
 import dev.suil.internal.types.base.Parts;
+import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.internal.types.edit.EditedFile;
 import dev.suil.resource.Backup;
@@ -66,6 +68,15 @@ public record KeyFile(String user, String path) {
                 .saved(isInHome() ? Backup.Copy.PATH_AND_FOLDER : Backup.Copy.PATH)
                 .removed(Removal.NONE));
         return isInHome() ? file : file.and(KeyFileRemoval.claim(path));
+    }
+
+    /** sshd ignores the file if another user owns it or its folder, or can write there. */
+    List<PathAttributes> pathAttributes() {
+        return isInHome()
+                ? List.of(
+                        new PathAttributes(Check.parent(shown()), new Attributes(user, null, "go-w"), false),
+                        new PathAttributes(shown(), new Attributes(user, null, null), false))
+                : List.of(new PathAttributes(path, new Attributes("root", null, null), false));
     }
 
     /** The lines that are not comments. Fails if the facts do not have them. */

@@ -1,6 +1,7 @@
 package dev.suil.internal.types.account;
 
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
@@ -50,6 +51,11 @@ public record KnownHostResource(KeyFile file, String host, List<SshKey> keys) im
     @Override
     public Footprint footprint() {
         return file.footprint().and(new Footprint(KnownHostRemoval.claims(file, host, keys)));
+    }
+
+    @Override
+    public List<PathAttributes> pathAttributes() {
+        return file.pathAttributes();
     }
 
     @Override

@@ -1,12 +1,18 @@
 package dev.suil.internal.types.base;
 
 import dev.suil.resource.Fact;
+import dev.suil.resource.Resource;
 import java.util.AbstractSet;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The facts that all resources of a node read. Each file looks for the folders above it here, so those have a list. */
@@ -14,12 +20,27 @@ public final class AskedFacts extends AbstractSet<Fact<?, ?>> {
     private final Set<Fact<?, ?>> all;
     private final List<Trees.Key> recursive;
 
-    public AskedFacts(Set<Fact<?, ?>> all) {
+    /** What the declarations set for each path. Empty if no folder has {@code recurse}. */
+    private final Map<String, List<PathAttributes>> declared;
+
+    public AskedFacts(Set<Fact<?, ?>> all, Stream<Resource> resources) {
         this.all = Collections.unmodifiableSet(all);
         this.recursive = recursive(all);
+        this.declared = recursive.isEmpty()
+                ? Map.of()
+                : resources
+                        .flatMap(one -> PathAttributes.of(one).stream())
+                        .collect(Collectors.groupingBy(PathAttributes::path));
     }
 
-    /** The folders whose owner and group apply to everything in them. */
+    /** Whether any declaration of {@code path} sets this attribute. */
+    static boolean isDeclared(Set<Fact<?, ?>> asked, String path, Function<Attributes, @Nullable String> attribute) {
+        return asked instanceof AskedFacts listed
+                && listed.declared.getOrDefault(path, List.of()).stream()
+                        .anyMatch(one -> attribute.apply(one.attributes()) != null);
+    }
+
+    /** The folders whose owner and group apply to everything in them, the deepest first. */
     static List<Trees.Key> recursive(Set<Fact<?, ?>> asked) {
         if (asked instanceof AskedFacts listed) {
             return listed.recursive;
@@ -30,6 +51,7 @@ public final class AskedFacts extends AbstractSet<Fact<?, ?>> {
                 folders.add(tree);
             }
         }
+        folders.sort(Comparator.comparingInt(tree -> -tree.path().length()));
         return folders;
     }
 

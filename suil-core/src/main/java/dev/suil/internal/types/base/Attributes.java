@@ -6,7 +6,6 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.Mode;
 import dev.suil.resource.Sh;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,13 +53,20 @@ public record Attributes(
      * new files.
      */
     public Attributes in(String path, Set<Fact<?, ?>> asked) {
-        Trees.Key above = AskedFacts.recursive(asked).stream()
-                .filter(tree -> path.startsWith(tree.path() + "/"))
-                .max(Comparator.comparingInt(tree -> tree.path().length()))
-                .orElse(null);
-        return above == null
-                ? this
-                : new Attributes(owner != null ? owner : above.owner(), group != null ? group : above.group(), mode);
+        Attributes all = this;
+        for (Trees.Key above : AskedFacts.recursive(asked)) {
+            if (path.startsWith(above.path() + "/")) {
+                all = new Attributes(
+                        all.owner != null || AskedFacts.isDeclared(asked, path, Attributes::owner)
+                                ? all.owner
+                                : above.owner(),
+                        all.group != null || AskedFacts.isDeclared(asked, path, Attributes::group)
+                                ? all.group
+                                : above.group(),
+                        mode);
+            }
+        }
+        return all;
     }
 
     /**

@@ -49,6 +49,20 @@ public interface BuiltInResource extends Resource {
         return false;
     }
 
+    /** The owners, groups and modes that it sets. */
+    default List<PathAttributes> pathAttributes() {
+        return List.of();
+    }
+
+    /** Returns a copy that skips what the declarations {@code below} it set. Their paths start with its own. */
+    default Resource skipping(List<PathAttributes> below) {
+        return this;
+    }
+
+    static Resource skipping(Resource resource, List<PathAttributes> below) {
+        return resource instanceof BuiltInResource own ? own.skipping(below) : resource;
+    }
+
     /** The resource whose work it does, if it only adapts another one; otherwise itself. */
     default Resource adapted() {
         return this;

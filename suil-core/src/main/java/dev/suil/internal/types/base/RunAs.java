@@ -97,6 +97,11 @@ public record RunAs(Resource resource, String user) implements BuiltInResource {
     }
 
     @Override
+    public Resource skipping(List<PathAttributes> below) {
+        return new RunAs(BuiltInResource.skipping(resource, below), user);
+    }
+
+    @Override
     public Resource confidential() {
         return new RunAs(resource.confidential(), user);
     }

@@ -148,6 +148,13 @@ public final class Trees implements FactSource<Trees.Key, Trees.Entries> {
     @Override
     public String script(List<Key> keys) {
         StringBuilder script = new StringBuilder(OtherUsers.ENTER + Bundled.script(Trees.class, "trees.sh"));
+        Map<String, List<String>> tests = new LinkedHashMap<>();
+        keys.stream()
+                .filter(key -> !key.test().isEmpty())
+                .forEach(key -> tests.computeIfAbsent(key.path(), path -> new ArrayList<>())
+                        .add(key.test()));
+        tests.forEach((path, all) -> script.append(
+                all.size() < 2 ? "" : "suil_glance " + Sh.quote(path) + " '(' " + String.join(" -o ", all) + " ')'\n"));
         for (Key key : keys) {
             script.append("suil_tree ")
                     .append(Sh.quote(key.path()))

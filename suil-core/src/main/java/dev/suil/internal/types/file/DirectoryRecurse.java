@@ -10,6 +10,7 @@ import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.FolderScripts;
 import dev.suil.internal.types.base.MountedBelow;
 import dev.suil.internal.types.base.OtherUsers;
+import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.internal.types.base.Trees;
 import dev.suil.resource.Change;
 import dev.suil.resource.Fact;
@@ -20,77 +21,128 @@ import dev.suil.resource.Sh;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Sets the owner and group of everything in a directory, and the mode of the folders in it. */
+/** Sets the owner and group of everything in a directory, and the mode of the folders in it, unless a nearer declaration does. */
 final class DirectoryRecurse {
 
-    private DirectoryRecurse() {}
+    private final String path;
+    private final Attributes attributes;
+    private final Set<String> mounted;
+    private final List<Setting> settings = new ArrayList<>();
 
-    /** The entries that differ from the desired owner, group or mode. */
-    static Fact<Trees.Key, Trees.Entries> others(String path, Attributes attributes) {
-        return new Fact<>(
-                Trees.INSTANCE, new Trees.Key(path, attributes.owner(), attributes.group(), attributes.mode()));
+    /**
+     * One of the three attributes.
+     *
+     * @param single the paths that have another value by their own declaration
+     * @param deep the folders that have another value with all that is in them
+     */
+    private record Setting(Attributes only, Set<String> single, Set<String> deep) {
+        boolean skips(String entry) {
+            return single.contains(entry) || MountedBelow.holds(deep, entry);
+        }
     }
 
-    static void plan(
-            DirectoryResource directory,
+    DirectoryRecurse(DirectoryResource directory, Facts facts) {
+        path = directory.path();
+        attributes = directory.attributes();
+        mounted = MountedBelow.points(path, facts);
+        mounted.remove(path);
+        for (Attributes only : oneByOne(attributes)) {
+            Setting setting = new Setting(only, new TreeSet<>(), new TreeSet<>(mounted));
+            for (PathAttributes nearer : Objects.requireNonNullElse(directory.nearer(), List.<PathAttributes>of())) {
+                Attributes own = nearer.attributes();
+                if (differ(only.owner(), own.owner())
+                        || differ(only.group(), own.group())
+                        || differ(only.mode(), own.mode())) {
+                    (nearer.deep() ? setting.deep : setting.single).add(nearer.path());
+                }
+            }
+            settings.add(setting);
+        }
+    }
+
+    private static boolean differ(@Nullable String one, @Nullable String other) {
+        return one != null && other != null && !one.equals(other);
+    }
+
+    private static List<Attributes> oneByOne(Attributes all) {
+        return Stream.of(
+                        new Attributes(all.owner(), null, null),
+                        new Attributes(null, all.group(), null),
+                        new Attributes(null, null, all.mode()))
+                .filter(only -> !only.equals(Attributes.ANY))
+                .toList();
+    }
+
+    /** The entries that differ, for each of owner, group and mode. */
+    static List<Fact<Trees.Key, Trees.Entries>> reads(DirectoryResource directory) {
+        return oneByOne(directory.attributes()).stream()
+                .map(only -> others(directory.path(), only))
+                .toList();
+    }
+
+    private static Fact<Trees.Key, Trees.Entries> others(String path, Attributes only) {
+        return new Fact<>(Trees.INSTANCE, new Trees.Key(path, only.owner(), only.group(), only.mode()));
+    }
+
+    void plan(
             Facts facts,
             boolean force,
             List<Change> changes,
             List<Operation> operations,
             Map<Fact<?, ?>, Object> predicted) {
-        Attributes attributes = directory.attributes();
-        Set<String> mounted = MountedBelow.points(directory.path(), facts);
-        mounted.remove(directory.path());
-        Trees.Entries is = facts.get(others(directory.path(), attributes));
-        Set<String> differing = new TreeSet<>(is.paths());
-        boolean settled = is.settled();
-        for (Fact<FileKey, FileState> below : FilesSource.below(directory.path(), facts)) {
+        Set<String> differing = new TreeSet<>();
+        boolean settled = true;
+        for (Setting setting : settings) {
+            Trees.Entries is = facts.get(others(path, setting.only));
+            is.paths().stream().filter(entry -> !setting.skips(entry)).forEach(differing::add);
+            settled &= is.settled();
+            predicted.put(others(path, setting.only), Trees.Entries.NONE);
+        }
+        for (Fact<FileKey, FileState> below : FilesSource.below(path, facts)) {
             FileState state = facts.get(below);
             settled &= state.type() != Type.UNKNOWN;
             if (state.type() != Type.ABSENT && state.type() != Type.UNKNOWN) {
+                FileState then = state;
+                for (Setting setting : settings) {
+                    then = setting.skips(below.key().path()) ? then : setting.only.over(then);
+                }
                 // Earlier planned operations count too: a file that they will create is not in the listing.
-                if (!attributes.over(state).equals(state)) {
+                if (!then.equals(state)) {
                     differing.add(below.key().path());
                 }
-                predicted.put(below, attributes.over(state));
+                predicted.put(below, then);
             }
         }
-        differing.removeIf(path -> MountedBelow.holds(mounted, path));
         if (!differing.isEmpty() || !settled) {
-            String what = differing.isEmpty()
-                    ? Messages.text("Change.unknown")
-                    : DirectoryPurge.shown(directory.path(), differing);
+            String what = differing.isEmpty() ? Messages.text("Change.unknown") : DirectoryPurge.shown(path, differing);
             changes.add(new Change.Attribute("in it", what, Messages.text("Change.asDeclared")));
         } else if (!force) {
             return;
         }
-        operations.add(Operation.of(
-                Messages.text("DirectoryRecurse.setAttributes", directory.path()),
-                script(directory.path(), attributes, mounted)));
-        predicted.put(others(directory.path(), attributes), Trees.Entries.NONE);
+        operations.add(Operation.of(Messages.text("DirectoryRecurse.setAttributes", path), script()));
     }
 
     /** The rights are not put back: a user's own setuid program would then run as the new owner. */
-    static List<String> risks(DirectoryResource directory, Facts facts) {
-        Set<String> mounted = MountedBelow.points(directory.path(), facts);
-        mounted.remove(directory.path());
-        Set<String> programs = new TreeSet<>(
-                facts.get(others(directory.path(), directory.attributes())).privileged());
-        programs.removeIf(path -> MountedBelow.holds(mounted, path));
-        if (programs.isEmpty()) {
-            return List.of();
-        }
-        String names = programs.stream()
-                .map(path -> path.substring(directory.path().length() + 1))
+    List<String> risks(Facts facts) {
+        String names = settings.stream()
+                .flatMap(setting -> facts.get(others(path, setting.only)).privileged().stream()
+                        .filter(program -> !setting.skips(program)))
+                .distinct()
+                .sorted()
+                .map(program -> program.substring(path.length() + 1))
                 .collect(Collectors.joining(", "));
-        return List.of(Messages.text("DirectoryRecurse.lostRights", directory.path(), names));
+        return names.isEmpty() ? List.of() : List.of(Messages.text("DirectoryRecurse.lostRights", path, names));
     }
 
-    private static String script(String path, Attributes attributes, Set<String> mounted) {
+    private String script() {
         // Owner and group are first set on a temporary file. An unknown name then fails before anything is changed.
         StringBuilder script = new StringBuilder("probe=$(mktemp)\ntrap 'rm -f \"$probe\"' EXIT\n")
                 .append(new Attributes(attributes.owner(), attributes.group(), null).script("\"$probe\""))
@@ -99,16 +151,20 @@ final class DirectoryRecurse {
                 .append("suil_enter ")
                 .append(Sh.quote(path))
                 .append('\n');
-        if (attributes.owner() != null) {
-            script.append(owners(path, mounted, "-user", "chown", attributes.owner()));
-        }
-        if (attributes.group() != null) {
-            script.append(owners(path, mounted, "-group", "chgrp", attributes.group()));
-        }
-        if (attributes.mode() != null) {
-            List<String> words =
-                    find(path, mounted, Trees.otherMode(attributes.mode()).toArray(String[]::new));
-            script.append(each(path, words, "  ! suil_at \"$entry\" || " + chmod(attributes.mode()) + " || exit 1\n"));
+        for (Setting setting : settings) {
+            Attributes only = setting.only;
+            if (setting.deep.contains(path)) {
+                continue;
+            } else if (only.owner() != null) {
+                script.append(owners(setting, "-user", "chown", only.owner()));
+            } else if (only.group() != null) {
+                script.append(owners(setting, "-group", "chgrp", only.group()));
+            } else if (only.mode() != null) {
+                script.append(each(
+                        setting,
+                        Trees.otherMode(only.mode()),
+                        "  ! suil_at \"$entry\" || " + chmod(only.mode()) + " || exit 1\n"));
+            }
         }
         return script.toString();
     }
@@ -121,34 +177,33 @@ final class DirectoryRecurse {
         return "chmod \"$(printf %05o $((" + bits + ")))\" .";
     }
 
-    /** Changes all entries of a folder at once, except mount points. */
-    private static String owners(String path, Set<String> mounted, String test, String program, String owner) {
+    /** Changes all entries of a folder at once, except those that the setting skips. */
+    private String owners(Setting setting, String test, String program, String owner) {
         StringBuilder action = new StringBuilder("""
                   folder=${entry%/*}
                   [ "$folder" != "$last" ] && suil_at "$folder" || continue
                   last=$folder
                   set --
                 """);
-        for (String point : mounted) {
-            String folder = FolderScripts.below(path, Check.parent(point));
-            String name = point.substring(point.lastIndexOf('/') + 1);
-            action.append("  [ \"$folder\" != " + Sh.quote(folder) + " ] || set -- \"$@\" ! -name "
-                    + Sh.quote(DirectoryPurge.literal(name)) + "\n");
-        }
+        Map<String, StringBuilder> byFolder = new TreeMap<>();
+        Stream.concat(setting.deep.stream(), setting.single.stream())
+                .forEach(skipped -> byFolder.computeIfAbsent(
+                                FolderScripts.below(path, Check.parent(skipped)), any -> new StringBuilder())
+                        .append(" ! -name ")
+                        .append(Sh.quote(DirectoryPurge.literal(skipped.substring(skipped.lastIndexOf('/') + 1)))));
+        byFolder.forEach((folder, names) ->
+                action.append("  [ \"$folder\" != " + Sh.quote(folder) + " ] || set -- \"$@\"" + names + "\n"));
         List<String> change = List.of("!", test, owner, "-exec", program, "-h", owner);
         action.append("  find . -mindepth 1 -maxdepth 1 \"$@\" " + Sh.words(change) + " {} + || exit 1\n");
-        return each(path, find(path, mounted, "!", test, owner), action.toString());
+        return each(setting, List.of("!", test, owner), action.toString());
     }
 
-    private static String each(String path, List<String> find, String action) {
+    private String each(Setting setting, List<String> test, String action) {
+        List<String> find = new ArrayList<>(List.of("find", ".", "-xdev", "-mindepth", "1"));
+        DirectoryPurge.any(path, setting.deep, "-prune", find);
+        DirectoryPurge.any(path, setting.single, "-true", find);
+        find.addAll(test);
         return FolderScripts.each(find, action) + " || suil_fail "
                 + Sh.quote(Messages.text("DirectoryRecurse.partlyChanged", path)) + "\n";
-    }
-
-    private static List<String> find(String path, Set<String> mounted, String... what) {
-        List<String> words = new ArrayList<>(List.of("find", ".", "-xdev", "-mindepth", "1"));
-        DirectoryPurge.any(path, mounted, "-prune", words);
-        words.addAll(List.of(what));
-        return words;
     }
 }

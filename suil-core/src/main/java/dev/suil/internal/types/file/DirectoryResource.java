@@ -4,6 +4,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.DigestedIfSet;
 import dev.suil.internal.types.base.Effect;
 import dev.suil.internal.types.base.FileScripts;
 import dev.suil.internal.types.base.FileState;
@@ -14,6 +15,8 @@ import dev.suil.internal.types.base.Locks;
 import dev.suil.internal.types.base.MountPoints;
 import dev.suil.internal.types.base.MountedBelow;
 import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.base.Partial;
+import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.internal.types.base.Trees;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Change;
@@ -35,7 +38,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A directory. Missing parent directories are created too, with mode 0755. Anything else at its path is never replaced,
@@ -48,10 +53,17 @@ import java.util.Set;
  *     {@code absent}: true to remove it with its content, false to remove it only if it is empty
  * @param purge true to remove everything in it that no resource declares
  * @param kept the paths that other resources declare, as far as they are known
+ * @param nearer what other declarations set below it, if it has {@code recurse}; null until it is planned
  */
 public record DirectoryResource(
-        String path, Attributes attributes, boolean absent, boolean recurse, boolean purge, Set<String> kept)
-        implements BuiltInResource {
+        String path,
+        Attributes attributes,
+        boolean absent,
+        boolean recurse,
+        boolean purge,
+        Set<String> kept,
+        @DigestedIfSet @Nullable List<PathAttributes> nearer)
+        implements BuiltInResource, Partial {
 
     private static final String NEW_MODE = "0755";
 
@@ -60,6 +72,11 @@ public record DirectoryResource(
         if (absent || purge) {
             Check.removable(path);
         }
+    }
+
+    public DirectoryResource(
+            String path, Attributes attributes, boolean absent, boolean recurse, boolean purge, Set<String> kept) {
+        this(path, attributes, absent, recurse, purge, kept, null);
     }
 
     /** A directory that is not purged. */
@@ -82,7 +99,7 @@ public record DirectoryResource(
         Set<Fact<?, ?>> reads = new HashSet<>();
         reads.add(FilesSource.attributes(path));
         if (recurse && !absent) {
-            reads.add(DirectoryRecurse.others(path, attributes));
+            reads.addAll(DirectoryRecurse.reads(this));
         }
         if (purge) {
             reads.add(DirectoryPurge.all(path));
@@ -113,12 +130,37 @@ public record DirectoryResource(
     @Override
     public Resource among(Set<Fact<?, ?>> asked) {
         return new DirectoryResource(
-                path, absent || recurse ? attributes : attributes.in(path, asked), absent, recurse, purge, kept);
+                path,
+                absent || recurse ? attributes : attributes.in(path, asked),
+                absent,
+                recurse,
+                purge,
+                kept,
+                nearer);
     }
 
     @Override
     public Resource sparing(Set<String> paths) {
-        return new DirectoryResource(path, attributes, absent, recurse, purge, paths);
+        return new DirectoryResource(path, attributes, absent, recurse, purge, paths, nearer);
+    }
+
+    @Override
+    public Resource skipping(List<PathAttributes> below) {
+        return new DirectoryResource(path, attributes, absent, recurse, purge, kept, below);
+    }
+
+    /** The folder in which {@code resource} sets the attributes of everything; empty for any other resource. */
+    public static Optional<String> recursive(Resource resource) {
+        return BuiltInResource.innermost(resource) instanceof DirectoryResource folder
+                        && folder.recurse
+                        && !folder.absent
+                ? Optional.of(folder.path)
+                : Optional.empty();
+    }
+
+    @Override
+    public List<PathAttributes> pathAttributes() {
+        return List.of(new PathAttributes(path, attributes, recurse));
     }
 
     @Override
@@ -214,8 +256,9 @@ public record DirectoryResource(
         Map<Fact<?, ?>, Object> predicted = new HashMap<>();
         List<String> risks = new ArrayList<>();
         if (recurse) {
-            DirectoryRecurse.plan(this, facts, force, changes, operations, predicted);
-            risks.addAll(DirectoryRecurse.risks(this, facts));
+            DirectoryRecurse entries = new DirectoryRecurse(this, facts);
+            entries.plan(facts, force, changes, operations, predicted);
+            risks.addAll(entries.risks(facts));
         }
         if (purge) {
             risks.addAll(DirectoryPurge.plan(this, facts, force, changes, operations, predicted));

@@ -14,6 +14,8 @@ import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.FollowedFiles;
 import dev.suil.internal.types.base.Locks;
 import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.base.Partial;
+import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.internal.types.base.Validators;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Bytes;
@@ -59,7 +61,7 @@ public record FileResource(
         @Nullable Command validate,
         boolean secret,
         Existing existing)
-        implements BuiltInResource {
+        implements BuiltInResource, Partial {
 
     /**
      * What happens to an existing file.
@@ -170,6 +172,21 @@ public record FileResource(
     }
 
     @Override
+    public Optional<String> contradiction(Resource earlier) {
+        if (!(earlier instanceof FileResource other) || !other.path.equals(path) || other.absent || wanted == null) {
+            return Optional.empty();
+        } else if (other.wanted == null) {
+            // The earlier one creates an empty file, which this one would keep.
+            return Optional.of(
+                            Messages.text("Combination.onlyInFirst", wanted instanceof Fetched ? "url" : "force: no"))
+                    .filter(why -> existing.keep());
+        }
+        return wanted.getClass() == other.wanted.getClass()
+                ? Optional.empty()
+                : Optional.of(Messages.text("FileType.conflictingSources"));
+    }
+
+    @Override
     public Resource confidential() {
         return new FileResource(path, wanted, attributes, absent, validate, true, existing);
     }
@@ -179,6 +196,11 @@ public record FileResource(
         return absent
                 ? this
                 : new FileResource(path, wanted, attributes.in(path, asked), false, validate, secret, existing);
+    }
+
+    @Override
+    public List<PathAttributes> pathAttributes() {
+        return List.of(new PathAttributes(path, attributes, false));
     }
 
     @Override

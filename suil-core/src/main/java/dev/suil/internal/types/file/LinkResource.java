@@ -12,6 +12,8 @@ import dev.suil.internal.types.base.FileState.Type;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.Locks;
 import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.base.Partial;
+import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
@@ -41,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * @param attributes owner and group of the link itself; null values are left unchanged
  */
 public record LinkResource(String path, @Nullable String target, boolean force, Attributes attributes)
-        implements BuiltInResource {
+        implements BuiltInResource, Partial {
 
     public LinkResource {
         if (target == null) {
@@ -77,6 +79,11 @@ public record LinkResource(String path, @Nullable String target, boolean force, 
     @Override
     public Resource among(Set<Fact<?, ?>> asked) {
         return target == null ? this : new LinkResource(path, target, force, attributes.in(path, asked));
+    }
+
+    @Override
+    public List<PathAttributes> pathAttributes() {
+        return List.of(new PathAttributes(path, attributes, false));
     }
 
     @Override

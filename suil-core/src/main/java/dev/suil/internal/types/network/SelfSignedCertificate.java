@@ -10,6 +10,7 @@ import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FileState.Type;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.network.Certificates.Certificate;
@@ -73,6 +74,11 @@ public record SelfSignedCertificate(
         return Footprint.of(
                 Claim.path(path).removed(FileRemoval.stated(path, FileRemoval.Part.KEY, null)),
                 Claim.path(key).removed(FileRemoval.stated(key, FileRemoval.Part.KEY, null)));
+    }
+
+    @Override
+    public List<PathAttributes> pathAttributes() {
+        return List.of(new PathAttributes(key, attributes, false));
     }
 
     @Override

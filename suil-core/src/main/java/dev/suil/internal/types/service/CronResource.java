@@ -2,6 +2,7 @@ package dev.suil.internal.types.service;
 
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
@@ -63,6 +64,11 @@ public record CronResource(FileResource file) implements BuiltInResource {
         Bytes content = file.content();
         Matcher job = JOB.matcher(content == null ? "" : new String(content.toArray(), StandardCharsets.UTF_8));
         return job.find() ? Set.of("user " + job.group(1), "program " + job.group(2), "program cron") : Set.of();
+    }
+
+    @Override
+    public List<PathAttributes> pathAttributes() {
+        return file.pathAttributes();
     }
 
     @Override

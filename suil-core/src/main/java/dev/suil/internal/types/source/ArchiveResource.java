@@ -12,6 +12,7 @@ import dev.suil.internal.types.base.FileState.Type;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.FolderScripts;
 import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.internal.types.base.Trees;
 import dev.suil.internal.types.file.DirectoryPurge;
 import dev.suil.internal.types.file.DirectoryResource;
@@ -144,6 +145,11 @@ public record ArchiveResource(
 
     private Fact<OldFiles.Key, OldFiles.Found> old() {
         return new Fact<>(OldFiles.INSTANCE, new OldFiles.Key(path, removesOld()));
+    }
+
+    @Override
+    public List<PathAttributes> pathAttributes() {
+        return List.of(new PathAttributes(path, attributes, true));
     }
 
     @Override

@@ -1,8 +1,14 @@
 # `suil_tree PATH DEPTH TEST...` prints the entries of a folder that pass the tests of find.
 # `suil_privileged PATH TEST...` then prints those that would lose special rights with a new owner.
+# `suil_glance PATH TEST...` runs all tests of a folder in one search. If it finds nothing, they are not run again.
 # shellcheck shell=sh
+in_order=//
+suil_glance() {
+  [ -n "$(folder=$1; shift; suil_entries "$folder" '' "$@" 2>/dev/null | head -c 1)" ] || in_order=$in_order${1#/}//
+}
 suil_tree() {
-  found=$(suil_entries "$@" 2>/dev/null)
+  found=
+  case $(($# > 2)):$in_order in 1:*"//${1#/}//"*) ;; *) found=$(suil_entries "$@" 2>/dev/null) ;; esac
   printf 'in %s\n' "$found"
 }
 suil_privileged() { [ -z "$found" ] || printf 'privileged %s\n' "$(suil_programs "$@" 2>/dev/null)"; }

@@ -201,7 +201,7 @@ class TreeOnNodeTest {
         DirectoryResource top = new DirectoryResource("/srv", new Attributes("ann", null, null), false, true);
         FileResource file = FileResource.of("/srv/f", Bytes.of("x"), Attributes.ANY);
         Map<Fact<?, ?>, Object> known = new HashMap<>(FilesSource.predict("/srv", ANNS));
-        known.put(DirectoryRecurse.others("/srv", top.attributes()), Trees.Entries.NONE);
+        DirectoryRecurse.reads(top).forEach(fact -> known.put(fact, Trees.Entries.NONE));
         known.put(MountPoints.in("/srv"), List.of());
         known.putAll(FilesSource.predict("/srv/f", FileState.ABSENT));
         Facts facts = Facts.of(known);

@@ -2,6 +2,7 @@ package dev.suil.ssh.internal.node.apply;
 
 import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedResource;
@@ -39,6 +40,7 @@ final class AfterApply {
                 .filter(entry -> entry.isDone()
                         || givenUp.contains(entry.id())
                         || entry.round() > 0 && !entry.resource().undecided())
+                .filter(entry -> !mayHaveNewEntries(entry, journal))
                 .map(JournalEntry::id)
                 .collect(Collectors.toSet());
         for (ModulePlan module : left.modules()) {
@@ -48,6 +50,16 @@ final class AfterApply {
                 }
             }
         }
+    }
+
+    /** A directory with {@code recurse} gets another turn for what a later change of its round may have put into it. */
+    private static boolean mayHaveNewEntries(JournalEntry entry, Journal journal) {
+        return entry.isDone()
+                && entry.round() == 0
+                && DirectoryResource.recursive(entry.resource().declared().resource())
+                        .isPresent()
+                && (!journal.handlers().isEmpty()
+                        || journal.entries().anyMatch(later -> later.isDone() && later.number() > entry.number()));
     }
 
     private void add(String module, PlannedResource resource, boolean tried) {

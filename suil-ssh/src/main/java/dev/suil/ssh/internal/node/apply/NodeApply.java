@@ -12,6 +12,7 @@ import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.state.prune.RemovalOrder;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.command.CommandResource;
+import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.service.UnitWatch;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedResource;
@@ -180,6 +181,12 @@ public final class NodeApply {
                 crash -> Optional.ofNullable(new HandlerUnits(desired).running().get(crash.service()))
                         .ifPresent(changed::add));
         changed.addAll(plan.found().changedCode());
+        // Any module may have put something into such a directory.
+        desired.stream()
+                .filter(module -> module.resources().stream()
+                        .anyMatch(item ->
+                                DirectoryResource.recursive(item.applied()).isPresent()))
+                .forEach(module -> changed.add(module.module()));
         changed.addAll(changedModules(journal.entries().filter(entry -> entry.round() == round)));
         session.timeline()
                 .step(
