@@ -27,6 +27,7 @@ import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.support.problem.ProblemCollector;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.edit.EditResource;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.file.GivenContent;
 import dev.suil.problem.Problem;
@@ -76,6 +77,8 @@ public final class ModuleChecks {
     private final Map<String, Result> last = new ConcurrentHashMap<>();
 
     private volatile List<Desired> lastCorrect = List.of();
+
+    private final Set<List<EditResource>> compatibleEdits = ConcurrentHashMap.newKeySet();
 
     /** @param desired null if the module cannot be declared without its host */
     private record Result(
@@ -271,7 +274,7 @@ public final class ModuleChecks {
                 && IntStream.range(0, known.size()).allMatch(i -> known.get(i) == desired.get(i))) {
             return List.of();
         }
-        List<Problem> found = DeclarationChecks.problems(desired);
+        List<Problem> found = DeclarationChecks.check(desired, compatibleEdits).problems();
         if (found.isEmpty()) {
             lastCorrect = desired;
         }

@@ -195,7 +195,7 @@ public final class Declarer {
                 Desired declared = declare(module, node, context, touched ? how : null, force);
                 desired.add((touched || reveal == null
                                 ? declared
-                                : withSecretEdits(
+                                : withSecretsMarked(
                                         declared,
                                         () -> declare(module, node, context, StandInSecrets::otherDigest, force)))
                         .with(touched, force));
@@ -218,13 +218,10 @@ public final class Declarer {
         return checked.modules();
     }
 
-    /** A module that the run leaves out is not decrypted, but the run must know which shared files hold its secrets. */
-    private static Desired withSecretEdits(Desired open, Supplier<Desired> withStandIns) {
+    /** A module that the run leaves out is not decrypted, but the run must know which shared things hold its secrets. */
+    private static Desired withSecretsMarked(Desired open, Supplier<Desired> withStandIns) {
         try {
-            return open.resources().stream()
-                            .allMatch(item -> item.applied().edits().isEmpty())
-                    ? open
-                    : open.with(withStandIns.get().resources(), open.handlers());
+            return open.with(withStandIns.get().resources(), open.handlers());
         } catch (SuilException | BadResource e) {
             return open; // a run that applies the module reports it
         }

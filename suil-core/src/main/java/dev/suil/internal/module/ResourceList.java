@@ -101,7 +101,8 @@ public record ResourceList(
                             options.once(),
                             options.retries(),
                             options.title(),
-                            new ItemFields(declared, one, files.read(), fromData)));
+                            new ItemFields(
+                                    declared, one, files.read(), fromData, other -> other.resources(node, content))));
                 }
             }
         } catch (BadResource e) {

@@ -1,11 +1,18 @@
 package dev.suil.internal.plan;
 
+import dev.suil.internal.module.config.ItemFields;
+import dev.suil.internal.plan.prepared.PreparedResource;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.FieldConflict;
+import dev.suil.internal.types.base.Partial;
 import dev.suil.internal.types.base.RunAs;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
+import dev.suil.resource.Claim;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
+import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType.BadResource;
@@ -50,6 +57,7 @@ final class Combination {
         private final DeclaredResource declared;
         private final ResourceId id;
         private final Resource original;
+        private final boolean hasSecret;
         private Resource shown;
         private Resource applied;
 
@@ -58,11 +66,17 @@ final class Combination {
             this.declared = item.declared();
             this.id = item.id();
             this.original = plain(declared.resource());
+            this.hasSecret = item.hasSecret();
             this.shown = declared.resource();
             this.applied = item.applied();
         }
 
-        /** Returns false if the type does not combine with {@code other}. */
+        void replace(Resource merged) {
+            shown = shown instanceof RunAs as ? new RunAs(merged, as.user()) : merged;
+            applied = shown;
+        }
+
+        /** Returns false if the type has no rule of its own for {@code other}. */
         boolean adapt(Entry other) {
             Optional<Resource> adapted = beside(shown, other.original);
             if (adapted.isPresent()) {
@@ -78,7 +92,7 @@ final class Combination {
         modules.forEach(module -> module.resources().forEach(item -> entries.add(new Entry(module.module(), item))));
         Map<Object, List<Entry>> byThing = new LinkedHashMap<>();
         for (Entry entry : entries) {
-            Stream.<Object>concat(Stream.of(entry.id), claims(entry))
+            Stream.<Object>concat(Stream.of(entry.id), claims(entry.original).map(Claim::toString))
                     .distinct()
                     .forEach(thing -> byThing.computeIfAbsent(thing, first -> new ArrayList<>())
                             .add(entry));
@@ -91,13 +105,40 @@ final class Combination {
     private void combine(List<Entry> same, boolean sameId) {
         List<Entry> all = new ArrayList<>();
         List<Entry> attentive = new ArrayList<>();
+        int known = problems.size();
+        boolean open = false;
         for (Entry later : same) {
             boolean looks = sameId || LOOKS_AT_OTHERS.get(later.original.getClass());
-            (looks ? all : attentive).forEach(earlier -> combine(earlier, later));
+            for (Entry earlier : looks ? all : attentive) {
+                open |= !combine(earlier, later);
+            }
             all.add(later);
             if (looks) {
                 attentive.add(later);
             }
+        }
+        if (sameId && open && problems.size() == known && !(same.get(0).original instanceof Partial)) {
+            merge(same);
+        }
+    }
+
+    /** Gives each declaration the fields of the others. Its defaults would otherwise undo them. */
+    private void merge(List<Entry> same) {
+        Entry first = same.get(0);
+        Entry last = same.get(same.size() - 1);
+        try {
+            if (same.stream().anyMatch(entry -> entry.hasSecret)) {
+                throw new BadResource(Messages.text("Combination.secretInOne"));
+            }
+            Optional<Resource> merged = ItemFields.merged(
+                    same.stream().map(entry -> entry.declared.fields()).toList());
+            if (merged.isPresent()) {
+                same.forEach(entry -> entry.replace(merged.get()));
+            } else {
+                reportDuplicate(last, first, Optional.empty());
+            }
+        } catch (BadResource e) {
+            reportDuplicate(last, first, Optional.ofNullable(e.getMessage()));
         }
     }
 
@@ -132,38 +173,58 @@ final class Combination {
                 first ? entry.applied : new Addition(entry.applied, id));
     }
 
-    private static Stream<String> claims(Entry entry) {
+    private static Stream<Claim> claims(Resource resource) {
         try {
-            return entry.original.footprint().claims().stream().map(Object::toString);
+            return resource.footprint().claims().stream();
         } catch (BadResource e) {
             return Stream.empty(); // DeclarationChecks reports it
         }
     }
 
-    private void combine(Entry earlier, Entry later) {
+    /** Returns true if they are equal, or if their type has adapted them to each other. */
+    private boolean combine(Entry earlier, Entry later) {
         if (earlier.declared.resource().equals(later.declared.resource())) {
-            return;
+            return true;
         }
         boolean sameId = earlier.id.equals(later.id);
         Optional<String> why = later.original.contradiction(earlier.original);
-        if (why.isPresent()) {
-            String message = sameId
-                    ? Messages.text("Combination.twoDeclarations", later.id, why.get())
-                    : Messages.text("Combination.contradict", later.id, earlier.id, why.get());
-            report(later, earlier, message, Messages.text("Combination.contradictHint"));
-            return;
+        if (why.isEmpty()) {
+            boolean first = earlier.adapt(later);
+            boolean second = later.adapt(earlier);
+            if (first && second || !sameId) {
+                return first && second;
+            }
+            why = FieldConflict.in(earlier.declared.fields(), later.declared.fields());
+            if (!isThing(earlier.original) || !isThing(later.original)) {
+                reportDuplicate(later, earlier, why);
+                return false;
+            }
         }
-        boolean first = earlier.adapt(later);
-        boolean second = later.adapt(earlier);
-        if (sameId && !(first && second)) {
-            report(
-                    later,
-                    earlier,
-                    Messages.text("DeclarationChecks.twoDifferentDeclarations", later.id),
-                    later.id.type().equals("command")
-                            ? Messages.text("DeclarationChecks.ownNameHint")
-                            : Messages.text("DeclarationChecks.duplicateHint"));
-        }
+        why.map(reason -> sameId
+                        ? Messages.text("Combination.twoDeclarations", later.id, reason)
+                        : Messages.text("Combination.contradict", later.id, earlier.id, reason))
+                .ifPresent(message -> report(later, earlier, message, Messages.text("Combination.contradictHint")));
+        return false;
+    }
+
+    /** Whether it states the fields of a thing, unlike a command or a check. A custom type says itself how it combines. */
+    private static boolean isThing(Resource resource) {
+        return resource instanceof BuiltInResource
+                && !(resource instanceof PreparedResource)
+                && claims(resource)
+                        .map(Claim::removal)
+                        .anyMatch(removal -> !removal.equals(Removal.NONE) && !removal.equals(Removal.IMPOSSIBLE));
+    }
+
+    private void reportDuplicate(Entry later, Entry earlier, Optional<String> why) {
+        report(
+                later,
+                earlier,
+                why.map(reason -> Messages.text("Combination.twoDeclarations", later.id, reason))
+                        .orElseGet(() -> Messages.text("DeclarationChecks.twoDifferentDeclarations", later.id)),
+                later.id.type().equals("command")
+                        ? Messages.text("DeclarationChecks.ownNameHint")
+                        : Messages.text("DeclarationChecks.duplicateHint"));
     }
 
     /** The user of {@code as} does not count: a last command can run as a user who is then removed. */

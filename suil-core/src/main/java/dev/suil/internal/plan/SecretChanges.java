@@ -3,6 +3,7 @@ package dev.suil.internal.plan;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.edit.EditResource;
+import dev.suil.internal.types.file.FileResource;
 import dev.suil.plan.PlannedChange;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -13,6 +14,7 @@ import dev.suil.resource.Plan;
 import dev.suil.resource.Resource;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Compares the plans of both renderings of a resource, to keep its secrets out of what is shown. */
 final class SecretChanges {
@@ -51,17 +53,23 @@ final class SecretChanges {
                 : a.equals(b);
     }
 
-    /** Whether {@code resource} is an edit that may create a file into which any edit writes a secret. */
+    /** Whether {@code resource} may create a file into which another declaration writes a secret. */
     static boolean createsSecretFile(Resource resource, List<Desired> desired) {
-        return BuiltInResource.innermost(resource) instanceof EditResource edit
-                && edit.file().create()
+        Resource own = BuiltInResource.innermost(resource);
+        @Nullable
+        String path = own instanceof EditResource edit && edit.file().create()
+                ? edit.file().path()
+                : own instanceof FileResource file && file.wanted() == null ? file.path() : null;
+        return path != null
                 && desired.stream()
                         .anyMatch(module -> module.resources().stream()
-                                .anyMatch(item ->
-                                        item.id().name().startsWith(edit.file().path() + ": ")
-                                                && (item.hasSecret()
-                                                        || module.late(item.id())
-                                                                .filter(LateItem::hasSecret)
-                                                                .isPresent())));
+                                .anyMatch(item -> (BuiltInResource.innermost(item.applied())
+                                                                .id()
+                                                                .name() + ": ")
+                                                .startsWith(path + ": ")
+                                        && (item.hasSecret()
+                                                || module.late(item.id())
+                                                        .filter(LateItem::hasSecret)
+                                                        .isPresent())));
     }
 }

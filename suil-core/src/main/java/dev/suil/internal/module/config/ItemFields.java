@@ -13,6 +13,7 @@ import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.AbstractMap;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.Spliterator;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +39,7 @@ public final class ItemFields extends AbstractMap<String, Object> {
     private final @Nullable ResourceType item;
     private final Map<String, Bytes> read;
     private final Set<String> fromData;
+    private final Function<ResourceType, List<Resource>> build;
     private volatile @Nullable Map<String, Object> fields;
 
     /**
@@ -44,11 +47,20 @@ public final class ItemFields extends AbstractMap<String, Object> {
      * @param read the content that the item's type has read, by its path in the module
      */
     public ItemFields(Resource resource, @Nullable ResourceType item, Map<String, Bytes> read) {
-        this(resource, item, read, Set.of());
+        this(resource, item, read, Set.of(), other -> List.of());
     }
 
-    /** @param fromData the fields whose values the data decides */
-    public ItemFields(Resource resource, @Nullable ResourceType item, Map<String, Bytes> read, Set<String> fromData) {
+    /**
+     * @param fromData the fields whose values the data decides
+     * @param build makes the resources of another item, with the files of this item's module
+     */
+    public ItemFields(
+            Resource resource,
+            @Nullable ResourceType item,
+            Map<String, Bytes> read,
+            Set<String> fromData,
+            Function<ResourceType, List<Resource>> build) {
+        this.build = build;
         this.fromData = fromData;
         this.resource = resource;
         this.item = item;
@@ -64,6 +76,33 @@ public final class ItemFields extends AbstractMap<String, Object> {
                 .filter(idle -> Collections.disjoint(idle.causes(), own.fromData))
                 .map(IdleFields.Idle::warning)
                 .toList();
+    }
+
+    /**
+     * The resource of an item with the fields of all {@code declarations} of one thing; empty unless items of one type made them.
+     *
+     * @throws ResourceType.BadResource if the type refuses these fields together
+     */
+    public static Optional<Resource> merged(List<Map<String, Object>> declarations) {
+        List<ItemFields> all = new ArrayList<>();
+        for (Map<String, Object> fields : declarations) {
+            if (!(fields instanceof ItemFields own)) {
+                return Optional.empty();
+            }
+            // The names of files mean something only in their own module.
+            all.add(own.read.isEmpty() ? all.size() : 0, own);
+        }
+        ItemFields first = all.get(0);
+        @Nullable Object item = first.item;
+        for (ItemFields next : all) {
+            if (item == null || next.item == null || item.getClass() != next.item.getClass()) {
+                return Optional.empty();
+            }
+            item = MergedItems.of(item, next.item);
+        }
+        return first.build.apply((ResourceType) Objects.requireNonNull(item)).stream()
+                .filter(one -> one.id().equals(first.resource.id()))
+                .findFirst();
     }
 
     @Override
@@ -135,7 +174,7 @@ public final class ItemFields extends AbstractMap<String, Object> {
         }
     }
 
-    private static @Nullable Object value(Object record, RecordComponent part) {
+    static @Nullable Object value(Object record, RecordComponent part) {
         Method accessor = part.getAccessor();
         try {
             return accessor.trySetAccessible() ? accessor.invoke(record) : record.toString();

@@ -1,7 +1,9 @@
 package dev.suil.internal.plan.node;
 
 import dev.suil.internal.plan.Desired;
+import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.plan.NodePlan;
+import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Claim;
 import java.util.Collections;
 import java.util.HashSet;
@@ -33,6 +35,14 @@ public final class OldSecrets {
                         && !Collections.disjoint(
                                 files, change.declared().resource().edits()))
                 .forEach(change -> all.add(change.id().toString()));
+        // Of several declarations of one thing, the later ones have their module in the name.
+        for (PlannedResource change : hadSecret.isEmpty() ? List.<PlannedResource>of() : plan.resources()) {
+            String thing =
+                    BuiltInResource.innermost(change.declared().resource()).id() + " (";
+            if (hadSecret.stream().anyMatch(id -> (id + " (").startsWith(thing))) {
+                all.add(change.id().toString());
+            }
+        }
         List<String> withSecret = withSecret(hadSecret, desired);
         plan.resources().stream()
                 .filter(change -> !withSecret.isEmpty()

@@ -2,7 +2,9 @@ package dev.suil.internal.state.prune;
 
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.internal.types.removal.Removable;
+import dev.suil.internal.types.service.UnitRemoval;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Removal;
 import java.util.ArrayList;
@@ -72,13 +74,23 @@ final class Claims {
                 key = item.id().toString();
             }
             Tracked first = tracked.get(key);
-            // Of several claims to one file, the one that decides its content says most.
-            if (first == null
-                    || removal.arguments().size() > first.removal.arguments().size()) {
+            if (first != null && removal.kind().equals("unit")) {
+                tracked.put(
+                        key,
+                        new Tracked(
+                                key, first.name, UnitRemoval.both(first.removal, removal), first.module, first.item));
+            } else if (first == null || saysMore(removal, first.removal)) {
                 String name = own.size() == 1 ? item.id().toString() : key;
                 tracked.put(key, new Tracked(key, name, removal, module, item));
             }
         }
+    }
+
+    /** Of several claims to one file, one that keeps it says most, and then the one that decides its content. */
+    private static boolean saysMore(Removal removal, Removal other) {
+        return FileRemoval.keeps(removal) != FileRemoval.keeps(other)
+                ? FileRemoval.keeps(removal)
+                : removal.arguments().size() > other.arguments().size();
     }
 
     private static boolean isTracked(Removal removal) {
@@ -108,6 +120,12 @@ final class Claims {
                     return Cover.CLEARED;
                 }
             }
+        }
+        if (thing.inside().stream()
+                .anyMatch(above -> above.kind().equals(Claim.PATH)
+                        && above.name().startsWith("/")
+                        && coverOfPath(above.name(), Removal.NONE) == Cover.CLEARED)) {
+            return Cover.CLEARED;
         }
         boolean beside = thing.inside().stream()
                 .anyMatch(above ->

@@ -5,6 +5,7 @@ import dev.suil.internal.types.account.GroupsSource.Group;
 import dev.suil.internal.types.base.Accounts;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.FieldConflict;
 import dev.suil.internal.types.base.IdleFields;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.resource.Change;
@@ -104,9 +105,7 @@ public record GroupResource(
         } else if (absent != other.absent) {
             return Optional.of(Messages.text("Combination.onlyOneAbsent"));
         }
-        return gid.isPresent() && other.gid.isPresent() && !gid.equals(other.gid)
-                ? Optional.of(Messages.text("Combination.differentFields", "gid"))
-                : Optional.empty();
+        return FieldConflict.only("gid", other.gid.orElse(null), gid.orElse(null));
     }
 
     @Override

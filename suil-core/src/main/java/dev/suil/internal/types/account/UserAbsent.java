@@ -6,6 +6,7 @@ import dev.suil.internal.types.account.UserActivity.Activity;
 import dev.suil.internal.types.base.Accounts;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.FieldConflict;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Change;
@@ -80,8 +81,8 @@ public record UserAbsent(String name, boolean removeHome, boolean endProcesses) 
         if (earlier instanceof UserResource) {
             return Optional.of(Messages.text("Combination.onlyOneAbsent"));
         }
-        return earlier instanceof UserAbsent other && other.removeHome != removeHome
-                ? Optional.of(Messages.text("Combination.differentFields", "remove_home"))
+        return earlier instanceof UserAbsent other
+                ? FieldConflict.only("remove_home", other.removeHome, removeHome)
                 : Optional.empty();
     }
 

@@ -1,7 +1,10 @@
 package dev.suil.internal.types.account;
 
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.FieldConflict;
 import dev.suil.resource.Bytes;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -12,34 +15,31 @@ final class UserDeclarations {
 
     private UserDeclarations() {}
 
-    /** Names the fields, but not their values, which may be secrets. */
     static Optional<String> contradiction(UserResource earlier, UserResource later) {
-        Set<String> fields = new TreeSet<>();
-        compare(fields, "uid", earlier.uid(), later.uid());
-        compare(fields, "group", earlier.group(), later.group());
-        compare(fields, "comment", earlier.comment(), later.comment());
-        compare(fields, "home", earlier.home(), later.home());
-        compare(fields, "shell", earlier.shell(), later.shell());
-        compare(fields, "password", earlier.password(), later.password());
-        compare(fields, "password_lock", locked(earlier), locked(later));
+        List<Optional<String>> fields = new ArrayList<>();
+        fields.add(FieldConflict.of("uid", earlier.uid(), later.uid()));
+        fields.add(FieldConflict.of("group", earlier.group(), later.group()));
+        fields.add(FieldConflict.of("comment", earlier.comment(), later.comment()));
+        fields.add(FieldConflict.of("home", earlier.home(), later.home()));
+        fields.add(FieldConflict.of("shell", earlier.shell(), later.shell()));
+        fields.add(FieldConflict.of("password", earlier.password(), later.password()));
+        fields.add(FieldConflict.of("password_lock", locked(earlier), locked(later)));
         earlier.expiry()
                 .days()
-                .forEach((field, days) ->
-                        compare(fields, field.key(), days, later.expiry().days().get(field)));
+                .forEach((field, days) -> fields.add(FieldConflict.of(
+                        field.key(), days, later.expiry().days().get(field))));
         if (earlier.exact() && later.exact()) {
-            compare(fields, "groups", earlier.groups(), later.groups());
+            fields.add(FieldConflict.of("groups", earlier.groups(), later.groups()));
         }
         if (earlier.password() != null && later.create().password() != null
                 || later.password() != null && earlier.create().password() != null) {
-            fields.add("password");
+            fields.add(Optional.of("password"));
         }
         Bytes initial = later.create().password();
-        if (!fields.isEmpty()) {
-            return Optional.of(Messages.text("Combination.differentFields", String.join(", ", fields)));
-        }
-        return initial == null || initial.equals(earlier.create().password())
-                ? Optional.empty()
-                : Optional.of(Messages.text("Combination.onlyInFirst", "initial_password"));
+        return FieldConflict.all(fields)
+                .or(() -> initial == null || initial.equals(earlier.create().password())
+                        ? Optional.empty()
+                        : Optional.of(Messages.text("Combination.onlyInFirst", "initial_password")));
     }
 
     /** Either of the two may create the user, so both get the fields that matter only then. */
@@ -73,11 +73,5 @@ final class UserDeclarations {
             return user.expiry().locked();
         }
         return password.toArray()[0] == '!';
-    }
-
-    private static void compare(Set<String> fields, String field, @Nullable Object one, @Nullable Object other) {
-        if (one != null && other != null && !one.equals(other)) {
-            fields.add(field);
-        }
     }
 }

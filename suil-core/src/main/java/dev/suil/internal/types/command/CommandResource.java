@@ -29,6 +29,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -179,6 +180,12 @@ public record CommandResource(
         Footprint command = Footprint.of(Claim.of(id()));
         command = when.creates() == null ? command : command.and(Claim.uses(when.creates()));
         return when.removes() == null ? command : command.and(Claim.uses(when.removes()));
+    }
+
+    /** The path that must exist after an apply, because nothing else can say that the command is done. */
+    public Optional<String> created() {
+        return Optional.ofNullable(when.creates())
+                .filter(path -> when.removes() == null && when.unless() == null && when.onlyIf() == null);
     }
 
     @Override

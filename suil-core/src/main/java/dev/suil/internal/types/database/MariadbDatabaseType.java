@@ -2,6 +2,7 @@ package dev.suil.internal.types.database;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Partial;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
 import dev.suil.resource.Description;
@@ -29,7 +30,7 @@ public record MariadbDatabaseType(
         Optional<String> collation,
 
         DatabaseRemoval removal)
-        implements ResourceType, BuiltInResource {
+        implements ResourceType, BuiltInResource, Partial {
 
     private static final DatabaseServer SERVER = DatabaseServer.MARIADB;
 

@@ -3,6 +3,7 @@ package dev.suil.internal.types.database;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.IdleFields;
+import dev.suil.internal.types.base.Partial;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
 import dev.suil.resource.Bytes;
@@ -45,7 +46,7 @@ public record MariadbUserType(
         boolean revoke,
 
         @Description("Remove the user. Default: no.") boolean absent)
-        implements ResourceType, BuiltInResource, IdleFields {
+        implements ResourceType, BuiltInResource, IdleFields, Partial {
 
     private static final DatabaseServer SERVER = DatabaseServer.MARIADB;
 

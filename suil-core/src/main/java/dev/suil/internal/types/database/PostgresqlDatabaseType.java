@@ -2,6 +2,7 @@ package dev.suil.internal.types.database;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Partial;
 import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
@@ -15,6 +16,7 @@ import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
+import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType;
 import java.util.ArrayList;
@@ -45,7 +47,7 @@ public record PostgresqlDatabaseType(
 
         PostgresqlPort port,
         DatabaseRemoval removal)
-        implements ResourceType, BuiltInResource {
+        implements ResourceType, BuiltInResource, Partial {
 
     private static final String QUERY = """
             WITH this AS (SELECT * FROM pg_database WHERE datname = current_database())
@@ -106,6 +108,18 @@ public record PostgresqlDatabaseType(
 
     private Claim kept(String what, String field, String value) {
         return DatabaseThing.part(what, id(), new KeptDatabase(server(), name, field, value).removal());
+    }
+
+    @Override
+    public Optional<String> contradiction(Resource earlier) {
+        if (!(earlier instanceof PostgresqlDatabaseType other) || !other.id().equals(id()) || other.removal.absent()) {
+            return Optional.empty();
+        }
+        return encoding.isPresent() && other.encoding.isEmpty() || locale.isPresent() && other.locale.isEmpty()
+                ? Optional.of(Messages.text(
+                        "Combination.onlyInFirst",
+                        locale.isPresent() && other.locale.isEmpty() ? "locale" : "encoding"))
+                : Optional.empty();
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.suil.internal.types.database;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.IdleFields;
+import dev.suil.internal.types.base.Partial;
 import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
@@ -58,7 +59,7 @@ public record PostgresqlUserType(
 
         @Description("Remove the role. Its privileges are removed too. Default: no.")
         boolean absent)
-        implements ResourceType, BuiltInResource, IdleFields {
+        implements ResourceType, BuiltInResource, IdleFields, Partial {
 
     private static final List<String> ATTRIBUTES =
             List.of("login", "superuser", "createdb", "createrole", "replication", "bypassrls");

@@ -1,6 +1,7 @@
 package dev.suil.internal.types.packages;
 
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.FieldConflict;
 import java.util.Collections;
 import java.util.Optional;
 
@@ -24,10 +25,10 @@ final class PackageDeclarations {
                 && !other.matches(one.version())
                 && !later.manager().is(one, other.version())
                 && !later.manager().is(other, one.version())) {
-            return different("version");
+            return FieldConflict.only("version", one.version(), other.version());
         } else if (hold.isPresent()
                 && !later.options().hold().orElse(hold.get()).equals(hold.get())) {
-            return different("hold");
+            return FieldConflict.only("hold", hold.get(), !hold.get());
         }
         // In different lists, the rest depends on the host: the pinned version may be the newest.
         return earlier.names().equals(later.names()) ? ofSameNames(earlier, later) : Optional.empty();
@@ -37,7 +38,7 @@ final class PackageDeclarations {
         PackageOptions first = earlier.options();
         PackageOptions second = later.options();
         if (pinsLatest(earlier, later) || pinsLatest(later, earlier)) {
-            return different("version, latest");
+            return Optional.of(Messages.text("Combination.differentFields", "version, latest"));
         } else if (isLost(first.url(), second.url())) {
             return onlyInFirst("url");
         } else if (isLost(first.debconf(), second.debconf())) {
@@ -55,10 +56,6 @@ final class PackageDeclarations {
     /** The first declaration installs the package, so a later option for the installation would have no effect. */
     private static boolean isLost(Optional<?> first, Optional<?> second) {
         return second.isPresent() && !second.equals(first);
-    }
-
-    private static Optional<String> different(String fields) {
-        return Optional.of(Messages.text("Combination.differentFields", fields));
     }
 
     private static Optional<String> onlyInFirst(String field) {

@@ -4,6 +4,7 @@ import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.base.Partial;
 import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param enabled true to start it at boot: it is added to the runlevel {@code default} if it is in none yet
  */
 public record OpenRcServiceResource(
-        String service, @Nullable Boolean running, @Nullable Boolean enabled) implements BuiltInResource {
+        String service, @Nullable Boolean running, @Nullable Boolean enabled) implements BuiltInResource, Partial {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.+@:-]*");
 

@@ -3,7 +3,9 @@ package dev.suil.internal.types.service;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AllOrNothing;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.base.Partial;
 import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
@@ -13,14 +15,16 @@ import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
+import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +39,7 @@ public record SystemdServiceResource(
         String unit,
         @Nullable Boolean running,
         @Nullable Boolean enabled,
-        @Nullable Boolean masked) implements BuiltInResource {
+        @Nullable Boolean masked) implements BuiltInResource, Partial {
 
     /** The files from which systemd loads or generates its units. */
     private static final String[] UNIT_SOURCES = {
@@ -74,6 +78,15 @@ public record SystemdServiceResource(
     }
 
     @Override
+    public Optional<String> contradiction(Resource earlier) {
+        return earlier instanceof SystemdServiceResource other
+                        && (Boolean.TRUE.equals(masked) && !other.uses().isEmpty()
+                                || Boolean.TRUE.equals(other.masked) && !uses().isEmpty())
+                ? Optional.of(Messages.text("SystemdServiceResource.maskedConflict"))
+                : Optional.empty();
+    }
+
+    @Override
     public List<Need> needs() {
         if (!Boolean.TRUE.equals(running) && !Boolean.TRUE.equals(enabled)) {
             return List.of();
@@ -86,9 +99,13 @@ public record SystemdServiceResource(
                 SystemdUnits.of(unit),
                 is -> !is.load().equals("error") && !is.load().equals("bad-setting"),
                 Messages.text("SystemdServiceResource.cannotLoad", unit));
-        return Stream.of(there, sound)
-                .map(need -> need.orBroughtBy(Needs.filesBelow(UNIT_SOURCES)))
-                .toList();
+        Predicate<Fact<?, ?>> sources = Needs.filesBelow(UNIT_SOURCES);
+        return List.of(there.orBroughtBy(sources.and(fact -> !isDropIn(fact))), sound.orBroughtBy(sources));
+    }
+
+    /** A drop-in can repair a unit, but does not make one. */
+    private static boolean isDropIn(Fact<?, ?> fact) {
+        return fact.key() instanceof FileKey file && file.path().matches(".*\\.(service|socket|timer)\\.d(/.*)?");
     }
 
     @Override

@@ -37,6 +37,18 @@ public record UnitRemoval(String unit, String declared, boolean openRc) implemen
         return Removal.of("unit", unit, letter(running) + letter(enabled) + letter(masked));
     }
 
+    /** The removal of a unit with two declarations: it takes back each property that either sets. */
+    public static Removal both(Removal first, Removal second) {
+        if (first.arguments().size() < 2 || second.arguments().size() < 2) {
+            return first.arguments().size() < second.arguments().size() ? second : first;
+        }
+        char[] letters = first.arguments().get(1).toCharArray();
+        for (int i = 0; i < letters.length; i++) {
+            letters[i] = letters[i] == '-' ? second.arguments().get(1).charAt(i) : letters[i];
+        }
+        return Removal.of("unit", first.arguments().get(0), new String(letters));
+    }
+
     /** A name alone stands for a unit that suil started and enabled. */
     public static UnitRemoval of(List<String> arguments, NodeContext host) {
         boolean openRc = HostFacts.init(host).equals("openrc");

@@ -23,8 +23,10 @@ final class PackageDeclarationsTest {
         PackageResource one = packages(names, state);
         PackageResource other = packages(others, to);
 
-        assertThat(PackageDeclarations.contradiction(one, other).orElse("")).isEqualTo(why);
-        assertThat(PackageDeclarations.contradiction(other, one).orElse("")).isEqualTo(why);
+        assertThat(PackageDeclarations.contradiction(one, other).orElse("").replaceFirst(": .*", ""))
+                .isEqualTo(why);
+        assertThat(PackageDeclarations.contradiction(other, one).orElse("").replaceFirst(": .*", ""))
+                .isEqualTo(why);
     }
 
     private static PackageResource packages(String names, String state) {
