@@ -1,0 +1,140 @@
+package dev.suil.cli.nodes;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Two to five items that are about the same things, in the order of a run, and what they promise together.
+ *
+ * @param modules the number of each item's module
+ * @param past a script that prepares the host
+ */
+record MeetingItems(int number, String family, List<Item> items, List<Integer> modules, Past past) {
+
+    /** What a host has before the first apply. */
+    record Past(String script, String... gives) {}
+
+    /**
+     * An answer of the host.
+     *
+     * @param question a call of a function in {@code combinations.sh}
+     * @param rank of two promises for one question, the higher one wins. Those of a lower rank than {@link #OWN} count
+     *     only if their thing exists
+     */
+    record Promise(String question, String answer, int rank) {
+        static final int OWN = 9;
+    }
+
+    /** @param needs each must be given by the past or by an earlier item. One that starts with {@code !} must not be */
+    record Item(String yaml, List<Promise> promises, List<String> needs, List<String> gives) {
+        static Item of(String yaml) {
+            return new Item(yaml, List.of(), List.of(), List.of());
+        }
+
+        /** Each text is {@code QUESTION=ANSWER}. */
+        Item sets(String... texts) {
+            return sets(Promise.OWN, texts);
+        }
+
+        Item sets(int rank, String... texts) {
+            Stream<Promise> more = Stream.of(texts)
+                    .map(text -> new Promise(
+                            text.substring(0, text.lastIndexOf('=')), text.substring(text.lastIndexOf('=') + 1), rank));
+            return new Item(yaml, Stream.concat(promises.stream(), more).toList(), needs, gives);
+        }
+
+        Item needs(String... more) {
+            return new Item(yaml, promises, List.of(more), gives);
+        }
+
+        Item gives(String... more) {
+            return new Item(yaml, promises, needs, List.of(more));
+        }
+    }
+
+    static MeetingItems draw(int number, Random random) {
+        MeetingFamily family = MeetingFamily.ALL.get(number % MeetingFamily.ALL.size());
+        Past past = family.pasts().get(random.nextInt(family.pasts().size()));
+        // Most random draws would be refused, which says less than an apply.
+        boolean mayBeWrong = random.nextInt(4) == 0;
+        while (true) {
+            List<Item> pool = new ArrayList<>(family.items());
+            Collections.shuffle(pool, random);
+            int count = 2 + random.nextInt(4);
+            List<Integer> modules = random.ints(count, 0, 3).sorted().boxed().toList();
+            MeetingItems drawn = new MeetingItems(number, family.name(), pool.subList(0, count), modules, past);
+            if (mayBeWrong || !drawn.contradict() && !drawn.lackSomething()) {
+                return drawn;
+            }
+        }
+    }
+
+    /** Puts this draw's own name in place of {@code NAME}, so that all draws can share a host. */
+    String named(String text) {
+        return text.replace("NAME", "law" + number);
+    }
+
+    String module(int module) {
+        return IntStream.range(0, items.size())
+                .filter(at -> modules.get(at) == module)
+                .mapToObj(at -> named("{" + items.get(at).yaml() + "}"))
+                .collect(Collectors.joining(", ", "resources: [", "]\n"));
+    }
+
+    MeetingItems without(int position) {
+        List<Item> rest = new ArrayList<>(items);
+        List<Integer> places = new ArrayList<>(modules);
+        rest.remove(position);
+        places.remove(position);
+        return new MeetingItems(number, family, rest, places, past);
+    }
+
+    boolean contradict() {
+        Map<String, String> answers = new HashMap<>();
+        return items.stream()
+                .flatMap(item -> item.promises().stream())
+                .anyMatch(promise -> !answers.computeIfAbsent(
+                                promise.question() + promise.rank(), any -> promise.answer())
+                        .equals(promise.answer()));
+    }
+
+    boolean lackSomething() {
+        Set<String> given = new HashSet<>(List.of(past.gives()));
+        for (Item item : items) {
+            if (item.needs().stream().anyMatch(need -> need.startsWith("!") == given.contains(need.replace("!", "")))) {
+                return true;
+            }
+            given.addAll(item.gives());
+        }
+        return false;
+    }
+
+    /** The promise that wins, by question. */
+    Map<String, Promise> promises() {
+        Map<String, Promise> all = new TreeMap<>();
+        items.stream()
+                .flatMap(item -> item.promises().stream())
+                .forEach(promise -> all.merge(
+                        promise.question(), promise, (one, other) -> one.rank() < other.rank() ? other : one));
+        return all;
+    }
+
+    @Override
+    public String toString() {
+        return named("NAME " + family + ": ")
+                + IntStream.range(0, 3)
+                        .mapToObj(module -> module(module).strip())
+                        .collect(Collectors.joining(" | "))
+                + named(" after '" + past.script() + "'");
+    }
+}

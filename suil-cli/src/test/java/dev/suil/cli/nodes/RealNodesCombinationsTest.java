@@ -1,0 +1,108 @@
+package dev.suil.cli.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.suil.cli.SuilCommand;
+import dev.suil.cli.nodes.MeetingItems.Promise;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Sample;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** If declarations can hold together, they do, also after one of them is pruned. If they cannot, nothing is changed. */
+@Tag(Tier.CI)
+@Tag(Subject.APPLY)
+@Needs(hosts = "web-01")
+final class RealNodesCombinationsTest {
+
+    private static final String HOST = "web-01.example.com";
+
+    private final RealNodes nodes = RealNodes.of(HOST);
+
+    @TempDir
+    private Path scratch;
+
+    private ExampleSite site;
+    private String functions;
+
+    static List<MeetingItems> draws() {
+        List<MeetingItems> all = IntStream.range(0, 400)
+                .mapToObj(number -> MeetingItems.draw(number, new Random(7919L * Sample.seed() + 104729L * number)))
+                .toList();
+        return Sample.of("combinations", all, 10, 80);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("draws")
+    void declarationsHoldTogetherOrAreRefused(MeetingItems drawn) throws IOException {
+        functions = drawn.named("name=NAME\n") + Files.readString(Path.of("src/test/resources/nodes/combinations.sh"));
+        String before = shell("rm -rf /var/lib/suil; mkdir -p /etc/cron.d; cd /srv; touch x; tar -cf x.tar x\n"
+                + drawn.named(drawn.past().script()) + "\neverything");
+        site = ExampleSite.in(scratch, nodes.host(HOST))
+                .node(nodes.host(HOST), "law", "deploy")
+                .file("data/roles/law.yaml", "modules: [m0, m1, m2]\ndeployment: {workspace: law, watch: 0}\n");
+
+        SuilCommand.Result first = apply(drawn, "--all");
+        if (first.exit() != 0) {
+            assertThat(shell("everything")).as("the host after %s", first.all()).isEqualTo(before);
+            assertThat(drawn.contradict() || drawn.lackSomething())
+                    .as("a reason for %s", first.all())
+                    .isTrue();
+            if (drawn.contradict()) {
+                assertThat(site.suil().run("validate").exit())
+                        .as("validate, after %s", first.all())
+                        .isNotZero();
+            }
+            return;
+        }
+        assertHold(drawn, first);
+
+        MeetingItems rest = drawn.without(drawn.number() / 5 % drawn.items().size());
+        SuilCommand.Result pruned = apply(rest, "--all", "--prune");
+        assertThat(pruned.exit()).as("pruning to %s: %s", rest, pruned.all()).isZero();
+        assertHold(rest, pruned);
+    }
+
+    private void assertHold(MeetingItems drawn, SuilCommand.Result applied) {
+        List<Promise> promises = List.copyOf(drawn.promises().values());
+        List<String> answers = shell(promises.stream()
+                        .map(promise -> "echo \"=$(" + drawn.named(promise.question()) + ")\"\n")
+                        .collect(Collectors.joining()))
+                .lines()
+                .toList();
+        assertThat(answers).hasSameSizeAs(promises);
+        for (int i = 0; i < promises.size(); i++) {
+            Promise promise = promises.get(i);
+            if (promise.rank() == Promise.OWN || !answers.get(i).equals("=none")) {
+                assertThat(answers.get(i))
+                        .as("%s for %s, after %s", promise.question(), drawn, applied.all())
+                        .isEqualTo("=" + promise.answer());
+            }
+        }
+        assertThat(site.suil().run("apply", "--all", "--dry-run").all())
+                .as("another run of %s, after %s", drawn, applied.all())
+                .contains("1 unchanged");
+    }
+
+    private SuilCommand.Result apply(MeetingItems drawn, String... options) {
+        for (int module = 0; module < 3; module++) {
+            site.file("modules/m" + module + "/module.yaml", drawn.module(module));
+        }
+        return site.suil().run(ExampleSite.applyArguments(options));
+    }
+
+    private String shell(String script) {
+        return nodes.shell(HOST, functions + script);
+    }
+}
