@@ -181,12 +181,12 @@ public final class NodeApply {
                 crash -> Optional.ofNullable(new HandlerUnits(desired).running().get(crash.service()))
                         .ifPresent(changed::add));
         changed.addAll(plan.found().changedCode());
-        // Any module may have put something into such a directory.
-        desired.stream()
-                .filter(module -> module.resources().stream()
-                        .anyMatch(item ->
-                                DirectoryResource.recursive(item.applied()).isPresent()))
-                .forEach(module -> changed.add(module.module()));
+        if (desired.stream()
+                .flatMap(module -> module.resources().stream())
+                .anyMatch(item -> DirectoryResource.recursive(item.applied()).isPresent())) {
+            // Any module can put something into such a directory, and have a path that it changes.
+            desired.forEach(module -> changed.add(module.module()));
+        }
         changed.addAll(changedModules(journal.entries().filter(entry -> entry.round() == round)));
         session.timeline()
                 .step(
