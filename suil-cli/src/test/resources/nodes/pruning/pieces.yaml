@@ -44,7 +44,7 @@ types:
     - {firewall: NAME, ports: 8099}
   account: |
     - {group: NAME-team}
-    - {user: NAME, groups: [NAME-team], comment: VALUE<|, password: "$6$salt$aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa", shell: /bin/bash>}
+    - {user: NAME, groups: [NAME-team], comment: VALUE, shell: /bin/bash<|, password: "$6$salt$aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa">}
     - {directory: /srv/NAME-team, group: NAME-team}
     - {authorized_key: NAME, key: "KEY"}
     - {file: /etc/sudoers.d/NAME, content: "NAME ALL=(ALL) NOPASSWD: /bin/VALUE\n", mode: "0440"}
