@@ -119,6 +119,11 @@ record MeetingItems(int number, String family, List<Item> items, List<Integer> m
         return false;
     }
 
+    /** Whether it has a command or a service, which can create anything. No plan can then tell what will be missing. */
+    boolean runsPrograms() {
+        return items.stream().anyMatch(item -> item.yaml().matches("command: .*|service: .*(running|enabled).*"));
+    }
+
     /** The promise that wins, by question. */
     Map<String, Promise> promises() {
         Map<String, Promise> all = new TreeMap<>();

@@ -187,6 +187,18 @@ public record FileResource(
     }
 
     @Override
+    public Optional<Resource> beside(Resource other) {
+        return wanted instanceof GivenContent given
+                        && !existing.keep()
+                        && !existing.follow()
+                        && !other.id().equals(id())
+                        && other.edits().contains(path)
+                ? Optional.of(new FileResource(
+                        path, new GivenContent(given.bytes(), true), attributes, false, validate, secret, existing))
+                : Optional.empty();
+    }
+
+    @Override
     public Resource confidential() {
         return new FileResource(path, wanted, attributes, absent, validate, true, existing);
     }

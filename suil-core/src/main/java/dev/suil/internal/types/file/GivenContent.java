@@ -3,6 +3,7 @@ package dev.suil.internal.types.file;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.TextFiles;
 import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.DigestedIfSet;
 import dev.suil.internal.types.base.Effect;
 import dev.suil.internal.types.base.FileContent;
 import dev.suil.internal.types.base.FileKey;
@@ -19,11 +20,20 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Content from the workspace. */
-public record GivenContent(Bytes bytes) implements FileContent {
+/**
+ * Content from the workspace.
+ *
+ * @param edited whether an edit reads the file too, so that the host must send it even if it is right; null for no
+ */
+public record GivenContent(
+        Bytes bytes, @DigestedIfSet @Nullable Boolean edited) implements FileContent {
 
     /** Larger content may arrive as a stream, which can break off. */
     public static final int LARGE = 1 << 20;
+
+    public GivenContent(Bytes bytes) {
+        this(bytes, null);
+    }
 
     /** Why the content cannot be started although it has a {@code #!} line; empty if it can, or is no script. */
     public Optional<String> scriptWarning() {
@@ -39,7 +49,7 @@ public record GivenContent(Bytes bytes) implements FileContent {
 
     @Override
     public FileKey key(String path) {
-        return FileKey.content(path, bytes.sha256());
+        return FileKey.content(path, edited == null ? bytes.sha256() : null);
     }
 
     @Override

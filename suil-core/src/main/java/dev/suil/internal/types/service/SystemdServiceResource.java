@@ -103,9 +103,10 @@ public record SystemdServiceResource(
         return List.of(there.orBroughtBy(sources.and(fact -> !isDropIn(fact))), sound.orBroughtBy(sources));
     }
 
-    /** A drop-in can repair a unit, but does not make one. */
+    /** A drop-in can repair a unit, but does not make one. Its folder also counts as a change of the folder above. */
     private static boolean isDropIn(Fact<?, ?> fact) {
-        return fact.key() instanceof FileKey file && file.path().matches(".*\\.(service|socket|timer)\\.d(/.*)?");
+        return fact.key() instanceof FileKey file
+                && file.path().matches(".*\\.(service|socket|timer)\\.d(/.*)?|.*/systemd/system");
     }
 
     @Override
