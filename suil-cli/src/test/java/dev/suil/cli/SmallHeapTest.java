@@ -53,7 +53,7 @@ final class SmallHeapTest {
         }
         declare("{directory: %s/many, source: many}");
 
-        assertThat(suil("apply", "--all", "--dry-run")).contains("many/55", "1 would change");
+        assertThat(suil("apply", "--all", "--dry-run")).contains("and 55 files", "1 would change");
     }
 
     @Test
