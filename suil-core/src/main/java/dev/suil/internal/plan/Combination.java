@@ -1,8 +1,11 @@
 package dev.suil.internal.plan;
 
+import dev.suil.data.Origin;
 import dev.suil.internal.module.config.ItemFields;
 import dev.suil.internal.plan.prepared.PreparedResource;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.account.AuthorizedKeyResource;
+import dev.suil.internal.types.account.SshKey;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.FieldConflict;
 import dev.suil.internal.types.base.Partial;
@@ -18,6 +21,7 @@ import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -26,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +55,9 @@ final class Combination {
     private final List<Desired> modules;
     private final List<Entry> entries = new ArrayList<>();
     private final Set<Problem> problems = new LinkedHashSet<>();
+
+    /** The things that a loop declares in several ways. Each is reported once. */
+    private final Set<ResourceId> repeated = new HashSet<>();
 
     /** A declaration, and its two renderings as they are adapted to the others. */
     private static final class Entry {
@@ -255,9 +263,34 @@ final class Combination {
     }
 
     private void report(Entry entry, Entry other, String message, String hint) {
-        problems.add(Problem.of(ProblemCode.MODULE_RESOURCE, entry.declared.place(), message)
-                .withOther(other.declared.place())
-                .withHint(hint));
+        Origin place = entry.declared.place();
+        Problem problem = Problem.of(ProblemCode.MODULE_RESOURCE, place, message);
+        if (place == null || !place.equals(other.declared.place()) || !entry.id.equals(other.id)) {
+            problems.add(problem.withOther(other.declared.place()).withHint(hint));
+        } else if (repeated.add(entry.id)) {
+            problems.add(problem.withHint(forLoop(entry, other)
+                    .map(advice -> Messages.text("Combination.repeated", advice))
+                    .orElse(hint)));
+        }
+    }
+
+    /** What to do if two rounds of one loop declare the same thing. */
+    private static Optional<String> forLoop(Entry entry, Entry other) {
+        return Optional.ofNullable(
+                switch (entry.id.type()) {
+                    case "block" -> Messages.text("Combination.ownMarker");
+                    case "line" -> Messages.text("Combination.ownMatch");
+                    default ->
+                        entry.original instanceof AuthorizedKeyResource one
+                                        && one.exact()
+                                        && other.original instanceof AuthorizedKeyResource first
+                                ? Messages.text("Combination.oneKeyList", shown(first), shown(one))
+                                : null;
+                });
+    }
+
+    private static String shown(AuthorizedKeyResource resource) {
+        return resource.keys().stream().map(SshKey::shown).collect(Collectors.joining(", "));
     }
 
     private static Resource plain(Resource resource) {

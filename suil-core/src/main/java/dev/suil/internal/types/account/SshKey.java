@@ -67,7 +67,7 @@ public record SshKey(String blob, String line) {
     }
 
     /** The key as shown to the user: its type, its last characters, and its comment. */
-    String shown() {
+    public String shown() {
         return (type() + " ..." + blob.substring(Math.max(0, blob.length() - 8)) + " " + part(COMMENT)).strip();
     }
 
