@@ -34,12 +34,13 @@ program() { # PATH TEXT: a program that prints the text
 
 publish_releases() { # two versions of a program, alone and in an archive
   local version
+  [ ! -d "$downloads/1.0" ] || return 0
   serve_downloads
   for version in 1.0 2.0; do
     mkdir -p "$downloads/$version" && cd "$downloads/$version"
     program tool "tool $version"
     program "tool-$version/bin/tool" "tool $version"
-    tar -czf tool.tar.gz "tool-$version"
+    tar --mtime "2025-01-0${version%.*}" -czf tool.tar.gz "tool-$version"
     sha256sum tool tool.tar.gz >SHA256SUMS
   done
 }
@@ -57,24 +58,26 @@ publish_git() { # a repository with two tags
   git -C "$downloads/forum.git" update-server-info
 }
 
-publish_repository() { # a signed repository for apt, with two versions of a package
-  local version tree deb index=main/binary-all/Packages
+publish_repository() { # PACKAGE: a signed repository for apt. 'oldstable' has version 1.0, and 'stable' also has 2.0
+  local suite version=1.0 tree deb index=main/binary-all/Packages
   apt-get install -y --no-install-recommends gpg gpg-agent
   serve_downloads
-  mkdir -p "$downloads/apt/dists/stable/${index%/*}" && cd "$downloads/apt"
-  for version in 1.0 2.0; do
-    tree=$(mktemp -d) deb=vendor-agent_$version.deb
+  mkdir "$downloads/$1" && cd "$downloads/$1"
+  gpg --batch --passphrase '' --quick-generate-key "$1@example.com" ed25519 sign never
+  gpg --armor --export "$1@example.com" >key.asc
+  for suite in oldstable stable; do
+    tree=$(mktemp -d) deb=$1_$version.deb
     chmod 755 "$tree" && mkdir "$tree/DEBIAN"
-    program "$tree/usr/bin/vendor-agent" "agent $version"
-    printf '%s\n' 'Package: vendor-agent' "Version: $version" 'Architecture: all' 'Maintainer: Ann <ann@example.com>' \
-      'Description: an agent' >"$tree/DEBIAN/control"
+    program "$tree/usr/bin/$1" "$1 $version"
+    printf '%s\n' "Package: $1" "Version: $version" 'Architecture: all' 'Maintainer: Ann <ann@example.com>' \
+      'Description: an example' >"$tree/DEBIAN/control"
     dpkg-deb --build "$tree" "$deb"
     printf '%s\n' "$(cat "$tree/DEBIAN/control")" "Filename: $deb" "Size: $(wc -c <"$deb")" \
-      "SHA256: $(sha256sum "$deb" | cut -c1-64)" '' >>"dists/stable/$index"
+      "SHA256: $(sha256sum "$deb" | cut -c1-64)" '' >>Packages
+    install -D -m 644 Packages "dists/$suite/$index"
+    printf '%s\n' "Suite: $suite" 'Components: main' "Architectures: all $(dpkg --print-architecture)" "Date: $(date -Ru)" \
+      'SHA256:' " $(sha256sum Packages | cut -c1-64) $(wc -c <Packages) $index" |
+      gpg --local-user "$1@example.com" --clearsign >"dists/$suite/InRelease"
+    version=2.0
   done
-  gpg --batch --passphrase '' --quick-generate-key vendor@example.com ed25519 sign never
-  gpg --armor --export >key.asc
-  cd dists/stable
-  printf '%s\n' 'Suite: stable' 'Components: main' "Architectures: all $(dpkg --print-architecture)" "Date: $(date -Ru)" 'SHA256:' \
-    " $(sha256sum "$index" | cut -c1-64) $(wc -c <"$index") $index" | gpg --clearsign >InRelease
 }

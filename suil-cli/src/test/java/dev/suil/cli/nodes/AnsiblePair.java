@@ -111,7 +111,7 @@ record AnsiblePair(String name, String text) {
         }
     }
 
-    /** Writes a workspace without nodes. Its role {@code pair} has the modules and the variables. */
+    /** Writes a workspace without nodes. Its role {@code web} has the modules and the variables. */
     void writeWorkspace(Path folder, Round round) throws IOException {
         Map<String, String> modules = new LinkedHashMap<>();
         blocks().forEach((label, code) -> {
@@ -130,7 +130,7 @@ record AnsiblePair(String name, String text) {
                         .append(variables(round).indent(2));
             }
         }
-        write(folder.resolve("data/roles/pair.yaml"), role.toString());
+        write(folder.resolve("data/roles/web.yaml"), role.toString());
         write(folder.resolve("data/common.yaml"), "edition: 2\ndeployment: {workspace: " + name + "}\n");
     }
 

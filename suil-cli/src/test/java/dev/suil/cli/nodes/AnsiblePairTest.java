@@ -34,8 +34,9 @@ final class AnsiblePairTest {
                 .allMatch(
                         label -> label.matches("variables|Ansible|in force|suil(, module \\w+)?|(templates|files)/.+"));
         Path workspace = scratch.resolve("workspace");
-        AnsiblePair.write(workspace.resolve("data/nodes/web-01.yaml"), "role: pair\n");
-        AnsiblePair.write(workspace.resolve("facts/web-01/suil.yaml"), "{family: debian, release: \"12\"}\n");
+        AnsiblePair.write(workspace.resolve("data/nodes/web-02.example.com.yaml"), "role: web\n");
+        AnsiblePair.write(
+                workspace.resolve("facts/web-02.example.com/suil.yaml"), "{family: debian, release: \"12\"}\n");
         for (Round round : Round.values()) {
             pair.writeWorkspace(workspace, round);
 

@@ -51,7 +51,8 @@ final class AnsiblePlaybook implements AutoCloseable {
     private final Path folder;
     private final Process process;
 
-    AnsiblePlaybook(Path folder, Host host, List<AnsiblePair> pairs, Round round) throws IOException {
+    /** The inventory has the host in the group {@code web}, as {@code alias}. */
+    AnsiblePlaybook(Path folder, Host host, String alias, List<AnsiblePair> pairs, Round round) throws IOException {
         this.folder = folder;
         StringBuilder site = new StringBuilder("- {hosts: all, gather_subset: [min]}\n");
         for (AnsiblePair pair : pairs) {
@@ -64,7 +65,7 @@ final class AnsiblePlaybook implements AutoCloseable {
             site.append("- import_playbook: ").append(pair.name()).append("/play.yaml\n");
         }
         Files.writeString(folder.resolve("site.yaml"), site);
-        Files.writeString(folder.resolve("hosts"), host.address() + "\n");
+        Files.writeString(folder.resolve("hosts"), "[web]\n" + alias + " ansible_host=" + host.address() + "\n");
         Files.writeString(folder.resolve("ansible.cfg"), SETTINGS.formatted(host.identityFile(), host.knownHosts()));
         ProcessBuilder builder = new ProcessBuilder("ansible-playbook", "site.yaml")
                 .directory(folder.toFile())

@@ -33,8 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
         hosts = {"web-01", "web-02"},
         programs = {"ansible-playbook", "/usr/lib/python3/dist-packages/ansible_collections/ansible/posix"},
         packages = """
-                acl busybox curl ed git gpg gpg-agent jq logrotate mariadb-server nano nginx postgresql python3
-                python3-apt python3-psycopg2 python3-pymysql redis-server socat sqlite3 tree""")
+                acl busybox curl ed file git gpg gpg-agent htop jq logrotate lsof mariadb-server nano nftables nginx postgresql
+                python3 python3-apt python3-psycopg2 python3-pymysql redis-server socat sqlite3 tree""")
 final class RealNodesAnsiblePairsTest {
 
     private static final String ANSIBLE = "web-01.example.com";
@@ -68,7 +68,7 @@ final class RealNodesAnsiblePairsTest {
         List<Map<String, Outcome>> suil = new ArrayList<>();
         for (Round round : Round.values()) {
             try (AnsiblePlaybook playbook =
-                    new AnsiblePlaybook(scratch.resolve("ansible"), nodes.host(ANSIBLE), pairs, round)) {
+                    new AnsiblePlaybook(scratch.resolve("ansible"), nodes.host(ANSIBLE), SUIL, pairs, round)) {
                 Map<String, Outcome> outcomes = new HashMap<>();
                 for (AnsiblePair pair : pairs) {
                     outcomes.put(pair.name(), apply(pair, round));
@@ -133,7 +133,9 @@ final class RealNodesAnsiblePairsTest {
         HostNetwork.run(new ProcessBuilder("tar", "-C", scratch.toString(), "-cf", archive.toString(), "pairs"));
         Stream.of(ANSIBLE, SUIL).parallel().forEach(host -> {
             nodes.copy(host, archive, "/root/pairs.tar");
-            nodes.shell(host, "cd /root && tar -xf pairs.tar && chmod +x pairs/ask && bash pairs/before");
+            nodes.shell(
+                    host,
+                    "cd /root && tar -xf pairs.tar && chmod +x pairs/ask && bash pairs/before >log 2>&1 || ! tail log");
         });
         nodes.shell(
                 ANSIBLE, "DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends acl python3-apt");
@@ -143,7 +145,7 @@ final class RealNodesAnsiblePairsTest {
     private Outcome apply(AnsiblePair pair, Round round) throws IOException {
         Path empty = Files.createDirectories(scratch.resolve("empty"));
         ExampleSite site = ExampleSite.copy(empty, Files.createTempDirectory(scratch, "suil"), nodes.host(SUIL))
-                .node(nodes.host(SUIL), "pair", "deploy");
+                .node(nodes.host(SUIL), "web", "deploy");
         pair.writeWorkspace(site.folder(), round);
 
         SuilCommand.Result applied = site.suil().line("suil apply --all --confirm");
@@ -155,10 +157,6 @@ final class RealNodesAnsiblePairsTest {
             site.suil().line("suil handlers --all --drop");
             return new Outcome(answer, applied.all());
         }
-        applied.all()
-                .lines()
-                .filter(line -> line.contains("warning"))
-                .forEach(line -> System.out.println(pair + ": " + line));
         SuilCommand.Result further = site.suil().line("suil apply --all --dry-run --detailed-exit-code");
         return new Outcome(answer, further.exit() == 0 ? "" : "a further run has work to do: " + further.all());
     }
