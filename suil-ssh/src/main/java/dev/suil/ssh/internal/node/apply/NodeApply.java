@@ -11,11 +11,13 @@ import dev.suil.internal.state.memory.RunElsewhere;
 import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.state.prune.RemovalOrder;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.command.CommandResource;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.service.UnitWatch;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedResource;
+import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.Retries;
@@ -181,10 +183,8 @@ public final class NodeApply {
                 crash -> Optional.ofNullable(new HandlerUnits(desired).running().get(crash.service()))
                         .ifPresent(changed::add));
         changed.addAll(plan.found().changedCode());
-        if (desired.stream()
-                .flatMap(module -> module.resources().stream())
-                .anyMatch(item -> DirectoryResource.recursive(item.applied()).isPresent())) {
-            // Any module can put something into such a directory, and have a path that it changes.
+        if (recursiveFolders().findAny().isPresent()) {
+            // Any module can put something into such a directory.
             desired.forEach(module -> changed.add(module.module()));
         }
         changed.addAll(changedModules(journal.entries().filter(entry -> entry.round() == round)));
@@ -197,10 +197,26 @@ public final class NodeApply {
                                             if (round < DECLARATIONS) {
                                                 changed.addAll(declareAgain());
                                             }
-                                            return Desired.reads(toCheck(changed));
+                                            return factsToCheck(changed);
                                         },
-                                        Desired.reads(toCheck(changed))));
+                                        factsToCheck(changed)));
         return toCheck(changed);
+    }
+
+    /** A directory with {@code recurse} judges by all that is known of the paths in it, so none of that may be old. */
+    private Set<Fact<?, ?>> factsToCheck(Set<String> changed) {
+        Set<Fact<?, ?>> facts = Desired.reads(toCheck(changed));
+        recursiveFolders()
+                .forEach(folder ->
+                        facts.addAll(FilesSource.below(folder, session.reader().known())));
+        return facts;
+    }
+
+    private Stream<String> recursiveFolders() {
+        return desired.stream()
+                .filter(Desired::touched)
+                .flatMap(module -> module.resources().stream())
+                .flatMap(item -> DirectoryResource.recursive(item.applied()).stream());
     }
 
     /** Anything may have needed a thing that was removed, so a removal concerns every module. */
