@@ -48,7 +48,11 @@ record AnsiblePair(String name, String text) {
     /** The two applies: before and after the change of the variables. */
     enum Round {
         FIRST,
-        CHANGED
+        CHANGED;
+
+        int index() {
+            return this == FIRST ? 0 : 1;
+        }
     }
 
     static List<AnsiblePair> in(String page) {
@@ -90,9 +94,8 @@ record AnsiblePair(String name, String text) {
     Optional<String> stated(String program, Round round) {
         return text.lines()
                 .filter(line -> line.startsWith("| " + program + " |"))
-                .map(row -> row.split("\\|", -1)[2 + round.ordinal()]
-                        .replace("`", "")
-                        .strip())
+                .map(row ->
+                        row.split("\\|", -1)[2 + round.index()].replace("`", "").strip())
                 .findFirst();
     }
 

@@ -91,12 +91,12 @@ final class RealNodesAnsiblePairsTest {
         System.out.println(pair + ": " + String.join("\n  then: ", ansible));
         assertSoftly(softly -> {
             for (Round round : Round.values()) {
-                String wanted = ansible.get(round.ordinal() + 1);
-                Outcome got = suil.get(round.ordinal());
+                String wanted = ansible.get(round.index() + 1);
+                Outcome got = suil.get(round.index());
                 softly.assertThat(wanted)
                         .as("%s, %s: Ansible's answer", pair, round)
                         .doesNotContain(AnsiblePlaybook.FAILED, "the question failed")
-                        .isNotEqualTo(ansible.get(round.ordinal()))
+                        .isNotEqualTo(ansible.get(round.index()))
                         .isEqualTo(pair.stated("Ansible", round).orElse(wanted));
                 softly.assertThat(got.fault())
                         .as("%s, %s: suil's run", pair, round)
