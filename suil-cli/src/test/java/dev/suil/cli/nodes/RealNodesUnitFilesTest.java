@@ -122,8 +122,9 @@ final class RealNodesUnitFilesTest {
         Matcher role = Pattern.compile("(?s)```yaml data/roles/web.yaml\n(.*?)```")
                 .matcher(Files.readString(Path.of("../README.md")));
         assertThat(role.find()).isTrue();
-        Path empty = Files.createDirectories(scratch.resolve("empty"));
-        site = ExampleSite.copy(empty, Files.createDirectories(scratch.resolve("readme")), nodes.host(HOST))
+        Path fresh = Files.createDirectories(scratch.resolve("fresh"));
+        assertThat(SuilCommand.in(fresh, scratch).run("init").exit()).isZero();
+        site = ExampleSite.copy(fresh, Files.createDirectories(scratch.resolve("readme")), nodes.host(HOST))
                 .web(nodes.host(HOST))
                 .file("data/roles/web.yaml", role.group(1));
 
