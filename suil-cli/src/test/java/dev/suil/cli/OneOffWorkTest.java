@@ -111,6 +111,14 @@ final class OneOffWorkTest {
     }
 
     @Test
+    void failedJobSaysThatItsCommandsRunAgain() throws IOException {
+        module("once", "{command: 'true'}, {command: 'false'}");
+        assertThat(suil.line("suil apply --all --confirm --job once").all())
+                .contains("repeats each command")
+                .doesNotContain("skipped");
+    }
+
+    @Test
     void commandOfAJobHidesNoDifferenceFromTheCheck() throws IOException {
         module("fix", "{command: 'true'}, {file: @/fix, content: x}, {command: echo y >@/fix}");
 

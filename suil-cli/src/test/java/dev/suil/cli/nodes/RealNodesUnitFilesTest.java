@@ -81,6 +81,27 @@ final class RealNodesUnitFilesTest {
     }
 
     @Test
+    void linkedTimerTakesItsNewSchedule() {
+        String timer = "{file: /srv/shop.timer, content: \"[Timer]\\nOnCalendar=03:0%s\\n\"}";
+        for (int minute = 1; minute <= 2; minute++) {
+            apply(
+                    0,
+                    timer.formatted(minute),
+                    "{link: /etc/systemd/system/shop.timer, target: /srv/shop.timer}",
+                    "{service: shop.timer, running: yes}");
+            assertThat(shell("systemctl show -p TimersCalendar shop.timer")).contains("03:0" + minute);
+        }
+    }
+
+    @Test
+    void checkThatRunsBeforeItsRestartSaysSo() {
+        String check =
+                "{wait_for: limit, timeout: 1, command: 'grep -q 4321 /proc/$(systemctl show -P MainPID shop)/limits'}";
+        assertThat(apply(1, DIRECTORY, DROP_IN.formatted(4321, RESTART), check))
+                .contains("the check ran before the handler 'restart shop'", "run_handlers");
+    }
+
+    @Test
     void prunedDropInIsForgottenWithOneReload() {
         apply(0, DIRECTORY, DROP_IN.formatted(4321, RESTART), "{file: " + FOLDER + "/b.conf, content: ''}");
         int before = reloads();

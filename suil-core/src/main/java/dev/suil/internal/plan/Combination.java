@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +78,14 @@ final class Combination {
             this.hasSecret = item.hasSecret();
             this.shown = declared.resource();
             this.applied = item.applied();
+        }
+
+        Map<String, Object> stated() {
+            Map<String, Object> fields = new LinkedHashMap<>(declared.fields());
+            if (original instanceof BuiltInResource own) {
+                new TreeMap<>(own.statedByOmission()).forEach(fields::putIfAbsent);
+            }
+            return fields;
         }
 
         void replace(Resource merged) {
@@ -202,7 +211,7 @@ final class Combination {
             if (first && second || !sameId) {
                 return first && second;
             }
-            why = FieldConflict.in(earlier.declared.fields(), later.declared.fields());
+            why = FieldConflict.in(earlier.stated(), later.stated());
             if (!isThing(earlier.original) || !isThing(later.original)) {
                 reportDuplicate(later, earlier, why);
                 return false;

@@ -20,7 +20,7 @@ read_journal() {
 }
 unit_files() {
   # shellcheck disable=SC2086 # a list of paths
-  find -H $unit_paths ! -type d ! -name suil-undo.service -exec stat -c '%n %i %z' {} + 2>/dev/null | sort
+  find -L $unit_paths ! -type d ! -name suil-undo.service -exec stat -L -c '%n %i %z' {} + 2>/dev/null | sort
 }
 has_unread_units() { [ -e "$locks/unit-files" ] && [ "$(unit_files)" != "$(cat "$locks/unit-files")" ]; }
 read_pending() {

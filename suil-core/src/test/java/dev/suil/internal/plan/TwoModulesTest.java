@@ -41,7 +41,7 @@ final class TwoModulesTest {
         archive: /srv/x, url: 'file:///a.tar'              | archive: /srv/x, url: 'file:///a.tar', owner: ann
         repository: a, uris: 'http://a', signed_by: /k     | repository: a, uris: 'http://a', signed_by: /k, suites: s
         sysctl: vm.swappiness, value: 1                    | sysctl: vm.swappiness, value: 1, file: /etc/sysctl.d/a.conf
-        firewall: web, ports: 80                           | firewall: web, ports: 80, from: 192.0.2.1
+        firewall: web, ports: 80                           | firewall: web, ports: 80, protocol: tcp
         locale: de_DE.UTF-8                                | locale: de_DE.UTF-8, default: yes
         alternative: editor                                | alternative: editor, path: /bin/vi
         postgresql_user: a, password: b                    | postgresql_user: a, member_of: [c]
@@ -73,7 +73,9 @@ final class TwoModulesTest {
         line: /a, text: k=1                   | line: /a, match: ^k, absent: yes         | undo each other
         line: /a, text: k=1, match: ^k=       | line: /a, text: k=2, match: ^k=          | text: 'k=2' here, and 'k=1'
         cron: a, command: b, hour: 1          | cron: a, command: b, hour: 2             | hour: '2' here, and '1'
-        cron: a, command: b, hour: 1          | cron: a, command: b, schedule: '@daily'  | schedule
+        cron: a, command: b, hour: 1          | cron: a, command: b, schedule: '@daily'  | hour: '*' here, and '1'
+        cron: a, command: b, minute: 5        | cron: a, command: b, minute: 5, hour: 2  | hour: '2' here, and '*'
+        firewall: web, ports: 80              | firewall: web, ports: 80, from: 192.0.2.1 | and 'everyone' in the other
         sysctl: vm.swappiness, value: 1       | sysctl: vm.swappiness, value: 2          | value: '2' here, and '1'
         timezone: UTC                         | timezone: Europe/Paris                   | UTC
         hostname: one                         | hostname: two                            | one

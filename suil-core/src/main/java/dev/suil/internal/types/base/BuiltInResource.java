@@ -49,6 +49,11 @@ public interface BuiltInResource extends Resource {
         return false;
     }
 
+    /** The fields whose default is a value in its own right, which another declaration cannot replace. */
+    default Map<String, Object> statedByOmission() {
+        return Map.of();
+    }
+
     /** The owners, groups and modes that it sets. */
     default List<PathAttributes> pathAttributes() {
         return List.of();

@@ -152,10 +152,8 @@ final class DirectoryRecurse {
                 .append(Sh.quote(path))
                 .append('\n');
         for (Setting setting : settings) {
-            Attributes only = setting.only;
-            if (setting.deep.contains(path)) {
-                continue;
-            } else if (only.owner() != null) {
+            Attributes only = setting.deep.contains(path) ? Attributes.ANY : setting.only;
+            if (only.owner() != null) {
                 script.append(owners(setting, "-user", "chown", only.owner()));
             } else if (only.group() != null) {
                 script.append(owners(setting, "-group", "chgrp", only.group()));

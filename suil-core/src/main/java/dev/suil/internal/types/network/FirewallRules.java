@@ -20,6 +20,7 @@ import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -73,6 +74,11 @@ public record FirewallRules(String name, @Nullable Bytes rules, boolean limited,
         return other.id().equals(id())
                 ? Optional.empty()
                 : Optional.of(new FirewallRules(name, rules, limited, enforced, others.and(other)));
+    }
+
+    @Override
+    public Map<String, Object> statedByOmission() {
+        return Map.of("ports", "all", "protocol", List.of("tcp"), "from", "everyone");
     }
 
     @Override

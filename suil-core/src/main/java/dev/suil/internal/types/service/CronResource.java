@@ -14,6 +14,7 @@ import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -64,6 +65,11 @@ public record CronResource(FileResource file) implements BuiltInResource {
         Bytes content = file.content();
         Matcher job = JOB.matcher(content == null ? "" : new String(content.toArray(), StandardCharsets.UTF_8));
         return job.find() ? Set.of("user " + job.group(1), "program " + job.group(2), "program cron") : Set.of();
+    }
+
+    @Override
+    public Map<String, Object> statedByOmission() {
+        return Map.of("minute", "*", "hour", "*", "day", "*", "month", "*", "weekday", "*");
     }
 
     @Override

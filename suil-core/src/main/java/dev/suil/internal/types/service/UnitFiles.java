@@ -7,6 +7,7 @@ import dev.suil.resource.Backup;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Operation;
+import java.util.regex.Pattern;
 
 /** The files from which systemd loads or generates its units. It sees a change of them only after a reload. */
 public final class UnitFiles {
@@ -16,6 +17,9 @@ public final class UnitFiles {
 
     /** Up to 0.4.0 the ready module {@code app} had its own handler for the reload. Saved plans and workspaces can name it. */
     public static final HandlerRef RELOAD_OF_APP = new HandlerRef("app", "read the unit files");
+
+    private static final Pattern UNIT =
+            Pattern.compile("\\.(service|socket|timer|path|mount|automount|swap|target|slice)(\\.d/.*)?$");
 
     private UnitFiles() {}
 
@@ -29,12 +33,21 @@ public final class UnitFiles {
         return name.matches("(?i).*(daemon[-_ ]?reload|reload[-_ ](systemd|systemctl|daemon)|systemd[-_ ]reload)");
     }
 
-    /** Whether a resource has a path in or above one of {@link StateFolder#UNIT_PATHS}, or does not say what it changes, as a command. */
+    /**
+     * Whether a resource has a path in or above one of {@link StateFolder#UNIT_PATHS}, may change a file that is linked
+     * there, or does not say what it changes, as a command.
+     */
     public static boolean mayChange(Footprint footprint) {
         return footprint.claims().stream()
                 .anyMatch(claim -> claim.backup() instanceof Backup.Impossible
-                        || (claim.kind().equals(Claim.PATH) || claim.kind().equals(Claim.ENTRIES))
-                                && StateFolder.UNIT_PATHS.stream().anyMatch(path -> overlap(path, claim.name())));
+                        || claim.kind().equals(Claim.ENTRIES)
+                        || (claim.kind().equals(Claim.PATH) && mayBeUnit(claim)));
+    }
+
+    private static boolean mayBeUnit(Claim path) {
+        return path.removal().kind().equals("link")
+                || UNIT.matcher(path.name()).find()
+                || StateFolder.UNIT_PATHS.stream().anyMatch(folder -> overlap(folder, path.name()));
     }
 
     private static boolean overlap(String one, String other) {

@@ -53,6 +53,11 @@ public final class Reason {
 
     /** Returns a hint for a command that failed with {@code output}. */
     public static String advice(String output) {
+        return advice(output, Messages.text("Reason.fixCause"));
+    }
+
+    /** @param usual the advice if the output points to nothing better */
+    public static String advice(String output, String usual) {
         if (output.contains("Operation not permitted")) {
             return Messages.text("Reason.notPermitted");
         }
@@ -61,8 +66,6 @@ public final class Reason {
         }
         Matcher unknown = Pattern.compile("Unable to locate package ([a-z0-9][a-z0-9.+-]*)")
                 .matcher(output);
-        return unknown.find()
-                ? Messages.text("Reason.unknownPackage", unknown.group(1))
-                : Messages.text("Reason.fixCause");
+        return unknown.find() ? Messages.text("Reason.unknownPackage", unknown.group(1)) : usual;
     }
 }

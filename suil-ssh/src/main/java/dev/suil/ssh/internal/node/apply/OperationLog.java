@@ -99,7 +99,13 @@ final class OperationLog {
                                         .anyMatch(change ->
                                                 change.declared().fields().containsKey("validate"))
                         ? Messages.text("OperationLog.silentValidation")
-                        : hint(task.module(), reason).orElse(Reason.advice(output)));
+                        : hint(task.module(), reason).orElseGet(() -> advice(output)));
+    }
+
+    private String advice(String output) {
+        return context.directory().run().job() == null
+                ? Reason.advice(output)
+                : Reason.advice(output, Messages.text("OperationLog.jobAgain"));
     }
 
     /**

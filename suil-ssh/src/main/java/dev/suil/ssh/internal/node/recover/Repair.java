@@ -60,6 +60,7 @@ final class Repair {
         if (stopped.failedBefore() && !journal.done().isEmpty()) {
             add(new NodeFailure(Messages.text("Recovery.failedBefore"), failure.hint()));
         }
+        explainEarlyCheck();
         Set<String> halted = goesBack() ? goingBack.successors().keySet() : Set.of();
         List<HandlerRef> rejecting = blame.rejecting(stopped);
         watch.succeeded().stream()
@@ -88,6 +89,22 @@ final class Repair {
         return ran.isEmpty()
                 ? failure
                 : failure.and(new NodeFailure(Messages.text("Recovery.handlersRan", ran), failure.hint()));
+    }
+
+    /** A check that stands after a changed file still sees the service with the old one. */
+    private void explainEarlyCheck() {
+        @Nullable ModulePlan part = stopped.unfinished();
+        if (part != null
+                && stopped.resources().stream().anyMatch(id -> journal.entry(id).isCheck())) {
+            part.due(journal.done()).stream()
+                    .filter(handler -> units.serves(handler.handler()))
+                    .findFirst()
+                    .ifPresent(handler -> add(new NodeFailure(
+                            Messages.text(
+                                    "Recovery.checkBeforeHandler",
+                                    handler.handler().name()),
+                            failure.hint())));
+        }
     }
 
     private void runHandlers(ModulePlan part, Set<String> halted) throws NodeFailure, TransportException {
