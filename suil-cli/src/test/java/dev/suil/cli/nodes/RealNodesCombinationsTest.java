@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -76,6 +77,23 @@ final class RealNodesCombinationsTest {
         SuilCommand.Result pruned = apply(rest, "--all", "--prune");
         assertThat(pruned.exit()).as("pruning to %s: %s", rest, pruned.all()).isZero();
         assertHold(rest, pruned);
+    }
+
+    @Test
+    void sharedFileGoesWithItsLastDeclaration() {
+        nodes.shell(HOST, "rm -rf /var/lib/suil");
+        site = ExampleSite.in(scratch, nodes.host(HOST))
+                .node(nodes.host(HOST), "law", "deploy")
+                .file("modules/content/module.yaml", "resources: [{file: /srv/shared, content: a}]")
+                .file("modules/owner/module.yaml", "resources: [{file: /srv/shared, owner: daemon}]")
+                .file("modules/other/module.yaml", "resources: []");
+        for (String modules : List.of("content, owner", "owner", "other")) {
+            site.file("data/roles/law.yaml", "modules: [" + modules + "]\ndeployment: {workspace: law}\n")
+                    .apply("--all", "--prune");
+            assertThat(nodes.shell(HOST, "cat /srv/shared 2>/dev/null || :"))
+                    .as(modules)
+                    .isEqualTo(modules.equals("other") ? "" : "a");
+        }
     }
 
     private void assertHold(MeetingItems drawn, SuilCommand.Result applied) {

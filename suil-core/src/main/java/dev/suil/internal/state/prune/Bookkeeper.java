@@ -2,7 +2,9 @@ package dev.suil.internal.state.prune;
 
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.state.prune.LedgerChange.Before;
+import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.file.FileRemoval;
+import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.ScriptedThing;
 import dev.suil.resource.Fact;
@@ -10,6 +12,7 @@ import dev.suil.resource.FactException;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
 import dev.suil.resource.PlanException;
+import dev.suil.resource.Removal;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -177,7 +180,7 @@ public final class Bookkeeper {
                 claim.key(),
                 resource,
                 claim.name(),
-                claim.removal(),
+                removal(claim, old),
                 claim.item().declared().notifies(),
                 applied(claim, old),
                 beginning,
@@ -190,6 +193,18 @@ public final class Bookkeeper {
         return was != null && (created || beginning == Holding.Beginning.FOUND)
                 ? (created ? holding.leaving("") : holding).begun(was.how(), was.note())
                 : holding;
+    }
+
+    /** If only a declaration of its attributes is left, a file still has the content that suil wrote. */
+    private Removal removal(Claims.Tracked claim, @Nullable Holding old) {
+        return old != null
+                        && BuiltInResource.innermost(claim.item().applied()) instanceof FileResource
+                        && thing(claim) instanceof FileRemoval now
+                        && now.part() == FileRemoval.Part.ATTRIBUTES
+                        && Removables.of(old.removal(), run.host()) instanceof FileRemoval was
+                        && was.part() == FileRemoval.Part.CONTENT
+                ? old.removal()
+                : claim.removal();
     }
 
     /**
