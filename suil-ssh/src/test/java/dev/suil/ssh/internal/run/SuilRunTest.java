@@ -150,6 +150,11 @@ final class SuilRunTest extends WorkspaceFixture {
             assertThat(past.record().ended()).isNotNull();
             assertThat(past.record().interrupted()).isTrue();
         });
+        for (Thread thread : Thread.getAllStackTraces().keySet()) {
+            if (thread.getName().equals("suil-run")) {
+                thread.join(60_000); // it wakes its caller just before it ends
+            }
+        }
         assertThat(Thread.getAllStackTraces().keySet())
                 .extracting(Thread::getName)
                 .doesNotContain("suil-run");
