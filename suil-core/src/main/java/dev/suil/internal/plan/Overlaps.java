@@ -112,7 +112,8 @@ final class Overlaps {
 
     /** One needs a path at or below the place where the other has a file, or nothing. */
     private void below(DeclaredResource declared) {
-        for (String path : leaves.isEmpty() || declared.optional() ? List.<String>of() : made(declared)) {
+        for (String path :
+                leaves.isEmpty() || declared.optional() || declared.once() ? List.<String>of() : made(declared)) {
             for (String at = path; at.length() > 1 && at.startsWith("/"); at = Check.parent(at)) {
                 @Nullable DeclaredResource leaf = leaves.get(at);
                 if (leaf != null && !leaf.optional() && (!at.equals(path) || excludes(inner(leaf), declared))) {

@@ -26,6 +26,7 @@ final class TwoModulesTest {
         directory: /srv/x, source: one                     | directory: /srv/x, source: two
         directory: /srv/x, source: one                     | file: /srv/x/a, mode: '0600'
         directory: /srv/x, absent: yes                     | file: /srv/x/a, absent: yes
+        directory: /srv/x, absent: yes                     | command: a, creates: /srv/x/a, once: yes
         file: /a, content: a                               | file: /a, mode: '0600'
         file: /a, content: a                               | file: /a, source: one/a, owner: ann
         file: /a, content: "k=1\\n"                        | line: /a, text: k=1, match: ^k=
