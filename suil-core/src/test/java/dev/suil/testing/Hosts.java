@@ -62,7 +62,10 @@ public final class Hosts {
         return current;
     }
 
-    /** Starts the hosts of a class. An emulated one takes minutes, so it waits until a test {@link #require}s it. */
+    /**
+     * Starts the hosts of a class. An emulated one takes minutes, and few tests need the base of Debian 11, so these
+     * wait until a test {@link #require}s them.
+     */
     static void open(Class<?> owner, Needs needs) {
         if (current != null && current.owner.equals(owner)) {
             return;
@@ -70,7 +73,8 @@ public final class Hosts {
         close();
         current = new Hosts(owner, needs);
         current.start(current.declared.values().stream()
-                .filter(host -> !host.setting().startsWith("vm="))
+                .filter(host ->
+                        !host.setting().startsWith("vm=") && !host.suite().equals("bullseye"))
                 .toList());
     }
 
@@ -137,7 +141,8 @@ public final class Hosts {
 
     private void fetch(String suite) {
         List<String> names = packages.stream()
-                .map(name -> name.replace("@" + suite, ""))
+                .filter(name -> !name.endsWith("!" + suite))
+                .map(name -> name.replace("@" + suite, "").replaceFirst("!.*", ""))
                 .filter(name -> !name.contains("@"))
                 .toList();
         if (!names.isEmpty()) {

@@ -31,7 +31,7 @@ public @interface Needs {
 
     /**
      * The Debian packages that the hosts install, besides those that the {@code nodes} script always offers. A string
-     * can hold several. {@code NAME@SUITE} is for one release only.
+     * can hold several. {@code NAME@SUITE} is for one release only, and {@code NAME!SUITE} for all others.
      */
     String[] packages() default {};
 

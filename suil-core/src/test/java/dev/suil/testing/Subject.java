@@ -39,6 +39,12 @@ public final class Subject {
     /** Secrets, hostile users and hostile hosts. */
     public static final String SECURITY = "security";
 
+    /** The README's role on each supported system or its stand-in. */
+    public static final String SYSTEMS = "systems";
+
+    /** Debian testing, as an early warning. It changes by itself. */
+    public static final String TESTING = "testing";
+
     /** The fields of each resource type. */
     public static final String TYPES = "types";
 

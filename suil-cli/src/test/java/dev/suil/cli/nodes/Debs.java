@@ -5,16 +5,17 @@ final class Debs {
 
     /** What the ready modules install, and the clients that test them. */
     static final String READY = """
-            bsdextrautils chrony curl dehydrated dnsutils fail2ban haproxy libpam-pwquality logrotate mariadb-server
+            bsdextrautils chrony curl bind9-dnsutils dehydrated fail2ban haproxy libpam-pwquality logrotate mariadb-server
             nftables nginx nmap openssh-client openssh-server pebble postgresql prometheus prometheus-alertmanager
             prometheus-node-exporter python3-systemd redis restic socat sudo unattended-upgrades unbound""";
 
-    static final String PODMAN = "aardvark-dns busybox-static crun curl iptables netavark podman podman-compose";
+    static final String PODMAN =
+            "aardvark-dns!bullseye busybox-static crun curl iptables netavark!bullseye podman podman-compose!bullseye";
 
     /** What the pasts of the {@code nodes} script and their clients install. */
     static final String PASTS = """
             apache2 bind9-dnsutils cron dnsmasq-base e2fsprogs firewalld libnss-extrausers rpm rust-coreutils@trixie
-            sudo-rs@trixie systemd-resolved ufw""";
+            sudo-rs@trixie rust-coreutils@forky sudo-rs@forky systemd-resolved!bullseye ufw""";
 
     /** What the modules in {@code nodes/roles} and {@code nodes/site} install. */
     static final String ROLES = """

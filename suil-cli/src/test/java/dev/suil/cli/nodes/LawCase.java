@@ -21,7 +21,7 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 /**
  * A file in {@code nodes/laws}: a host with a past, and the applies that it gets.
  *
- * @param releases the releases that it concerns; empty for all
+ * @param releases the releases that it concerns; empty for bookworm and trixie
  * @param packages the clients to install first
  * @param pasts the scripts in {@code suil-testkit/nodes/pasts} to run
  * @param works what works on the host before the first step

@@ -7,10 +7,7 @@ import dev.suil.testing.Needs;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -140,14 +137,7 @@ final class RealNodesUnitFilesTest {
 
     @Test
     void killedNginxOfTheReadmeComesBack() throws IOException {
-        Matcher role = Pattern.compile("(?s)```yaml data/roles/web.yaml\n(.*?)```")
-                .matcher(Files.readString(Path.of("../README.md")));
-        assertThat(role.find()).isTrue();
-        Path fresh = Files.createDirectories(scratch.resolve("fresh"));
-        assertThat(SuilCommand.in(fresh, scratch).run("init").exit()).isZero();
-        site = ExampleSite.copy(fresh, Files.createDirectories(scratch.resolve("readme")), nodes.host(HOST))
-                .web(nodes.host(HOST))
-                .file("data/roles/web.yaml", role.group(1));
+        site = ReadmeRole.site(scratch, nodes.host(HOST));
 
         site.apply("--all");
         String before = shell("systemctl show -p MainPID --value nginx");

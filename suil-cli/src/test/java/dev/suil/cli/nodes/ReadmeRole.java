@@ -1,0 +1,87 @@
+package dev.suil.cli.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.suil.cli.SuilCommand;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The README's role, word for word, in a workspace that {@code suil init} made. */
+final class ReadmeRole {
+
+    private static final String APPLICATION = """
+            cat >/usr/local/bin/application <<'END'
+            #!/usr/bin/perl
+            use IO::Socket::INET;
+            my $server = IO::Socket::INET->new(Listen => 5, LocalAddr => "127.0.0.1:8080", ReuseAddr => 1) or die;
+            while (my $client = $server->accept) {
+              1 while <$client> =~ /\\S/;
+              print $client "HTTP/1.0 200 OK\\r\\n\\r\\nthe application\\n";
+            }
+            END
+            chmod 755 /usr/local/bin/application
+            printf '[Service]\\nExecStart=/usr/local/bin/application\\n[Install]\\nWantedBy=multi-user.target\\n' \\
+              >/etc/systemd/system/application.service
+            systemctl enable --now application
+            """;
+
+    private static final String FROM_OUTSIDE = """
+            set -ex
+            curl -fsS --noproxy '*' --retry 5 -H 'Host: www.example.com' "http://$ADDRESS/" | grep 'the application'
+            ! curl -sS --noproxy '*' "http://$ADDRESS/" || exit 1
+            ssh -F "$SSH_CONFIG" "$NODE" sudo true
+            """;
+
+    private static final String FROM_INSIDE = """
+            set -ex
+            nft list ruleset | grep 'policy drop'
+            sshd -T | grep -ix 'passwordauthentication no'
+            test "$(systemctl is-enabled ctrl-alt-del.target)" = masked
+            grep -E 'open files +16384' "/proc/$(pgrep -of '^nginx: worker')/limits"
+            """;
+
+    private ReadmeRole() {}
+
+    static ExampleSite site(Path scratch, RealNodes.Host host) throws IOException {
+        Matcher role = Pattern.compile("(?s)```yaml data/roles/web.yaml\n(.*?)```")
+                .matcher(Files.readString(Path.of("../README.md")));
+        assertThat(role.find()).isTrue();
+        Path fresh = Files.createDirectories(scratch.resolve("fresh"));
+        assertThat(SuilCommand.in(fresh, scratch).run("init").exit()).isZero();
+        return ExampleSite.copy(fresh, Files.createDirectories(scratch.resolve("readme")), host)
+                .web(host)
+                .file("data/roles/web.yaml", role.group(1));
+    }
+
+    /**
+     * On a new host with these pasts, the role applies, serves a request, survives a reboot, and then has nothing to
+     * do.
+     *
+     * @param pasts separated by spaces
+     * @return what the dry run and the apply printed
+     */
+    static String check(Path scratch, String release, String pasts) throws IOException {
+        String host = LawRun.host(release);
+        RealNodes nodes = RealNodes.of(host);
+        nodes.reset(host);
+        Pattern.compile("\\S+").matcher(pasts).results().forEach(past -> nodes.script("past", host, past.group()));
+        nodes.shell(host, APPLICATION);
+        ExampleSite site = site(scratch, nodes.host(host));
+
+        SuilCommand.Result plan = site.suil().run("apply", "--role", "web", "--dry-run");
+        assertThat(plan.exit()).as(plan.all()).isZero();
+        String printed = plan.all() + site.apply("--role", "web").all();
+        nodes.outside(host, FROM_OUTSIDE);
+        nodes.shell(host, FROM_INSIDE);
+
+        nodes.reboot(host);
+        nodes.outside(host, FROM_OUTSIDE);
+        nodes.shell(host, FROM_INSIDE);
+        SuilCommand.Result again = site.suil().run("apply", "--role", "web", "--dry-run", "--detailed-exit-code");
+        assertThat(again.exit()).as(again.all()).isZero();
+        return printed;
+    }
+}
