@@ -7,7 +7,7 @@ final class Debs {
     static final String READY = """
             bsdextrautils chrony curl bind9-dnsutils dehydrated fail2ban haproxy libpam-pwquality logrotate mariadb-server
             nftables nginx nmap openssh-client openssh-server pebble postgresql prometheus prometheus-alertmanager
-            prometheus-node-exporter python3-systemd redis restic socat sudo unattended-upgrades unbound""";
+            prometheus-node-exporter python3-systemd redis!bullseye restic socat sudo unattended-upgrades unbound""";
 
     static final String PODMAN =
             "aardvark-dns!bullseye busybox-static crun curl iptables netavark!bullseye podman podman-compose!bullseye";
