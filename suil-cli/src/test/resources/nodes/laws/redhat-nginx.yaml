@@ -1,16 +1,16 @@
-releases: [bookworm]
-packages: [curl, nginx]
+packages: [curl]
 pasts: [redhat]
-works: curl -sS -H 'Host:www.example.com' http://127.0.0.1/
 steps:
+  # nginx runs with the configuration of its package, which is no risk, and with systemd's limit of 1024 files.
   - before: |
-      sed -i 's/^Name:.*/Name: nginx/; /^Provides/d' /root/system.spec
-      rpmbuild -bb --quiet /root/system.spec
-      rpm -i --nosignature /root/rpmbuild/RPMS/noarch/nginx-1-1.noarch.rpm
-      systemctl stop nginx
-      usermod -l nginx www-data
-      groupmod -n nginx www-data
-      rm -r /etc/nginx/sites-enabled /etc/nginx/modules-enabled
+      dnf -q -y install nginx
+      systemctl enable --now nginx
       echo 'server { listen 8080; return 200 application; }' >/etc/nginx/conf.d/backend.conf
     role: {modules: [nginx], nginx: {sites: {www.example.com: {proxy: "127.0.0.1:8080"}}}}
-    holds: curl -fsS -H 'Host:www.example.com' http://127.0.0.1/ | grep application
+    hides: [nginx.conf is replaced]
+    holds: |
+      curl -fsS -H 'Host:www.example.com' http://127.0.0.1/ | grep application
+      # SELinux would deny the workers to raise their limit.
+      ! grep rlimit /etc/nginx/nginx.conf || exit 1
+      grep -E 'open files +16384' "/proc/$(pgrep -of '^nginx: worker')/limits"
+      ! nginx -t 2>&1 | grep types_hash

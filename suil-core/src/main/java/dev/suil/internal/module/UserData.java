@@ -1,5 +1,6 @@
 package dev.suil.internal.module;
 
+import dev.suil.problem.ProblemCode;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
@@ -99,7 +100,8 @@ public final class UserData {
         }
         return mentioned(problem.message())
                 .or(this::first)
-                .map(spot -> problem.withPlace(spot.place()).withPath(path).withOther(null))
+                .map(spot -> problem.withPlace(spot.place()).withPath(path).withOther(
+problem.code() == ProblemCode.MODULE_TEMPLATE ? problem.place() : null))
                 .orElse(problem);
     }
 

@@ -15,7 +15,7 @@ vars:
     {% include "kept.sh" %}
 resources:
   - risk: chrony.conf is replaced, and keeps these lines that are not in the data
-    command: "{{ takeover }}\nis_taken_over || found | lines text"
+    command: "{{ takeover }}\nis_taken_over || is_stock || found | lines text"
   - package: chrony
   - file: "{{ main }}"
     content: |

@@ -2,6 +2,8 @@ description: A web server for files, applications and redirects, with TLS
 supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04], others: warning}
 vars:
   account: '{{ os.family == "redhat" and settings.user == "www-data" ? "nginx" : settings.user }}'
+  # The policy of SELinux does not let nginx raise its own limit, so systemd does it.
+  file_limit: '{{ os.family == "redhat" ? settings.worker_rlimit_nofile | default("") : "" }}'
   proxies: >-
     {% for site in sites if not site.value.absent %}{{ site.value.proxy ? "yes" : "" }}
     {%- for path in site.value.paths %}{{ path.value.proxy ? "yes" : "" }}{% endfor %}{% endfor %}
@@ -65,7 +67,10 @@ resources:
       [Service]
       Restart=on-failure
       RestartSec=5
-    notify: reload nginx
+      {% if file_limit %}
+      LimitNOFILE={{ file_limit }}
+      {% endif %}
+    notify: '{{ file_limit ? "restart" : "reload" }} nginx'
 
   - each: sites
     when: item.owner and not item.absent

@@ -3,7 +3,7 @@ supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04]
 vars:
   others: "{{ clients | without(['127.0.0.1', '::1']) }}"
   # Redis 6.0 cannot change bind while it runs, and has another syntax for bind and save.
-  old: '{{ os.release == "22.04" }}'
+  old: '{{ os.release in ["11", "20.04", "22.04"] }}'
   lost_limits: |
     declared={{ settings | keys | merge(drop) | join(" ") | sh }}"{{ password ? " requirepass" : "" }}"
     {% include "config.sh" %}

@@ -152,7 +152,9 @@ suil_unit() {
   # An init script can report success although it has not stopped its daemon, which then keeps the old settings.
   case $action:$known in restart:*SourcePath=*/init.d/*) suil_pause "$unit" || :; suil_end_orphans "$unit" ;; esac
   case $action:$known in reload*:*=active*) suil_before_reload ;; esac
-  systemctl --no-ask-password "$action" -- "$unit" </dev/null || suil_said
+  # The mask replaces a link of that name, such as an alias from a preset. Even with --force, it replaces no file.
+  case $action in mask) force=--force ;; *) force='' ;; esac
+  systemctl --no-ask-password ${force:+"$force"} "$action" -- "$unit" </dev/null || suil_said
   # A unit without a reload was restarted.
   [ -z "$server" ] || [ "$(suil_property CanReload "$unit")" != yes ] || "suil_${server}_reloaded"
   case $1 in *start) suil_check_start "$1" ;; esac

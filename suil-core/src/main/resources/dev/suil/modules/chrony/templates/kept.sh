@@ -15,6 +15,12 @@ is_taken_over() {
   }
 }
 
+# Nobody has edited the file of the package.
+is_stock() {
+  [ -f "$main" ] && digest=$(sha256sum <"$main") || return
+  { sha256sum /usr/share/chrony/chrony.conf; rpm -qf --qf '[%{FILEDIGESTS}\n]' "$main"; } 2>/dev/null | grep -q "^${digest%% *}"
+}
+
 # Replaces the lines that name other files by their content.
 inline() {
   while read -r key rest || [ -n "$key" ]; do
@@ -35,9 +41,14 @@ found() {
     awk 1 "$main"
     ! grep -qE "^[[:space:]]*($folders)" "$main" || inline <"$main" | grep -qiE "^($sources) " || echo "pool $pool iburst"
   else
-    # chrony replaces systemd-timesyncd.
-    grep -hs NTP /etc/systemd/timesyncd.conf /etc/systemd/timesyncd.conf.d/*.conf |
-      awk 'sub(/^ *NTP *=/, "") { if (!NF) all = ""; for (i = 1; i <= NF; i++) all = all "server " $i " iburst\n" } END { printf "%s", all }'
+    # chrony replaces systemd-timesyncd. Only the running service knows the servers from DHCP. A question would start it.
+    if systemctl -q is-active systemd-timesyncd; then
+      timedatectl show-timesync -p SystemNTPServers -p LinkNTPServers -p RuntimeNTPServers | sed -n 's/^[A-Za-z]*=\(.\)/NTP=\1/p'
+    else
+      grep -hs NTP /etc/systemd/timesyncd.conf /etc/systemd/timesyncd.conf.d/*.conf
+    fi 2>/dev/null | awk '
+      sub(/^ *NTP *=/, "") { if (!NF) all = ""; for (i = 1; i <= NF; i++) if (!index(all, " " $i " ")) all = all "server " $i " iburst\n" }
+      END { printf "%s", all }'
   fi
 }
 

@@ -2,6 +2,10 @@
 # shellcheck shell=sh
 [ -f /etc/nginx/nginx.conf ] && read -r first </etc/nginx/nginx.conf || exit 0
 case $first in '# Changes made here by hand'*) exit ;; esac
+# Red Hat's own file has a site.
+case $(rpm -qf --qf '[%{FILEDIGESTS} %{FILENAMES}\n]' /etc/nginx/nginx.conf 2>/dev/null) in
+  *"$(sha256sum </etc/nginx/nginx.conf | cut -c 1-64) /etc/nginx/nginx.conf"*) exit ;;
+esac
 sed 's/#.*//' /etc/nginx/nginx.conf | tr '\n' ' ' | tr ';{}' '[\n*]' | awk '
   $1 ~ /^(user|pid|include|events|http|sendfile|tcp_nopush|types_hash_max_size|default_type|gzip|server_tokens)$/ { next }
   $1 ~ /^(worker_(processes|connections|cpu_affinity)|(error|access)_log|ssl_(protocols|prefer_server_ciphers))$/ { next }
