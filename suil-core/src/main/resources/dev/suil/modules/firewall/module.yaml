@@ -1,7 +1,14 @@
 description: A firewall that drops everything except the ports in the data
 supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04, redhat/9, redhat/10, fedora], others: warning}
 facts:
-  ssh: {command: '{% include "ssh-ports.sh" %}', output: lines}
+  ssh:
+    command: |
+      sshd_settings={{ sshd_settings | sh }}
+      {% include "ssh-ports.sh" %}
+    output: lines
+    required: yes
+vars:
+  sshd_settings: '{% include "sshd-settings.sh" %}'
 resources:
   - package: nftables
   # Ports that are not in the data any more

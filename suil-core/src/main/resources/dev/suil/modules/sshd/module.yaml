@@ -5,7 +5,15 @@ facts:
   login: {command: 'echo "${SUIL_LOGIN:-${SUDO_USER:-${SSH_CONNECTION:+$(id -un)}}}"'}
   selinux: {path: /sys/fs/selinux/enforce}
   kept: {command: "{{ takeover }}\nfound | lines json", output: json}
+  os_login:
+    command: |
+      {% include "os-login.sh" %}
+      cat /etc/ssh/sshd_config 2>/dev/null | os_login json
+    output: json
+  dialect: {command: '{% include "dialect.sh" %}', output: lines}
 vars:
+  sshd_settings: '{% include "sshd-settings.sh" %}'
+  reader: export sshd_settings={{ sshd_settings | sh }}
   unit: '{{ os.family == "redhat" ? "sshd" : "ssh" }}'
   # On the Red Hat family, the system's crypto policy chooses the algorithms, unless the data has others than these.
   algorithms: {KexAlgorithms: "-diffie-hellman-*,ecdh-*", MACs: "-hmac-sha1*,umac-64*"}
@@ -13,6 +21,7 @@ vars:
     {% if os.family == "redhat" %}DebianBanner
     {% for one in algorithms %}{{ settings[one.key] == one.value ? one.key : "" }} {% endfor %}{% endif %}
   unused_by_client: >-
+    {{ "lacks-gssapi" in (facts.dialect | default([])) and not client.GSSAPIAuthentication ? "GSSAPIAuthentication" : "" }}
     {% if os.family == "redhat" %}
     {% for one in algorithms %}{{ client[one.key] == one.value ? one.key : "" }} {% endfor %}{% endif %}
   declared: |
@@ -31,11 +40,12 @@ vars:
     {% endfor %}{% endfor %}
   takeover: |
     declared={{ declared | sh }} drop={{ drop | join(" ") | sh }}
+    {% include "os-login.sh" %}
     {% include "kept.sh" %}
   sshd_config: '{% include "sshd_config" %}'
   # A risk's command can hold no secret. So it gets only those values of the data that are switches, or have these names.
   public: >-
-    port permitrootlogin allowusers allowgroups denyusers denygroups authenticationmethods authorizedkeysfile
+    include port permitrootlogin allowusers allowgroups denyusers denygroups authenticationmethods authorizedkeysfile
     authorizedkeyscommanduser authorizedprincipalscommanduser subsystem maxauthtries maxstartups logingracetime
     clientaliveinterval kexalgorithms macs loglevel
   hidden: '{{ declared | lower | replace("/", " ") | split | without(public | split) }}'
@@ -46,6 +56,7 @@ vars:
     {% endfor %}
   comparison: |
     new={{ preview | sh }}
+    {{ reader }}
     {{ takeover }}
     {% include "compare.sh" %}
 resources:
@@ -66,7 +77,8 @@ resources:
   - risk: suil does not log in on the new port of sshd
     command: |
       [ -z "${SUIL_LOGIN:-}" ] && [ -n "${SUDO_USER:-}${SSH_CONNECTION:-}" ] || exit 0
-      now=$(sshd -T 2>/dev/null | sed -n 's/^port //p' | xargs)
+      {{ reader }}
+      now=$(sh -c "$sshd_settings" | sed -n 's/^port //p' | xargs)
       [ -z "$now" ] || ss -Hltn 'sport = {{ port }}' 2>&1 | grep -q . ||
         echo "set deployment.ssh_port to {{ port }} and deployment.bootstrap.ssh_port to ${now%% *}"
   # The policy of SELinux lets sshd use only the ports of this type.
@@ -79,11 +91,16 @@ resources:
     template: sshd_config
     mode: "0600"
     validate: |
+      {{ reader }}
+      # Debian's service makes this folder, but may not run yet.
+      [ ! -e /etc/default/ssh ] || mkdir -p -m 755 /run/sshd
       sshd -t -f %s || exit
       new=$(cat %s)
       {{ takeover }}
       {% include "compare.sh" %}
       ! compare blocked | grep . >&2 || exit 1
+      [ ! -e $main ] || [ "$(os_login json <$main)" = "$(os_login json <%s)" ] ||
+        { echo "the sections of Google's OS Login in $main have just changed: apply again" >&2; exit 1; }
       {% if not facts.kept %}
       [ -z "$(found | lines kept)" ] || { echo 'suil could not read the lines to keep: apply again' >&2; exit 1; }
       {% endif %}
@@ -129,6 +146,7 @@ resources:
       {% else %}
       unit=ssh.service defaults=/etc/default/ssh variable=SSHD_OPTS
       {% endif %}
+      {{ reader }}
       {% include "in-force.sh" %}
   - assert: no drop-in overrides the settings of sshd
     command: '{% include "drop-ins.sh" %}'
@@ -137,6 +155,7 @@ resources:
   - assert: sshd has the restrictions of its original sshd_config
     command: |
       {{ takeover }}
+      {{ reader }}
       {% include "lost-limits.sh" %}
     message: add the line to sshd.settings or sshd.match, or its keyword to sshd.drop
     optional: yes

@@ -1,20 +1,26 @@
 # After kept.sh: asks sshd what each account may do today, and with the configuration in $new, also for each Match.
 # `compare ended` prints the logins that end, `compare changed` the host's own settings that change, and
-# `compare blocked` the rules that cannot be kept.
+# `compare blocked` the rules that cannot be kept. Once the file is suil's, the data alone decides the rules.
 # shellcheck shell=sh
-# shellcheck disable=SC2154 # set earlier: $main, $new, $declared, $drop
+# shellcheck disable=SC2154 # set earlier: $main, $new, $declared, $drop, $sshd_settings
 compare() {
-  ! is_taken_over && [ -e "$main" ] || return 0
+  command -v sshd >/dev/null && [ -e "$main" ] || return 0
+  ours=$(! is_taken_over || echo 1)
+  [ "$ours$1" != 1changed ] || return 0
   {
-    { echo "$main"; ls "$main".d/*.conf; sshd -T -dd 2>&1 | tr -d '\r' | sed -n 's/^debug2: .* including //p'; } 2>/dev/null |
-      while read -r file; do grep -iE '^[[:space:]]*Match[[:space:]=]' "$file"; done
+    { echo "$main"; ls "$main".d/*.conf; sh -c "$sshd_settings" sh -dd | sed -n 's/^include //p'; } 2>/dev/null |
+      while read -r file; do
+        grep -iE '^[[:space:]]*Match[[:space:]=]' "$file"
+        grep -iE '^[[:space:]]*(AuthenticationMethods|AuthorizedKeysFile|Subsystem.* -[RPp])' "$file" | sed 's/^[[:space:]]*/rule:/'
+      done
     new=$new printenv new | grep -i '^Match'
     awk -F : '$2 ~ /^\$/ { print "password:" $1 }' /etc/shadow
     getent group | sed 's/^/group:/'
     getent passwd | sed 's/^/account:/'
-  } | new=$new awk -F : -v show="$1" -v drop="$drop" -v declared="$(echo "$declared" | tr '/\n' '  ')" \
+  } | new=$new awk -F : -v show="$1" -v ours="$ours" -v drop="$drop" -v declared="$(echo "$declared" | tr '/\n' '  ')" \
     -v includes="$(grep -ci '^[[:space:]]*Include.*sshd_config\.d' "$main")" '
     function say(kind, text) { if (kind == show && !said[text]++) print text }
+    function refuse(text) { if (!ours) say("blocked", text) }
     function quote(text) { gsub(/\047/, "", text); return "\047" text "\047" }
     function has(list, word) { return index(" " list " ", " " word " ") }
     function fits(names, patterns,   name, pattern, i, j) {
@@ -23,21 +29,22 @@ compare() {
         if (name[j] ~ "^" pattern[i] "$") return 1
       return 0
     }
-    function ask(id, command,   line, key) {
+    function ask(id, options,   command, line, key) {
       if (asked[id]++) return
-      command = command " 2>/dev/null"
+      command = "sh -c \"$sshd_settings\" sh " options
       while ((command | getline line) > 0) {
-        key = line; sub(/ .*/, "", key); sub(/^[^ ]* /, "", line); sub(/ +$/, "", line)
+        key = line; sub(/ .*/, "", key); sub(/^[^ ]* /, "", line)
         if (!known[key]++) keys[++key_count] = key
         is[id, key] = is[id, key] (is[id, key] == "" ? "" : " ") line
       }
       close(command)
     }
-    function allowed(id) {
+    function is_hidden(key) { return index(ENVIRON["new"], "#hidden " key "\n") }
+    function allowed(id, in_any_group) {
       return !(user == "root" && is[id, "permitrootlogin"] == "no") && is[id, "refuseconnection"] != "yes" &&
         !fits(user, everywhere(is[id, "denyusers"])) && !fits(groups[user], is[id, "denygroups"]) &&
         (is[id, "allowusers"] == "" || fits(user, is[id, "allowusers"])) &&
-        (is[id, "allowgroups"] == "" || fits(groups[user], is[id, "allowgroups"]))
+        (in_any_group || is[id, "allowgroups"] == "" || fits(groups[user], is[id, "allowgroups"]))
     }
     function everywhere(patterns) { gsub(/[^ ]*@[^ ]*/, "", patterns); return patterns }
     function is_enough(id, method) { return is[id, "authenticationmethods"] == "any" || has(is[id, "authenticationmethods"], method) }
@@ -65,7 +72,7 @@ compare() {
     }
     function block(name, why,   key) {
       key = tolower(name)
-      if (!has(tolower(drop), key)) say("blocked", why ": to keep the rule, set {" name ": \"" is[old, key] "\"" needs(is[old, key]) "} in " \
+      if (!has(tolower(drop), key)) refuse(why ": to keep the rule, set {" name ": \"" is[old, key] "\"" needs(is[old, key]) "} in " \
         (is[old, key] == is["old", key] ? "sshd.settings" : "its block of sshd.match") "; to drop it, set sshd.drop: [" name "]")
     }
     function needs(methods) {
@@ -75,7 +82,8 @@ compare() {
       before = ways(old); after = ways(new)
       signed = (is[old, "trustedusercakeys"] is[old, "authorizedkeyscommand"]) != "nonenone" && user in shell && allowed(old)
       if (before == "" && after != "") say("changed", user " can now log in")
-      if ((before != "" || signed) && !allowed(new)) say("ended", user " (not allowed)")
+      if ((before != "" || signed) && !allowed(new))
+        say("ended", user " (not allowed" (ours && allowed(new, 1) ? ", unless this apply adds it to one of: " is[new, "allowgroups"] : "") ")")
       else for (i = split(before, way, " "); i; i--) if (!has(after, way[i])) {
         sub(/.*\/\.ssh\//, "", way[i])
         say("ended", user " (" (way[i] != "password" ? "keys in " way[i] : before == " password" ? "has only a password" : "with a password") ")")
@@ -87,23 +95,44 @@ compare() {
       for (i = 1; i <= key_count; i++) {
         key = keys[i]; was = is[old, key]; will = is[new, key]
         if (was == will || seen[key, was, will]++) continue
-        if (index(ENVIRON["new"], "#hidden " key "\n")) continue
+        if (is_hidden(key)) continue
+        if (will == "none" && key in source) say("ended", source[key] where)
         if (key == "authenticationmethods" && will == "publickey" && !is_enough(old, will))
           block("AuthenticationMethods", "a key alone would log in" where)
         if (key == "subsystem" && was ~ /sftp.* -[RPp]/ && will !~ / -/) block("Subsystem", "SFTP would lose its limits")
         if (!includes && !has(tolower(declared " listenaddress " drop), key) && key !~ /algorithms$/)
-          say("blocked", "sshd would start to read /etc/ssh/sshd_config.d, which changes " key ": remove it there, or move it to sshd.settings")
+          refuse("sshd would start to read /etc/ssh/sshd_config.d, which changes " key ": remove it there, or move it to sshd.settings")
         # These values come with the package.
         if (key ~ /^(x11forwarding|gssapiauthentication|acceptenv|usepam|printmotd)$/ || key == "subsystem" && was ~ /^sftp [^ ]*$/) continue
         if (was != is["plain", key] || was != is["old", key] || will == "yes" && key ~ /^(permit|gateway|hostbased)/)
           say("changed", key (length(was will) > 160 ? "" : " " (was == "" ? "none" : was) " -> " (will == "" ? "none" : will)) where)
       }
     }
+    # Whether sshd has described both files. The new one may repair the old one, if that has no rule to lose.
+    function answered(where,   i, part, text) {
+      if (is[new, "port"] == "") say("blocked", "sshd cannot say who could log in with the new sshd_config" where ": " is[new, "error"] \
+        "; correct sshd.settings, sshd.match or the file that sshd names, or add the keyword to sshd.drop")
+      else if (is[old, "port"] != "") return 1
+      else {
+        text = "sshd cannot say who can log in today" where ": " is[old, "error"]
+        say("ended", "unknown, because " text)
+        for (i = 1; i <= rule_count; i++) {
+          split(rules[i], part, /[ \t=]+/)
+          if (!has(tolower(drop), tolower(part[1])) && !index(ENVIRON["new"] "\n", rules[i] "\n"))
+            refuse(text "; correct that first, or give up the rule " rules[i] " with sshd.drop: [" part[1] "]")
+        }
+        if (!includes && !system("grep -qs \"^[^#]\" /etc/ssh/sshd_config.d/*.conf"))
+          refuse(text "; correct that first, because sshd would start to read /etc/ssh/sshd_config.d")
+      }
+      return 0
+    }
     function account(name) { if (!listed[name]++) users[++user_count] = name }
     BEGIN {
       option["address"] = "addr"; option["host"] = "host"; option["localaddress"] = "laddr"; option["localport"] = "lport"; option["rdomain"] = "rdomain"
+      source["authorizedkeyscommand"] = "keys from AuthorizedKeysCommand"; source["trustedusercakeys"] = "certificates of TrustedUserCAKeys"
       places[place_count = 1] = ""; placed[""] = 1
     }
+    sub(/^rule:/, "") { rules[++rule_count] = $0; next }
     $1 == "password" { password[$2]; next }
     $1 == "group" { group[$4] = $2; for (i = split($5, word, ","); i; i--) groups[word[i]] = groups[word[i]] " " $2; next }
     $1 == "account" { account($2); uid[$2] = $4; home[$2] = $7; groups[$2] = groups[$2] " " group[$5]; if ($8 ~ /sh$/) shell[$2]; next }
@@ -124,9 +153,9 @@ compare() {
       if (!placed[place]++) places[++place_count] = place
     }
     END {
-      with_new = "printenv new | sshd -T -f /dev/stdin"
-      ask("plain", "sshd -T -f /dev/null"); ask(old = "old", "sshd -T"); ask(new = "new", with_new)
-      if (is[old, "port"] == "" || is[new, "port"] == "") { say("ended", "unknown, because sshd -T fails"); exit }
+      ask(old = "old", ""); ask(new = "new", "-f /dev/stdin")
+      if (!answered("") || ours && show == "blocked") exit
+      if (!ours) ask("plain", "-f /dev/null")
       settings("")
       for (i = split(is[old, "port"], word, " "); i; i--) if (word[i] != 22 && !has(is[new, "port"], word[i])) say("ended", "port " word[i])
       for (p = 1; p <= place_count; p++) for (u = 1; u <= user_count; u++) {
@@ -134,10 +163,10 @@ compare() {
         user = users[u]; id = p ":" (user == "root")
         for (t = 1; t <= test_count; t++) id = id fits(kinds[t] == "user" ? user : groups[user], tests[t])
         connection = " -C " quote("user=" user ",host=host.invalid,addr=192.0.2.1,laddr=192.0.2.2,lport=" word[1] places[p])
-        ask(old = "old" id, "sshd -T" connection); ask(new = "new" id, with_new connection)
-        if (is[old, "port"] == "" || is[new, "port"] == "") { say("changed", "unknown for" connection); continue }
+        ask(old = "old" id, connection); ask(new = "new" id, "-f /dev/stdin" connection)
+        if (!answered(" as user=" user places[p])) exit
         if (allowed(new) && !compared[id]++) settings(" (as for user=" user places[p] ")")
         if (user in home) logins()
       }
-    }'
+    }' || echo 'awk could not compare the old and the new sshd_config: see its error'
 }

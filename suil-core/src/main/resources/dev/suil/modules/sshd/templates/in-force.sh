@@ -1,6 +1,6 @@
 # Prints where the running server differs from sshd_config: in who can log in, and in its ports.
 # shellcheck shell=sh
-# shellcheck disable=SC2154 # set earlier: $unit, and the $variable with its options in the file $defaults
+# shellcheck disable=SC2154 # set earlier: $sshd_settings, $unit, and the $variable with its options in the file $defaults
 command -v sshd >/dev/null || { echo 'sshd is not installed'; exit 1; }
 pid=$(systemctl show -p MainPID --value "$unit")
 [ "${pid:-0}" != 0 ] || { echo "$unit does not run"; exit 1; }
@@ -11,12 +11,12 @@ eval "options=\${$variable:-}"
 {
   ls -l "/proc/$pid/fd"
   ss -Hltne 2>/dev/null
-  sshd -T -dd $options 2>&1 || echo 'rejected'
+  sh -c "$sshd_settings" sh -dd $options
 } | awk -v defaults="$defaults" -v variable="$variable" '
   function wrong(text) { if (!said[text]++) print text; failed = 1 }
   function words(line, word,   n) {
     sub(/^[ \t]+/, "", line); sub(/[ \t]+#.*/, "", line); sub(/[ \t]*=[ \t]*|[ \t]+/, " ", line); gsub(/["\r]/, "", line)
-    n = split(line, word); word[1] = tolower(word[1])
+    n = split(line, word); word[1] = tolower(word[1]); sub(/^challengeresponse/, "kbdinteractive", word[1])
     return n
   }
   function rank(root) { return root == "no" ? 0 : root == "yes" ? 3 : root ~ /^forced/ ? 1 : 2 }
@@ -47,17 +47,14 @@ eval "options=\${$variable:-}"
       if (word[1] == "port") ports[word[2]]
     }
   }
-  { sub(/\r$/, "") }
   / -> socket:/ { inode = $NF; gsub(/[^0-9]/, "", inode); own["ino:" inode]; next }
   $1 == "LISTEN" {
     sockets = 1; port = $4; sub(/.*:/, "", port)
     for (i = 6; i <= NF; i++) if ($i in own) { listens[$4]; listens[port] }
     next
   }
-  /^debug2: .* including / { sub(/.* including /, ""); read($0); next }
-  /^debug/ { next }
-  $0 == "rejected" { wrong("sshd rejects its configuration: " last); next }
-  { last = $0 }
+  sub(/^include /, "") { read($0); next }
+  sub(/^error /, "") { wrong("sshd rejects its configuration: " $0); sockets = 0; next }
   $1 == "listenaddress" && sockets {
     port = $2; sub(/.*:/, "", port); wanted[port]
     if ($2 ~ /^\[/ ? !(port in listens) : !($2 in listens) && !(("0.0.0.0:" port) in listens))

@@ -1,4 +1,4 @@
-# Finds the lines of the host's own sshd_config that the data does not speak of.
+# After os-login.sh: finds the lines of the host's own sshd_config that the data does not speak of.
 # shellcheck shell=sh
 # shellcheck disable=SC2154 # set earlier: $declared has a line for each KEYWORD or KEYWORD/MATCH, and $drop has keywords
 main=/etc/ssh/sshd_config
@@ -14,7 +14,7 @@ found() {
 
 # Filters a configuration. $1 is json, kept or replaced.
 lines() {
-  declared=$declared drop=$drop awk -v show="$1" -v record="$([ ! -e $main.kept ] || echo 1)" '
+  os_login without | declared=$declared drop=$drop awk -v show="$1" -v record="$([ ! -e $main.kept ] || echo 1)" '
     function keyword(text,   word) {
       split(tolower(text), word, /[ \t=]+/)
       if (word[1] ~ /^(challengeresponse|skey)authentication$/) return "kbdinteractiveauthentication"
