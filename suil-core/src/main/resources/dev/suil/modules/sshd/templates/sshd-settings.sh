@@ -9,7 +9,8 @@ ask -T "$@" || case $answer in
   *'no hostkeys available'*) ! sshd -G -f /dev/null >/dev/null 2>&1 || ask -G "$@" ;;
   *'Missing privilege separation directory: /run/sshd'*) ask -G "$@" || { mkdir -p -m 755 /run/sshd && ask -T "$@"; } ;;
 esac
-printf '%s\n' "$answer" | awk '
+# Not printf: a command in `validate` has another use for the percent sign.
+answer=$answer printenv answer | awk '
   { logged = sub(/\r$/, ""); sub(/ +$/, "") }
   /^debug2: .* including / { sub(/.* including /, ""); lines[++count] = "include " $0; next }
   /^(debug|$)/ { next }
