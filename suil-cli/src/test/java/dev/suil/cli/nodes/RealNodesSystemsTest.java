@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 
-/** The README's role on each supported system, or on its stand-in. */
+/** The README's role on each supported system, or on its stand-in, and the ready servers on the oldest one. */
 @Tag(Tier.SUBJECT)
 @Tag(Subject.SYSTEMS)
 @Needs(
@@ -40,5 +40,15 @@ final class RealNodesSystemsTest {
         assertThat(ReadmeRole.check(scratch, release, pasts))
                 .as(system)
                 .doesNotContain("unknown, because", "chrony.conf is replaced");
+    }
+
+    static List<String> servers() {
+        return ReadyRun.SERVERS;
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @SampleSource("servers")
+    void serverWorksOnTheStandInForUbuntu2204(String module, @TempDir Path scratch) throws IOException {
+        new ReadyRun(scratch).check(module, List.of("bullseye"), "ubuntu");
     }
 }

@@ -42,4 +42,14 @@ final class RealNodesTestingTest {
     void lawsHold(String name, String release, @TempDir Path scratch) throws IOException {
         new LawRun(scratch).check(name, release);
     }
+
+    static List<String> servers() {
+        return ReadyRun.SERVERS;
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @SampleSource("servers")
+    void serverWorks(String module, @TempDir Path scratch) throws IOException {
+        new ReadyRun(scratch).check(module, List.of("forky"));
+    }
 }

@@ -1,6 +1,5 @@
 package dev.suil.internal.module;
 
-import dev.suil.problem.ProblemCode;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
@@ -9,6 +8,7 @@ import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -100,8 +100,9 @@ public final class UserData {
         }
         return mentioned(problem.message())
                 .or(this::first)
-                .map(spot -> problem.withPlace(spot.place()).withPath(path).withOther(
-problem.code() == ProblemCode.MODULE_TEMPLATE ? problem.place() : null))
+                .map(spot -> problem.withPlace(spot.place())
+                        .withPath(path)
+                        .withOther(problem.code() == ProblemCode.MODULE_TEMPLATE ? problem.place() : null))
                 .orElse(problem);
     }
 
