@@ -14,7 +14,7 @@ final class Debs {
 
     /** What the pasts of the {@code nodes} script and their clients install. */
     static final String PASTS = """
-            authselect@trixie createrepo-c!bullseye dnf gawk libpam-pwquality media-types
+            authselect@trixie createrepo-c!bullseye dnf!bullseye gawk libpam-pwquality media-types
             apache2 bind9-dnsutils cron dnsmasq-base e2fsprogs firewalld libnss-extrausers rpm rust-coreutils@trixie
             sudo-rs@trixie rust-coreutils@forky sudo-rs@forky systemd-resolved!bullseye ufw""";
 
