@@ -32,9 +32,51 @@ systemctl enable --now ssh.socket
 
 [ $release != 24.04 ] || exit 0
 
-ln -s /usr/lib/cargo/bin/sudo /usr/lib/cargo/bin/visudo /usr/lib/cargo/bin/coreutils/* /usr/local/bin
-# Ubuntu 26.04 still has these three from GNU.
-/usr/bin/rm /usr/local/bin/cp /usr/local/bin/mv /usr/local/bin/rm
+# sudo-rs: it is the default, and the original is sudo.ws.
+for path in /usr/bin/sudo /usr/sbin/visudo; do
+  dpkg-divert --quiet --rename --divert $path.ws --add $path
+  ln -s "/usr/lib/cargo/bin/${path##*/}" $path
+done
+
+# gnu-coreutils: GNU's programs have the prefix gnu. coreutils-from-uutils: the plain names are uutils, except for three.
+uutils=/usr/lib/cargo/bin/coreutils
+for path in $(dpkg-query -L coreutils | grep ^/usr/bin/); do
+  name=${path##*/}
+  /usr/bin/coreutils ln "$path" "/usr/bin/gnu$name"
+  case $name in cp | mv | rm) ;; *) [ ! -e "$uutils/$name" ] || /usr/bin/coreutils ln -sf "$uutils/$name" "$path" ;; esac
+done
+
+# rust-coreutils is 0.8.0 there, and 0.0.30 here. These wrappers add two faults of 0.8.0: see ubuntu-uutils.yaml.
+mkdir /usr/lib/stand-in
+cp /usr/bin/gnudate /usr/lib/stand-in/date
+rm /usr/bin/date /usr/bin/chown /usr/bin/chgrp
+cat >/usr/bin/date <<'END'
+#!/bin/sh
+# A width such as %3N does not cut the nanoseconds. It drops their leading zeros, and pads them to that width again.
+for word do
+  shift
+  case $word in +*%[1-8]N*) word=$(printf '%s\n' "$word" | sed 's/%\([1-8]\)N/<\1:%N>/g') ;; esac
+  set -- "$@" "$word"
+done
+said=$(/usr/lib/stand-in/date "$@") || exit
+printf '%s\n' "$said" | perl -pe 's/<(\d):(\d{9})>/sprintf "%0*d", $1, $2/ge'
+END
+cat >/usr/bin/chown <<'END'
+#!/bin/sh
+# Even with -h, an argument that is a link to a folder stands for that folder.
+owners=
+for word do
+  shift
+  case $word in
+    -*) ;;
+    *) if [ -z "$owners" ]; then owners=$word; elif [ -L "$word" ] && [ -d "$word" ]; then word=$word/.; fi ;;
+  esac
+  set -- "$@" "$word"
+done
+exec "/usr/lib/cargo/bin/coreutils/${0##*/}" "$@"
+END
+cp /usr/bin/chown /usr/bin/chgrp
+chmod 755 /usr/bin/date /usr/bin/chown /usr/bin/chgrp
 
 # systemd 258 starts systemd-resolved through two sockets.
 for name in varlink monitor; do

@@ -1,6 +1,5 @@
 package dev.suil.cli.nodes;
 
-
 import dev.suil.testing.Needs;
 import dev.suil.testing.SampleSource;
 import dev.suil.testing.Subject;

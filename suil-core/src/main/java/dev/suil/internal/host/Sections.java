@@ -26,6 +26,7 @@ public final class Sections {
                 .append("{\nm=")
                 .append(mark)
                 .append("\n")
+                .append(HostPrograms.CHOICE)
                 .append(Bundled.script(Sections.class, "sections.sh"));
         List<StringBuilder> lanes = new ArrayList<>();
         for (Section section : sections) {

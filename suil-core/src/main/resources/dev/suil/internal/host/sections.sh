@@ -1,8 +1,5 @@
 # `section SCRIPT` runs a script in a subshell, between two lines that start with the mark $m.
 # shellcheck shell=sh
-LC_ALL=C
-PATH=${PATH:+$PATH:}/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-export LC_ALL PATH
 umask 077
 section() {
   # shellcheck disable=SC2154 # set earlier: $m

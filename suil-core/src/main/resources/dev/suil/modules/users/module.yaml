@@ -28,8 +28,9 @@ resources:
         password: '{{ item.password | default("*") }}'
         # The data renews passwords. A user with an expired one could not log in, not even with a key.
         password_expire_max: never
-      # A file with another link may be anybody's. The home itself comes last, so its user cannot interfere.
-      - command: [find, "/home/{{ key }}", -xdev, -depth, (, -type, d, -o, -links, "1", ), -exec, chown, -h, "{{ key }}:", "{}", +]
+      - command: |
+          user={{ key | sh }}
+          {% include "give-back.sh" %}
         name: give {{ key }} the home back
         when: (key ~ "/locked") in facts.homes
         only_if: test "$(stat -c %u:%a /home/{{ key | sh }})" = 0:700

@@ -1,5 +1,6 @@
 package dev.suil.internal.state.undo;
 
+import dev.suil.internal.host.HostPrograms;
 import dev.suil.internal.state.StateFolder;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
@@ -41,7 +42,8 @@ public final class Undo {
 
     /** The script that saves state and undoes changes on the host. */
     public static String script() {
-        return FolderScripts.MAKE
+        return HostPrograms.CHOICE
+                + FolderScripts.MAKE
                 + TreeMerge.FUNCTIONS
                 + OwnFiles.FUNCTIONS
                 + CAN_COPY

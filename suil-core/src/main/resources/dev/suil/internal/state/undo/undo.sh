@@ -1,9 +1,6 @@
 # Saves what an apply is about to change, in the folder of this script, and undoes the apply if it is not confirmed. The
 # functions of FolderScripts come before this script, so it is also safe in folders of other users.
 # shellcheck shell=sh disable=SC2154,SC2034
-LC_ALL=C
-PATH=${PATH:+$PATH:}/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-export LC_ALL PATH
 umask 022
 undo=${0%/*}
 state=${undo%/*}
@@ -71,6 +68,7 @@ copy() {
 suil_copy() {
   # The cp of uutils 0.0.30 changes the mode of a link's target.
   if [ -L "$1" ] && cp --version 2>/dev/null | grep -q 'uutils\|^cp 0\.'; then
+    suil_check_chown "$locks"
     ln -s -- "$(readlink -- "$1")" "$2" && chown -h "$(stat -c %u:%g -- "$1")" "$2"
   else
     cp -a -- "$1" "$2"
@@ -104,6 +102,7 @@ owners_here() {
 *' -exec stat -c '%u:%g %a %n' {} +
 }
 put_owners() {
+  suil_check_chown "$locks"
   owners_here >"$item.are"
   grep -vxF -f "$item.are" "$item.owners" | while IFS= read -r line; do
     owner=${line%% *} line=${line#* }
@@ -216,7 +215,8 @@ installed() {
   fi
 }
 install_again() {
-  if has apt-get; then DEBIAN_FRONTEND=noninteractive apt-get -y -q --no-install-recommends -o DPkg::Lock::Timeout=60 install -- "$@"
+  if has apt-get; then DEBIAN_FRONTEND=noninteractive apt-get -y -q --no-install-recommends -o DPkg::Lock::Timeout=60 \
+    -o APT::Cmd::Pattern-Only=true install -- "$@"
   elif has apk; then apk add -- "$@"
   elif has pacman; then pacman -S --noconfirm -- "$@"
   # Older versions of dnf5 refuse `--`.
@@ -241,7 +241,7 @@ scripted() {
 # Calls the function $2 of the script $1, for at most $3 seconds. A new shell hides the functions of this one.
 run_script() {
   limit=$3
-  set -- /bin/sh -ec '
+  set -- /bin/sh -ec "$suil_prelude"'
     saved=$0/$1.saved suil_function=$2 booting=$3
     left() { printf "%s\n" "$*" >>"$0/left"; }
     save() { false; }
@@ -325,7 +325,7 @@ put_handlers() {
 }
 again() {
   user=$(cat "$1.user")
-  script="set -e
+  script="${suil_prelude}set -e
 umask 022
 $(cat "$1.handler")"
   if [ -z "$user" ]; then set -- "$1" /bin/sh -c "$script"

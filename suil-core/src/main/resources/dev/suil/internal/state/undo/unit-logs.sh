@@ -4,7 +4,7 @@
 
 # Prints the journal since the file $1 was written. More options follow.
 log_since() {
-  since=$(date -r "$1" +%s.%N | sed -E 's/(\.[0-9]{6}).*/\1/; s/\.[^0-9]*$//')
+  since=$(suil_time -r "$1")
   shift
   journalctl -q --no-pager -o cat --since "@$since" "$@" </dev/null
 }

@@ -9,7 +9,7 @@ suil_with() {
   shift
   [ -z "$use" ] || set -- -o Dir::State::lists="$use" -o Dir::Cache::pkgcache="$use/cache.bin" \
     -o Dir::Cache::srcpkgcache= "$@"
-  "$program" -q "$@" </dev/null 2>/dev/null
+  "$program" -q -o APT::Cmd::Pattern-Only=true "$@" </dev/null 2>/dev/null
 }
 suil_index() {
   use=

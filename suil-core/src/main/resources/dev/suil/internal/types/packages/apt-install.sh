@@ -6,6 +6,12 @@ suil_since() { grep -v -x -F -e "$1" | tr '\n' ' '; }
 # What is new is removed again if something fails, but never purged: that could delete data.
 # dpkg keeps a new package that an upgraded one needs. apt would remove both.
 suil_install() {
+  # apt would drop a plus from the end of an unknown name.
+  for suil_word do
+    shift
+    case $suil_word in *[:=]*) ;; *+) suil_word=$suil_word:native ;; esac
+    set -- "$@" "$suil_word"
+  done
   present=$(suil_present) removed=$(suil_removed) marks=/var/lib/apt/extended_states
   known=$(cat "$marks" 2>/dev/null) || :
   # shellcheck disable=SC2086

@@ -8,12 +8,18 @@ LC_ALL=C; export LC_ALL
 there=" $(dpkg-query -W -f '${db:Status-Status} ${Package} ${Package}:${Architecture}\n' |
   sed -n 's/^installed//p' | tr '\n' ' ') "
 suil_try() {
+  # apt would drop a plus from the end of an unknown name.
+  for suil_word do
+    shift
+    case $suil_word in *[:=]*) ;; *+) suil_word=$suil_word:native ;; esac
+    set -- "$@" "$suil_word"
+  done
   # shellcheck disable=SC2086 # split into words on purpose
   set -- $options -- "$@"
   # shellcheck disable=SC2154 # set earlier: $use
   [ -z "$use" ] || set -- -o Dir::State::lists="$use" -o Dir::Cache::pkgcache="$use/cache.bin" \
     -o Dir::Cache::srcpkgcache= "$@"
-  said=$(apt-get -s install "$@" 2>&1 </dev/null)
+  said=$(apt-get -s -o APT::Cmd::Pattern-Only=true install "$@" 2>&1 </dev/null)
 }
 suil_said() { printf '%s\n' "$said" | awk -v step="$1" -v mark="$2" '$1 == step { print mark " " $2 }'; }
 suil_unmet() { printf '%s\n' "$said" | sed -n '/have unmet dependencies:$/,/^[^ ]/s/^  */unmet /p' | head -n 5; }

@@ -1,4 +1,5 @@
 # `suil_apt WORD...` runs apt-get without questions. `suil_patiently WORD...` waits for the locks of apt and dpkg.
+# Without Pattern-Only, apt reads an unknown name with a dot or a plus as a regular expression.
 # shellcheck shell=sh
 export DEBIAN_FRONTEND=noninteractive NEEDRESTART_MODE=l APT_LISTCHANGES_FRONTEND=none UCF_FORCE_CONFFOLD=1
 # shellcheck disable=SC1007 # empty on purpose
@@ -30,6 +31,6 @@ suil_patiently() {
   done
 }
 suil_apt() {
-  suil_patiently apt-get -q -y -o Dpkg::Use-Pty=0 \
+  suil_patiently apt-get -q -y -o Dpkg::Use-Pty=0 -o APT::Cmd::Pattern-Only=true \
     -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold "$@"
 }

@@ -3,7 +3,7 @@
 # shellcheck shell=sh
 [ -d /run/systemd/system ] || exit 0
 # The lock was written when the apply began.
-suil_since=$(date -r "$locks/lock" +%s.%6N) || exit 1
+suil_since=$(suil_time -r "$locks/lock") || exit 1
 suil_watch "$age" "$@" | while read -r owner part; do
   printf 'crashed %s %s\n' "$owner" "$part"
   systemctl show -p Requires,BindsTo,PartOf -- "$part" </dev/null | cut -d = -f 2- | tr ' ' '\n' | sed -n 's/^./follows &/p'

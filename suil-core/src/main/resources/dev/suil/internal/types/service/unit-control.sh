@@ -1,9 +1,8 @@
 # Runs systemctl for $unit. Needs unit-states.sh, unit-judge.sh and unit-watch.sh. See SystemdScripts.
 # shellcheck disable=SC2154,SC2034,SC2030,SC2031
 # shellcheck shell=sh
-# Only lines from now on can explain a failure. Not every date knows fractions of a second.
-suil_since=$(date +%s.%N)
-case $suil_since in *.?????????) suil_since=${suil_since%???} ;; *) suil_since=${suil_since%.*} ;; esac
+# Only lines from now on can explain a failure.
+suil_since=$(suil_time)
 # Fails with the log of the units that have crashed, or else of $unit.
 suil_said() {
   : "${crashed:=$(suil_watch 0 "$unit")}"

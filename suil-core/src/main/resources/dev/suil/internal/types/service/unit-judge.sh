@@ -8,13 +8,28 @@ suil_show() {
   { [ -n "${suil_since:-}" ] && TZ=UTC systemctl --timestamp=us "$@" 2>/dev/null; } || TZ=UTC systemctl "$@"
 } </dev/null
 
-# Prints a time in milliseconds; 0 for none. A whole second is rounded up.
+# Prints the time that date finds with these options, as SECONDS.MICROSECONDS. Not every date can cut %N, or knows it.
+suil_time() {
+  suil_now=$(date "$@" +%s.%N) || return
+  case ${suil_now#*.} in '' | *[!0-9]*) suil_now=${suil_now%.*}.0 ;; esac
+  set -- "${suil_now%.*}" "${suil_now#*.}"
+  while [ ${#2} -lt 9 ]; do set -- "$1" "0$2"; done
+  printf '%s.%.6s\n' "$1" "$2"
+}
+
+# Prints a time in milliseconds; 0 for none. It is "now", @SECONDS.MICROSECONDS, or from suil_show, whose whole second is
+# rounded up.
 suil_millis() {
   case $1 in
-    '' | n/a) echo 0 ;;
-    now | *.*) date -d "$1" +%s%3N ;;
-    *) date -d "$1" +%s999 ;;
-  esac 2>/dev/null || echo 0
+    now) set -- "$(suil_time)" ;;
+    @*) set -- "${1#@}" ;;
+    *' UTC')
+      set -- "${1% UTC}.999999"
+      set -- "${1%%.*}" "${1#*.}"
+      set -- "$(date -u -d "${1#* }" +%s 2>/dev/null).${2%.*}"
+      ;;
+  esac
+  case $1 in [0-9]*.??????) set -- "${1%???}"; echo "${1%.*}${1#*.}" ;; *) echo 0 ;; esac
 }
 
 # Reads the properties of the next unit that suil_show has printed.

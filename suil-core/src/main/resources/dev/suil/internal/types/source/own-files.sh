@@ -12,7 +12,7 @@ suil_entries_of() {
 
 # Copies a list, with digests for the files that the list $1 names, or for all files. sha256sum escapes backslashes.
 suil_digested() {
-  suil_hash="tr '\\n' '\\0' | xargs -0 sha256sum 2>/dev/null | sed '/^[\\]/{s/^.//;s/[\\]\\(.\\)/\\1/g;}'" awk -v some="${1:+1}" '
+  suil_hash="${suil_prelude:-}tr '\\n' '\\0' | xargs -0 sha256sum 2>/dev/null | sed '/^[\\]/{s/^.//;s/[\\]\\(.\\)/\\1/g;}'" awk -v some="${1:+1}" '
     { name = substr($0, length($1) + 3) }
     FILENAME == ARGV[1] { listed[name]; next }
     $1 == "file" && name ~ /^\.\/\.git\// && name !~ /^\.\/\.git\/(packed-refs|refs\/(heads|tags|stash))/ { $0 = "git  " name }

@@ -1,6 +1,7 @@
 package dev.suil.ssh.internal.remote;
 
 import dev.suil.internal.host.Answer;
+import dev.suil.internal.host.HostPrograms;
 import dev.suil.internal.host.Section;
 import dev.suil.internal.host.Sections;
 import dev.suil.internal.state.StateFolder;
@@ -107,7 +108,7 @@ public final class ApplyChannel implements AutoCloseable {
         try (Deadline deadline = new Deadline(LOCK, shell::close)) {
             // Ask for two extra bytes: one to detect truncation, and one for the newline that relay adds.
             shell.send("m=" + mark.text() + " n=" + (kept + 2) + "\n" + StateFolder.functions() + PathLabels.functions()
-                    + Bundled.text(ApplyChannel.class, "apply.sh") + begin);
+                    + HostPrograms.CHOICE + Bundled.text(ApplyChannel.class, "apply.sh") + begin);
             String answer = channel.frame(new Tail(OUTPUT));
             if (answer.startsWith("held")) {
                 String other = answer.substring(4).strip();

@@ -1,11 +1,8 @@
 # The functions of the shell that runs an apply. Operations follow on the same standard input, each as assignments and a
 # call of run. The shell reads ahead, so no child process may read from this input. These variables are set before: m,
 # the mark of the lines for suil; n, how many bytes of an output are sent; holder, who applies. The functions of
-# StateFolder come before this script.
+# StateFolder and HostPrograms come before this script.
 # shellcheck shell=sh disable=SC2154,SC2016
-LC_ALL=C
-PATH=${PATH:+$PATH:}/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-export LC_ALL PATH
 umask 022
 cd /
 failed=
@@ -66,6 +63,7 @@ lock() {
   exec 9>>"$locks/lock"
   flock -n 9 || { say held "$(head -c 1000 "$locks/lock")"; exit 1; }
   printf '%s\n' "$holder" >"$locks/lock" || { say broken "cannot write $locks/lock"; exit 1; }
+  suil_check_chown "$locks" 9>&-
   [ -e "$locks/reboot" ] || remove_pending -e '/reboot$' </dev/null 9>&-
   confirm >/dev/null
   [ ! -e "$state/rejected" ] || rm -rf "$state/rejected"
@@ -233,7 +231,7 @@ listing() {
 }
 
 perform() {
-  whole="set -e
+  whole="${suil_prelude}set -e
 umask 022
 $s"
   wrote=
