@@ -26,5 +26,5 @@ Match User dora Address 127.0.0.0/8
 Match User ida
     AuthenticationMethods publickey,publickey
 END
-[ "$(sshd -T | grep -c ^persourcepenalties)" = 0 ] || echo 'PerSourcePenalties no' >/etc/ssh/sshd_config.d/tries.conf
+[ "$(sshd -T | grep -ci ^persourcepenalties)" = 0 ] || echo 'PerSourcePenalties no' >/etc/ssh/sshd_config.d/tries.conf
 systemctl try-reload-or-restart ssh

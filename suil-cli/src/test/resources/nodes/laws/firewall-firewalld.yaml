@@ -1,4 +1,4 @@
-releases: [trixie]
+releases: [trixie, forky]
 packages: [firewalld]
 pasts: [listeners]
 works:

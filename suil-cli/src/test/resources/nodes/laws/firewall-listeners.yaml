@@ -1,3 +1,4 @@
+releases: [bookworm, trixie, forky]
 packages: [nftables]
 pasts: [listeners, ssh-socket-port]
 works:

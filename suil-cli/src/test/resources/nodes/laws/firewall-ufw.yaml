@@ -1,3 +1,4 @@
+releases: [bookworm, trixie, forky]
 pasts: [ufw, listeners]
 works:
   outside: |

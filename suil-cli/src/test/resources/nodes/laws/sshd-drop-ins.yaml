@@ -1,3 +1,4 @@
+releases: [bookworm, trixie, forky]
 pasts: [ssh-people, ssh-drop-ins, listeners]
 works:
   inside: |

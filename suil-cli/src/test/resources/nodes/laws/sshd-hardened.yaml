@@ -1,3 +1,4 @@
+releases: [bullseye, bookworm, trixie, forky]
 pasts: [ssh-people, ssh-hardened]
 works: |
   login-as ann

@@ -1,3 +1,4 @@
+releases: [bookworm, trixie, forky]
 pasts: [ssh-socket, ssh-people, ssh-cloud-init]
 works:
   inside: login-as ann

@@ -5,6 +5,6 @@ works: |
   nft list table inet f2b-table | grep -q 198.51.100.9
   nft list table inet suil | grep -q 'tcp dport 22 accept'
   fail2ban-client get sshd failregex | grep -q 'authenticating user'
-  sshd -T | grep -qx 'passwordauthentication no'
+  sshd -T | grep -qix 'passwordauthentication no'
 service: fail2ban
 left: [package fail2ban]

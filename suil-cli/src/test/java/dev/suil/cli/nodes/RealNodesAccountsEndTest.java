@@ -32,7 +32,7 @@ final class RealNodesAccountsEndTest {
         nodes.reset(HOST);
         // A newer sshd refuses everyone from an address after a few failed logins.
         nodes.shell(HOST, """
-                if sshd -T | grep -q ^persourcepenalties; then
+                if sshd -T | grep -qi ^persourcepenalties; then
                   echo 'PerSourcePenalties no' >/etc/ssh/sshd_config.d/tries.conf; systemctl reload ssh
                 fi""");
         site = ExampleSite.copy(Path.of("src/test/resources/nodes/ready/empty"), scratch, nodes.host(HOST))

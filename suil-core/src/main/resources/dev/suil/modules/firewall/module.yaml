@@ -6,10 +6,15 @@ facts:
       sshd_settings={{ sshd_settings | sh }}
       {% include "ssh-ports.sh" %}
     output: lines
-    required: yes
 vars:
   sshd_settings: '{% include "sshd-settings.sh" %}'
+  unknown: '{{ (facts.ssh | default([]) | join(" ")) is match("error ") }}'
 resources:
+  - when: not open.ssh.ports and unknown
+    assert: the ports of sshd are known
+    that: no
+    message: >-
+      {{ facts.ssh | first | replace("error ", "") }}; correct the configuration of sshd, or set firewall.open.ssh.ports
   - package: nftables
   # Ports that are not in the data any more
   - directory: /etc/suil/firewall
@@ -24,7 +29,7 @@ resources:
     absent: "{{ item.absent }}"
   # Always open, even without the module sshd
   - firewall: ssh
-    ports: "{{ open.ssh.ports | default(facts.ssh) | default(22) }}"
+    ports: "{{ open.ssh.ports | default(unknown ? null : facts.ssh) | default(22) }}"
     from: "{{ open.ssh.from }}"
   - firewall: default
     policy: "{{ policy }}"
