@@ -1,4 +1,5 @@
 releases: [bookworm, trixie, forky]
+packages: [openssh-client]
 pasts: [ssh-people, ssh-drop-ins, listeners]
 works:
   inside: |

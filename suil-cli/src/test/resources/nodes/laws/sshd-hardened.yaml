@@ -1,4 +1,5 @@
 releases: [bullseye, bookworm, trixie, forky]
+packages: [openssh-client]
 pasts: [ssh-people, ssh-hardened]
 works: |
   login-as ann

@@ -1,5 +1,6 @@
 # Others change sshd_config after the first apply, and so does the data.
 releases: [bookworm, forky]
+packages: [openssh-client]
 pasts: [ssh-people, google-agent]
 works: login-as ann
 steps:

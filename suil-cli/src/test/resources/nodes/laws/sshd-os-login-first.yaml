@@ -1,5 +1,6 @@
 # OS Login is on before the first apply.
 releases: [bullseye, trixie, forky]
+packages: [openssh-client]
 pasts: [ssh-people, ssh-second-factor, google-agent]
 works: login-twice ann
 steps:

@@ -1,4 +1,5 @@
 releases: [bullseye, trixie, forky]
+packages: [openssh-client]
 pasts: [ssh-people, ssh-second-factor]
 works: login-twice ann
 steps:

@@ -1,4 +1,5 @@
 releases: [bookworm, trixie, forky]
+packages: [openssh-client]
 pasts: [ssh-socket, ssh-people, ssh-cloud-init]
 works:
   inside: login-as ann
