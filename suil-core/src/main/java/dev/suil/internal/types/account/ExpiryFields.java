@@ -21,7 +21,8 @@ record ExpiryFields(
         @Description("The number of days after which the user must change the password, or `never`.")
         Optional<String> passwordExpireMax,
 
-        @Description("The number of days for which the user must keep a new password, or `never`.")
+        @Description("The number of days for which the user must keep a new password, or `never`. Since shadow 4.20,"
+                + " as in Debian testing, `chage` rejects it.")
         Optional<String> passwordExpireMin,
 
         @Description("How many days of warning the user gets before the password expires, or `never`.")
