@@ -8,6 +8,7 @@ steps:
       systemctl reload ssh
       printf '#!/bin/sh\necho out of order >&2\nexit 1\n' | tee /usr/local/sbin/sshd >/usr/local/sbin/ss
       chmod +x /usr/local/sbin/sshd /usr/local/sbin/ss
+      echo 'Defaults secure_path=/usr/local/sbin:/usr/sbin:/usr/bin:/sbin:/bin' >/etc/sudoers.d/zz-path
     role: {modules: [firewall]}
     exit: 1
     says: [nothing was changed, out of order, set firewall.open.ssh.ports]

@@ -16,6 +16,7 @@ steps:
   - before: |
       printf '#!/bin/sh\ncase $1 in -[TG]) echo no such mode >&2; exit 1; esac\nexec /usr/sbin/sshd "$@"\n' >/usr/local/sbin/sshd
       chmod +x /usr/local/sbin/sshd
+      echo 'Defaults secure_path=/usr/local/sbin:/usr/sbin:/usr/bin:/sbin:/bin' >/etc/sudoers.d/zz-path
     plan: [the apply will stop at sshd_config]
     exit: 1
     says: ["sshd cannot say who could log in with the new sshd_config: no such mode"]

@@ -23,7 +23,9 @@ properties:
     description: >-
       Keywords of the host's own `sshd_config` that are not [kept](../ready-modules.md#what-a-host-keeps), such as `DenyGroups`.
     $ref: "#/$defs/strings"
-  client: {description: "Settings of the client, as in ssh_config(5).", $ref: "#/$defs/settings"}
+  client:
+    description: "Settings of the client, as in ssh_config(5). A client without GSSAPI does not get `GSSAPIAuthentication: no`."
+    $ref: "#/$defs/settings"
 $defs:
   strings: {type: array, items: {type: string}}
   settings:
