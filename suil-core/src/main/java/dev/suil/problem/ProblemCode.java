@@ -294,7 +294,8 @@ public enum ProblemCode {
      */
     WORKSPACE_CHANGED,
     /**
-     * A needed file is only a Git LFS pointer, or is in a submodule that is not checked out. Fetch it as the hint says.
+     * A needed file is a Git LFS pointer, locked by git-crypt, in an empty or stale submodule, or outside a sparse
+     * checkout. Get it as the hint says.
      */
     WORKSPACE_INCOMPLETE,
     /**

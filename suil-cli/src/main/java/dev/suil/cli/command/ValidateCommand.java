@@ -11,6 +11,7 @@ import dev.suil.cli.render.Annotations;
 import dev.suil.cli.render.RunText;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
+import dev.suil.ssh.GitCheck;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -34,7 +35,7 @@ final class ValidateCommand implements Subcommand {
     public int run(Invocation invocation) {
         Checked checked;
         try {
-            checked = invocation.open().check();
+            checked = GitCheck.of(invocation.open());
         } catch (SuilException e) {
             report(invocation, e.problems(), List.of());
             throw e;

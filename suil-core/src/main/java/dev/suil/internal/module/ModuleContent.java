@@ -44,6 +44,7 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
                     try {
                         String name = file.substring(folder.shown().length() + 1);
                         int slash = name.indexOf('/');
+                        folder.files().need(name);
                         return folder.read(slash < 0 ? "." : name.substring(0, slash), name.substring(slash + 1))
                                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
                     } catch (IOException e) {

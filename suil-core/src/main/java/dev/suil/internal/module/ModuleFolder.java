@@ -5,8 +5,8 @@ import dev.suil.internal.workspace.FileTrees;
 import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.internal.workspace.Names;
 import dev.suil.internal.workspace.revision.FileTree;
-import dev.suil.internal.workspace.revision.LfsPointer;
 import dev.suil.internal.workspace.revision.MissingSubmodules;
+import dev.suil.internal.workspace.revision.Placeholder;
 import dev.suil.internal.workspace.revision.Revision;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Bytes;
@@ -44,6 +44,7 @@ public final class ModuleFolder {
     private final Map<String, List<String>> names = new ConcurrentHashMap<>();
     private volatile @Nullable List<String> code;
     private final MissingSubmodules submodules;
+    private final Map<String, Optional<Problem>> gaps = new ConcurrentHashMap<>();
     private volatile @Nullable Boolean incomplete;
     private volatile long limit = -1;
 
@@ -119,17 +120,22 @@ public final class ModuleFolder {
                 : Optional.empty();
     }
 
-    /** Returns a problem if {@code path} is a Git LFS pointer, or belongs to a submodule that is not checked out. */
+    /** Notes that {@code path} is needed. Returns a problem if it is a {@link Placeholder}, or in an empty submodule. */
     public Optional<Problem> notFetched(String path) {
+        files.need(path);
+        return gaps.computeIfAbsent(path, this::gap);
+    }
+
+    private Optional<Problem> gap(String path) {
         if (ready()) {
             return Optional.empty();
         } else if (!files.isFile(path)) {
             return submodules.at(path);
         }
-        return LfsPointer.isAt(files, path) ? Optional.of(LfsPointer.problem(place(path))) : Optional.empty();
+        return Placeholder.at(files, path).map(found -> found.problem(place(path)));
     }
 
-    /** Whether any of the module's files or templates is {@link #notFetched}, even an unused one. */
+    /** Whether any of the module's files or templates is {@link #notFetched} or in a submodule, even an unused one. */
     public boolean isIncomplete() {
         Boolean known = incomplete;
         if (known == null) {
@@ -141,9 +147,16 @@ public final class ModuleFolder {
 
     private boolean isIncomplete(String folder) {
         try {
-            return Stream.of(List.of(""), names(folder), folders(folder))
+            for (String name : Stream.of(List.of(""), names(folder), folders(folder))
                     .flatMap(List::stream)
-                    .anyMatch(name -> notFetched(FileTree.join(folder, name)).isPresent());
+                    .toList()) {
+                String path = FileTree.join(folder, name);
+                if (gaps.computeIfAbsent(path, this::gap).isPresent()
+                        || files.names(path).contains(".git")) {
+                    return true;
+                }
+            }
+            return false;
         } catch (IOException e) {
             return false; // loading the module reports it
         }

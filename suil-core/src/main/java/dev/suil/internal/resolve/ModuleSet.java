@@ -14,6 +14,7 @@ import dev.suil.internal.workspace.ModuleSource;
 import dev.suil.internal.workspace.Names;
 import dev.suil.internal.workspace.ReadyModules;
 import dev.suil.internal.workspace.Requires;
+import dev.suil.internal.workspace.revision.FileTree;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
@@ -154,6 +155,7 @@ final class ModuleSet {
                         requiredBy,
                         layers.requires(key.code(module)).value().on(os).keySet(),
                         key.code(module))));
+        order.forEach(this::need);
         if (found.isEmpty()) {
             List<NodeModule> first = ordered.putIfAbsent(key, List.copyOf(order));
             return first == null ? List.copyOf(order) : first;
@@ -162,6 +164,17 @@ final class ModuleSet {
             problems.add(problem.code().id().startsWith("requires.") ? problem.withNode(node) : problem);
         }
         return List.copyOf(order);
+    }
+
+    /** Without these files a module has no error. It only declares less. */
+    private void need(NodeModule module) {
+        FileTree files = homes.revision().files();
+        for (String name : List.of("module.yaml", "schema.yaml", "requires.yaml", "data")) {
+            files.need("modules/" + module.code() + "/" + name);
+        }
+        if (!isFromElsewhere(module.name())) {
+            layers.moduleData(module.code()).forEach(files::need);
+        }
     }
 
     private Map<String, @Nullable String> order(

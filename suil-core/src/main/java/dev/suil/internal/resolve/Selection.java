@@ -60,15 +60,20 @@ final class Selection {
         };
         ofRun.stream().filter(node -> !isKnown(node)).forEach(node -> reported.addAll(node.problems()));
         List<LoadedNode> touched = only(limited(ofRun, run.limits()), run.only());
+        String folder = nodeFolder();
+        Runnable needsAll = () -> data.revision().files().need(folder);
         Lookups ofWorkspace = Lookups.ofWorkspace(
-                run.kind() == Run.Kind.NODE ? new Lazy<>(() -> load(namesLeniently())) : () -> all,
-                data.osLayers()::have);
+                        run.kind() == Run.Kind.NODE ? new Lazy<>(() -> load(namesLeniently())) : () -> all,
+                        data.osLayers()::have)
+                .noting(needsAll);
         Run.Scope scope = run.scope() == null ? data.common().lookups() : run.scope();
         boolean wide = scope == Run.Scope.WORKSPACE;
         return new Nodes(
                 touched.stream().filter(Selection::isKnown).toList(),
                 wide ? namesLeniently() : ofRun.stream().map(LoadedNode::name).toList(),
-                wide ? ofWorkspace : ofWorkspace.ofRun(ofRun));
+                wide
+                        ? ofWorkspace
+                        : ofWorkspace.ofRun(ofRun).noting(run.kind() == Run.Kind.NODE ? () -> {} : needsAll));
     }
 
     /**
@@ -199,6 +204,7 @@ final class Selection {
 
     /** The valid node names. Reports files with invalid names. */
     List<String> names() {
+        data.revision().files().need(nodeFolder() + "/");
         List<String> good = new ArrayList<>();
         for (String name : data.nodeNames()) {
             if (Names.isNode(name)) {
@@ -212,6 +218,10 @@ final class Selection {
             }
         }
         return good;
+    }
+
+    private String nodeFolder() {
+        return ("data/" + data.common().hierarchy().nodes().text()).replaceFirst("/[^/]*[{].*", "");
     }
 
     private List<String> namesLeniently() {

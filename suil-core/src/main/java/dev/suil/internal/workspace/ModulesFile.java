@@ -122,7 +122,7 @@ public record ModulesFile(
         Problems problems = new Problems();
         Map<String, ModuleSource> sources = new LinkedHashMap<>();
         Map<String, Map<String, ModuleSource.Git>> versions = new LinkedHashMap<>();
-        ReadFile read = YamlReader.readPlain(content, name);
+        ReadFile read = WorkspaceFiles.read(content, name, YamlReader::readPlain);
         problems.addAll(read.problems());
         if (read.root() instanceof Mapping root) {
             readTop(root, sources, versions, problems);

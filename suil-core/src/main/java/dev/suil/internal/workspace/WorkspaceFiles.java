@@ -9,8 +9,8 @@ import dev.suil.internal.support.text.YamlFiles;
 import dev.suil.internal.support.threads.Workers;
 import dev.suil.internal.workspace.revision.DiskFolder;
 import dev.suil.internal.workspace.revision.FileTree;
-import dev.suil.internal.workspace.revision.LfsPointer;
 import dev.suil.internal.workspace.revision.MissingSubmodules;
+import dev.suil.internal.workspace.revision.Placeholder;
 import dev.suil.internal.workspace.revision.Revision;
 import dev.suil.internal.workspace.yaml.ReadFile;
 import dev.suil.internal.workspace.yaml.SharedTexts;
@@ -276,6 +276,9 @@ public final class WorkspaceFiles {
     }
 
     private @Nullable ReadFile read(String path, BiFunction<byte[], String, ReadFile> reader) {
+        if (path.startsWith("data/")) {
+            revision.files().need(path);
+        }
         try {
             byte[] bytes = content(path);
             if (bytes != null) {
@@ -316,9 +319,10 @@ public final class WorkspaceFiles {
         return YamlReader.readPlain(bytes, name, texts);
     }
 
-    private static ReadFile read(byte[] bytes, String name, BiFunction<byte[], String, ReadFile> reader) {
-        if (LfsPointer.matches(bytes)) {
-            return new ReadFile(null, List.of(LfsPointer.problem(Origin.file(name))));
+    static ReadFile read(byte[] bytes, String name, BiFunction<byte[], String, ReadFile> reader) {
+        Optional<Placeholder> placeholder = Placeholder.of(bytes);
+        if (placeholder.isPresent()) {
+            return new ReadFile(null, List.of(placeholder.get().problem(Origin.file(name))));
         }
         return bytes.length > LIMIT
                 ? failed(ProblemCode.YAML_LIMIT, name, Messages.text("SourceText.fileTooLarge"))

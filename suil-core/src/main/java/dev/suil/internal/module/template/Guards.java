@@ -3,7 +3,7 @@ package dev.suil.internal.module.template;
 import dev.suil.internal.module.template.python.Builtin;
 import dev.suil.internal.module.template.python.Builtins;
 import dev.suil.internal.module.template.python.TimeLimit;
-import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.workspace.revision.Placeholder;
 import io.pebbletemplates.pebble.error.PebbleException;
 import io.pebbletemplates.pebble.template.EvaluationContextImpl;
 import io.pebbletemplates.pebble.template.PebbleTemplateImpl;
@@ -59,8 +59,7 @@ final class Guards {
         try {
             return step.get();
         } catch (PebbleException e) {
-            if (e instanceof DataAttributes.UnknownVariable
-                    || Messages.text("LfsPointer.found").equals(e.getPebbleMessage())) {
+            if (e instanceof DataAttributes.UnknownVariable || Placeholder.isMessage(e.getPebbleMessage())) {
                 throw e;
             }
             while (!scopes.currentScopeContainsVariable(scope)) {

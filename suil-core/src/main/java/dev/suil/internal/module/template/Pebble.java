@@ -1,7 +1,7 @@
 package dev.suil.internal.module.template;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.workspace.revision.LfsPointer;
+import dev.suil.internal.workspace.revision.Placeholder;
 import io.pebbletemplates.pebble.PebbleEngine;
 import io.pebbletemplates.pebble.cache.PebbleCache;
 import io.pebbletemplates.pebble.error.LoaderException;
@@ -66,10 +66,9 @@ final class Pebble implements PebbleCache<Object, PebbleTemplate> {
         if (known == null) {
             String source = files.apply(name)
                     .orElseThrow(() -> new LoaderException(null, Messages.text("Pebble.unknownTemplate", name)));
-            if (LfsPointer.matches(source)) {
-                throw new MistakeException(
-                        Messages.text("LfsPointer.found"), Messages.text("LfsPointer.hint"), 1, name);
-            }
+            Placeholder.of(source).ifPresent(found -> {
+                throw new MistakeException(found.message(), found.hint(), 1, name);
+            });
             JinjaSettings settings = jinja == null ? null : jinja.of(source, name);
             known = settings == null || settings.equals(jinja)
                     ? compile(source, name, false)

@@ -3,6 +3,7 @@ package dev.suil.internal.module.template;
 import dev.suil.data.Origin;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.workspace.revision.Placeholder;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import io.pebbletemplates.pebble.error.AttributeNotFoundException;
@@ -134,9 +135,8 @@ record TemplateErrors(String folder, Function<String, Optional<String>> sources)
 
     /** Creates an error located at {@code place}. */
     TemplateException problem(Origin place, String message, @Nullable String hint) {
-        ProblemCode code = message.equals(Messages.text("LfsPointer.found"))
-                ? ProblemCode.WORKSPACE_INCOMPLETE
-                : ProblemCode.MODULE_TEMPLATE;
+        ProblemCode code =
+                Placeholder.isMessage(message) ? ProblemCode.WORKSPACE_INCOMPLETE : ProblemCode.MODULE_TEMPLATE;
         return new TemplateException(Problem.of(code, place, message).withHint(hint));
     }
 

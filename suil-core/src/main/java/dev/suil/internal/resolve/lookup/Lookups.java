@@ -76,6 +76,17 @@ public final class Lookups {
         return new Lookups(() -> nodes, osLayers, this);
     }
 
+    /** Returns a copy that calls {@code search} whenever it goes through the nodes. */
+    public Lookups noting(Runnable search) {
+        return new Lookups(
+                () -> {
+                    search.run();
+                    return seen.get();
+                },
+                osLayers,
+                workspace);
+    }
+
     /** Returns a copy that uses the given version of {@code node}. */
     public Lookups with(SeenNode node) {
         return new Lookups(

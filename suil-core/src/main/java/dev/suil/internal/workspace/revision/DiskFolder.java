@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermission;
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,9 @@ public final class DiskFolder implements FileTree {
     private static final int DIRECTORY = 0x4000;
     private static final int LINK = 0xa000;
     private static final int EXECUTABLE = 0111;
+
+    /** On a Mac, Git commits an accented letter as one character, and both forms open the file. Java 17 does the same. */
+    private static final boolean MAC = System.getProperty("os.name", "").startsWith("Mac");
 
     private final Path root;
     private final boolean unix;
@@ -131,7 +135,7 @@ public final class DiskFolder implements FileTree {
             for (Path entry : entries) {
                 String name = String.valueOf(entry.getFileName());
                 if (!TemporaryFiles.matches(name)) {
-                    names.add(name);
+                    names.add(MAC && unix ? Normalizer.normalize(name, Normalizer.Form.NFC) : name);
                 }
             }
         } catch (NoSuchFileException | NotDirectoryException e) {

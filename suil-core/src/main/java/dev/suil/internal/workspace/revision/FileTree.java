@@ -34,6 +34,9 @@ public interface FileTree {
         return entry(path).toString();
     }
 
+    /** Notes that a run depends on all that Git has at {@code path}. See {@link Revision#needed}. */
+    default void need(String path) {}
+
     default boolean isFile(String path) {
         return entry(path).kind() == FileEntry.Kind.FILE;
     }

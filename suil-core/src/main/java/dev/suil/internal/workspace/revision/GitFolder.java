@@ -7,13 +7,13 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** Reads the few files in {@code .git} that say what a checkout is at, without the cost of starting Git. */
-record GitFolder(Path folder) {
+public record GitFolder(Path folder) {
 
     private static final String POINTER = "gitdir: ";
     private static final String SYMBOLIC = "ref: ";
 
     /** The folder of the repository that contains {@code workspace}; empty if there is none. */
-    static Optional<GitFolder> of(Path workspace) {
+    public static Optional<GitFolder> of(Path workspace) {
         try {
             for (Path above = DiskFolder.isReal(workspace) ? workspace.toRealPath() : null;
                     above != null;
@@ -50,6 +50,11 @@ record GitFolder(Path folder) {
                 .map(line -> line.substring(0, line.indexOf(' ')))
                 .findFirst()
                 .orElse("");
+    }
+
+    /** The file stays after {@code git sparse-checkout disable}. */
+    public boolean mayBeSparse() {
+        return folder.resolve("info/sparse-checkout").toFile().exists();
     }
 
     /** Git replaces this file whenever it has written to the checkout. */

@@ -26,6 +26,8 @@ final class ReadOnce implements FileTree {
     private final Map<String, Path> targets = new ConcurrentHashMap<>();
     private final Set<String> stamped = ConcurrentHashMap.newKeySet();
 
+    final Set<String> needed = ConcurrentHashMap.newKeySet();
+
     /** Null to accept everything. */
     private volatile @Nullable LaterWrites later;
 
@@ -151,6 +153,11 @@ final class ReadOnce implements FileTree {
     public String stamp(String path) {
         stamped.add(path);
         return entry(path).toString();
+    }
+
+    @Override
+    public void need(String path) {
+        needed.add(path);
     }
 
     /** Everything that was read or looked for. */

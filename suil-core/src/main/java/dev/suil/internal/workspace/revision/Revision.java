@@ -9,6 +9,7 @@ import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Bytes;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,7 @@ public final class Revision {
         this.disk = new DiskFolder(folder);
         this.baseline = new Baseline(folder);
         this.files = new ReadOnce(disk);
+        FILES.forEach(files::need);
         if (!root.getFileSystem().isReadOnly()) {
             start(files.refuseAfter(baseline));
         }
@@ -209,6 +211,14 @@ public final class Revision {
     /** The paths in the workspace that were read or looked for. */
     public Set<String> paths() {
         return files.paths();
+    }
+
+    /**
+     * The files and folders that the nodes have needed so far, also those that do not exist. A folder from which nodes
+     * were only selected ends in a slash.
+     */
+    public Set<String> needed() {
+        return Collections.unmodifiableSet(files.needed);
     }
 
     /** The content of a file, if it was read. */

@@ -35,6 +35,11 @@ record Subtree(FileTree whole, String top) implements FileTree {
     }
 
     @Override
+    public void need(String path) {
+        whole.need(FileTree.join(top, path));
+    }
+
+    @Override
     public String stamp(String path) {
         return whole.stamp(FileTree.join(top, path));
     }

@@ -6,7 +6,6 @@ import dev.suil.ssh.internal.git.GitProgram.GitException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,15 +26,10 @@ final class CheckoutHistory {
     private static final int COMPARED = 1000;
 
     private final Path workspace;
-    private final GitProgram git;
+    private final GitProgram git = GitProgram.offline();
 
     CheckoutHistory(Path workspace) {
-        Map<String, String> environment = new HashMap<>(System.getenv());
-        // No connection is made, so skip the git call that looks up the ssh command.
-        environment.put("GIT_SSH_COMMAND", "false");
-        environment.put("GIT_NO_LAZY_FETCH", "1");
         this.workspace = workspace;
-        this.git = new GitProgram(environment);
     }
 
     /** @param content the digest of the workspace, as a commit of it has it or would have it; empty if that is unknown */
@@ -144,12 +138,7 @@ final class CheckoutHistory {
 
     /** False also if the repository does not have {@code other}. */
     boolean isOlder(String commit, String other) {
-        try {
-            git.run(workspace, "merge-base", "--is-ancestor", commit, other);
-            return !commit.equals(other);
-        } catch (GitException e) {
-            return false;
-        }
+        return !commit.equals(other) && git.isAncestor(workspace, commit, other);
     }
 
     static String digest(String text) {

@@ -39,6 +39,7 @@ public final class GitCheckout implements Revisions {
     private final Revision revision;
     private final Path workspace;
     private final CheckoutHistory history;
+    private final CheckoutGaps gaps;
 
     /** Tells this checkout from all others. */
     private final String place;
@@ -64,12 +65,17 @@ public final class GitCheckout implements Revisions {
         this.revision = revision;
         this.workspace = revision.folder();
         this.history = new CheckoutHistory(revision.folder());
+        this.gaps = new CheckoutGaps(revision);
         this.place = CheckoutHistory.digest(
                 machine + " " + revision.root().toAbsolutePath().normalize());
     }
 
     public Revision revision() {
         return revision;
+    }
+
+    public CheckoutGaps gaps() {
+        return gaps;
     }
 
     /** The commit of what the workspace has read; empty if it has none, or Git fails. */

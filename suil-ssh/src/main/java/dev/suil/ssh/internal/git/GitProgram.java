@@ -52,6 +52,25 @@ record GitProgram(Map<String, String> environment) {
         }
     }
 
+    /** For questions about a checkout. It fetches nothing. */
+    static GitProgram offline() {
+        Map<String, String> environment = new HashMap<>(System.getenv());
+        // No connection is made, so skip the git call that looks up the ssh command.
+        environment.put("GIT_SSH_COMMAND", "false");
+        environment.put("GIT_NO_LAZY_FETCH", "1");
+        return new GitProgram(environment);
+    }
+
+    /** False also if the repository lacks one of the commits. */
+    boolean isAncestor(Path folder, String commit, String later) {
+        try {
+            run(folder, "merge-base", "--is-ancestor", commit, later);
+            return true;
+        } catch (GitException e) {
+            return false;
+        }
+    }
+
     /**
      * Runs git and returns its output. On failure, the exception contains git's message, with passwords removed from
      * URLs.

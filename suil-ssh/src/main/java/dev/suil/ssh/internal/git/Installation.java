@@ -13,7 +13,7 @@ import dev.suil.internal.workspace.ModulesFileEdit;
 import dev.suil.internal.workspace.Surroundings;
 import dev.suil.internal.workspace.revision.DiskFolder;
 import dev.suil.internal.workspace.revision.FileTree;
-import dev.suil.internal.workspace.revision.LfsPointer;
+import dev.suil.internal.workspace.revision.Placeholder;
 import dev.suil.internal.workspace.revision.Revision;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -157,7 +157,8 @@ public final class Installation {
             List<String> all = ModuleFolder.of(home).names("");
             boolean nix = all.stream().anyMatch(path -> path.endsWith(".nix")); // Nix can read any file
             List<String> pointers = all.stream()
-                    .filter(path -> (nix || READ_BY_SUIL.matcher(path).matches()) && LfsPointer.isAt(files, path))
+                    .filter(path -> (nix || READ_BY_SUIL.matcher(path).matches())
+                            && Placeholder.at(files, path).equals(Optional.of(Placeholder.LFS_POINTER)))
                     .toList();
             if (pointers.isEmpty()) {
                 return;
@@ -173,7 +174,7 @@ public final class Installation {
                 reason = String.valueOf(e.getMessage());
             }
             Optional<String> left = pointers.stream()
-                    .filter(path -> LfsPointer.isAt(files, path))
+                    .filter(path -> Placeholder.at(files, path).equals(Optional.of(Placeholder.LFS_POINTER)))
                     .findFirst();
             if (left.isPresent()) {
                 problems.add(unreachable(

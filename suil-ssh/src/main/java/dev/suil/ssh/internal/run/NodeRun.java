@@ -80,6 +80,7 @@ final class NodeRun {
         if (context.factsOnly()) {
             return record.withoutPlan(found);
         }
+        context.source().checkout().gaps().require(); // the host's answers can name more files
         CheckedPlan plan = record.note(new Planning(session, steps).plan(found)).orThrow();
         if (!plan.hasWork()) {
             return record.onHost().unchanged(steps);

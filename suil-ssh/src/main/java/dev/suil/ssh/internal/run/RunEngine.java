@@ -42,6 +42,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -104,8 +105,8 @@ public final class RunEngine {
         Transport transport = Connectors.of(settings, listener);
         Directory directory;
         try {
-            directory = interruption.compute(() -> data.beforeConnecting(resolved ->
-                    resolved.nodes().stream().limit(1).forEach(node -> transport.prepare(inputs.deployment(node)))));
+            directory = interruption.compute(() -> complete(() -> data.beforeConnecting(resolved ->
+                    resolved.nodes().stream().limit(1).forEach(node -> transport.prepare(inputs.deployment(node))))));
         } catch (RuntimeException | Error e) {
             transport.close();
             throw e;
@@ -141,6 +142,11 @@ public final class RunEngine {
         return log.result(interruption.asked(), data.found(), listener.failures());
     }
 
+    /** Reading facts changes no host, so it works in any checkout. */
+    private Directory complete(Supplier<Directory> resolving) {
+        return factsOnly ? resolving.get() : checkout.gaps().after(resolving);
+    }
+
     /** Names the nodes that look up a fact which this run has changed. Its own data still has the old values. */
     private void reportOutdated(RunContext context, RunLog log) {
         Map<String, Set<KeyPath>> changed = context.facts().changed();
@@ -170,7 +176,7 @@ public final class RunEngine {
             try {
                 if (!unknown.isEmpty() && !factsOnly) {
                     probe(context, unknown, prepared);
-                    Directory directory = interruption.compute(() -> data.with(prepared, first));
+                    Directory directory = interruption.compute(() -> complete(() -> data.with(prepared, first)));
                     log.resolved(directory);
                     listener.on(new RunEvent.RunResolved(directory));
                     context = context.resolved(directory);
@@ -197,8 +203,7 @@ public final class RunEngine {
 
     private void phases(RunContext context, RunLog log, Preparation prepared, OnceBoard once) {
         Directory directory = context.directory();
-        directory
-                .warnings()
+        Stream.concat(checkout.gaps().warnings().stream(), directory.warnings().stream())
                 .forEach(warning -> listener.on(new RunEvent.Notice(null, warning.toString(), NoticeCode.WORKSPACE)));
         try (@Nullable RunFolder folder = context.applies() ? folder() : null) {
             begin(log, folder);

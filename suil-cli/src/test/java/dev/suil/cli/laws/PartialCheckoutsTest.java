@@ -1,0 +1,304 @@
+package dev.suil.cli.laws;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.suil.cli.SuilCommand;
+import dev.suil.cli.git.Repository;
+import dev.suil.cli.laws.InitWorkspace.Pruning;
+import dev.suil.cli.laws.Team.Checkout;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A clone whose files are not those of its commit changes no host, unless the run does not need these files. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.PRUNING)
+@Needs(programs = "git")
+final class PartialCheckoutsTest {
+
+    private static final String APPLY = "suil apply --all --confirm --prune";
+    private static final String UPDATE = "submodule update --init --recursive";
+
+    @TempDir
+    Path scratch;
+
+    private @Nullable Team team;
+
+    @BeforeEach
+    void start() throws IOException {
+        team = new Team(scratch, Pruning.YES);
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        team().close();
+    }
+
+    private Team team() {
+        return Objects.requireNonNull(team);
+    }
+
+    /** A clone in which the node also has the module {@code site}. Nothing is committed yet. */
+    private Checkout withSite() throws IOException {
+        Checkout mine = team().checkout();
+        String role = Files.readString(mine.repository().folder().resolve("data/roles/web.yaml"));
+        mine.repository()
+                .file("data/roles/web.yaml", role.replace("modules: [", "modules: [site, "))
+                .file("data/modules/site.yaml", "site: {title: Mine}\n")
+                .file("modules/site/data/main.yaml", "site: {title: Default}\n")
+                .file("modules/site/module.yaml", """
+                        resources:
+                          - {directory: HOST/www, source: www, purge: yes}
+                          - {file: HOST/page, template: page}
+                          - {file: HOST/env, source: app.env}
+                        """.replace(
+                                "HOST", scratch.resolve("host").toString()))
+                .file("modules/site/templates/page", "{{ title }} {% include 'parts/foot' %}\n")
+                .file("modules/site/templates/parts/foot", "foot\n")
+                .file("modules/site/files/app.env", "# A large file\n".repeat(500))
+                .file("modules/site/files/www/index", "index\n")
+                .file("modules/site/files/www/theme/style", "style\n")
+                .file("modules/site/files/unused/file", "unused\n")
+                .file("modules/other/module.yaml", "resources: []\n")
+                .file("modules/other/data/main.yaml", "other: {}\n");
+        return mine;
+    }
+
+    private static Checkout publish(Checkout checkout) {
+        checkout.repository().commit();
+        checkout.git("push -q");
+        return checkout;
+    }
+
+    /** Moves a folder into a repository of its own, which it returns. */
+    private Repository submodule(Repository parent, String path) throws IOException {
+        Path folder = Files.createTempDirectory(scratch, "part").resolve("repository");
+        Files.move(parent.folder().resolve(path), folder);
+        Repository part = Repository.in(folder);
+        part.commit();
+        parent.git("rm", "-rq", "--cached", "--ignore-unmatch", path);
+        parent.git("submodule", "-q", "add", part.url(), path);
+        return part;
+    }
+
+    /** A clone that has pulled a commit in which the submodule has moved on. */
+    private Checkout pulledPast(String path, String pull) throws IOException {
+        Checkout mine = withSite();
+        Repository part = submodule(mine.repository(), path);
+        publish(mine);
+        Checkout theirs = team().checkout("--recurse-submodules");
+        part.commit();
+        mine.git("submodule -q update --remote");
+        publish(mine);
+        theirs.git(pull);
+        return theirs;
+    }
+
+    private void refused(Checkout checkout, String... words) throws IOException {
+        for (String line : new String[] {APPLY, "suil validate"}) {
+            SuilCommand.Result result = checkout.suil().line(line);
+            assertThat(result.exit()).as(result.all()).isEqualTo(3);
+            assertThat(result.err().replaceAll("\\s+", " ")).contains(words);
+        }
+        assertThat(checkout.repository().folder().resolve("facts/web-01"))
+                .as("what a connection saves")
+                .doesNotExist();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "data",
+                "data/modules",
+                "modules/site",
+                "modules/site/data",
+                "modules/site/files/www/theme",
+                "modules/site/templates/parts"
+            })
+    void staleSubmoduleIsRefusedUntilItIsUpdated(String path) throws IOException {
+        Checkout stale = pulledPast(path, "pull -q");
+
+        refused(stale, path + ":", UPDATE);
+
+        stale.git(UPDATE);
+        stale.apply();
+    }
+
+    @Test
+    void submoduleThatHasNotFetchedItsCommit() throws IOException {
+        refused(pulledPast("modules/site", "pull -q --no-recurse-submodules"), UPDATE);
+    }
+
+    @Test
+    void ownCommitInAStaleSubmoduleCountsOnceItIsAdded() throws IOException {
+        Checkout stale = pulledPast("modules/site", "pull -q");
+        stale.git("-C modules/site commit -q --allow-empty -m Own");
+        refused(stale, "git add");
+
+        stale.git("add modules/site");
+
+        stale.apply();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"modules/other", "modules/site/files/unused"})
+    void staleSubmoduleThatTheRunDoesNotNeed(String path) throws IOException {
+        pulledPast(path, "pull -q").apply();
+    }
+
+    @Test
+    void submoduleThatIsAheadOrEditedIsUncommittedWork() throws IOException {
+        Checkout mine = withSite();
+        submodule(mine.repository(), "modules/site");
+        publish(mine).git("-C modules/site commit -q --allow-empty -m Own");
+        mine.repository().file("modules/site/files/www/index", "edited\n");
+
+        mine.apply();
+
+        assertThat(scratch.resolve("host/www/index")).hasContent("edited");
+    }
+
+    @Test
+    void staleSubmoduleInASubmoduleBehindALink() throws IOException {
+        Checkout mine = withSite();
+        Path top = mine.repository().folder();
+        Files.move(top.resolve("modules/site"), top.resolve("vendor"));
+        Files.createSymbolicLink(top.resolve("modules/site"), Path.of("../vendor"));
+        submodule(mine.repository(), "vendor");
+        Repository outer = new Repository(top.resolve("vendor"));
+        submodule(outer, "files/www/theme");
+        outer.git("-C", "files/www/theme", "commit", "-q", "--allow-empty", "-m", "New");
+        outer.commit();
+        mine.repository().commit();
+        outer.git("-C", "files/www/theme", "checkout", "-q", "HEAD~");
+
+        refused(mine, "vendor/files/www/theme:", UPDATE);
+
+        mine.git(UPDATE);
+        mine.apply();
+    }
+
+    private Checkout sparseWithout(String path) throws IOException {
+        Checkout sparse = team().checkout();
+        sparse.git("sparse-checkout set --no-cone /* !/" + path);
+        return sparse;
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "data/modules/site.yaml",
+                "data/roles",
+                "modules/site",
+                "modules/site/module.yaml",
+                "modules/site/data",
+                "modules/site/files/www/theme",
+                "modules/site/files/www/index",
+                "modules/site/templates/parts"
+            })
+    void fileOutsideASparseCheckoutIsNoLeftover(String path) throws IOException {
+        publish(withSite());
+        Checkout sparse = sparseWithout(path);
+
+        refused(sparse, path, "git sparse-checkout disable");
+
+        sparse.git("sparse-checkout disable");
+        sparse.apply();
+    }
+
+    @Test
+    void sparseConeWithAllThatTheRunNeeds() throws IOException {
+        publish(withSite());
+        Checkout sparse = team().checkout();
+        sparse.git("sparse-checkout set --cone --sparse-index data modules/staff");
+        refused(sparse, "modules/site");
+
+        sparse.git("sparse-checkout add modules/site");
+
+        sparse.apply();
+    }
+
+    @Test
+    void nodeOutsideASparseCheckoutIsAnErrorOnlyForALookup() throws IOException {
+        Checkout mine = withSite();
+        mine.repository().file("data/nodes/db-01.yaml", "role: db\n").file("data/roles/db.yaml", "{}\n");
+        publish(mine);
+        Checkout sparse = sparseWithout("data/*/db*");
+
+        SuilCommand.Result apply = sparse.suil().line(APPLY);
+        assertThat(apply.exit()).as(apply.all()).isZero();
+        assertThat(apply.all()).contains("db-01.yaml");
+
+        sparse.repository().file("data/modules/site.yaml", "site: {peers: !LOOKUP {field: site.x, optional: yes}}\n");
+        SuilCommand.Result lookup = sparse.suil().line("suil apply --node web-01 --confirm");
+        assertThat(lookup.exit()).as(lookup.all()).isEqualTo(3);
+        assertThat(lookup.err()).contains("db-01.yaml");
+    }
+
+    @Test
+    void filterThatTheCloneLacksIsAWarning() throws IOException {
+        Checkout mine = withSite();
+        mine.repository().file(".gitattributes", "*.env filter=vault\n**/unused/* filter=unused\n");
+
+        assertThat(publish(mine).suil().line("suil validate").err()).contains("app.env", "'vault'");
+        SuilCommand.Result apply = mine.suil().line(APPLY);
+        assertThat(apply.exit()).isZero();
+        assertThat(apply.all()).contains("'vault'").doesNotContain("'unused'");
+
+        mine.git("config filter.vault.smudge cat");
+        assertThat(mine.suil().line("suil validate").err()).doesNotContain("'vault'");
+    }
+
+    private Checkout lockedClone(String path) throws IOException {
+        Checkout mine = withSite();
+        mine.git("crypt init");
+        mine.git("crypt export-key " + scratch.resolve("key"));
+        mine.repository()
+                .file(".gitattributes", path + " filter=git-crypt diff=git-crypt\n")
+                .file("modules.yaml", "modules: {site: {}}\n");
+        mine.git("add --renormalize .");
+        publish(mine);
+        return team().checkout();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "modules.yaml",
+                "data/common.yaml",
+                "data/modules/site.yaml",
+                "modules/site/module.yaml",
+                "modules/site/files/app.env",
+                "modules/site/files/www/theme/style",
+                "modules/site/templates/page",
+                "modules/site/templates/parts/foot"
+            })
+    @Needs(programs = "git-crypt")
+    void lockedFileIsRefusedUntilItIsUnlocked(String path) throws IOException {
+        Checkout locked = lockedClone(path);
+
+        refused(locked, path, "git-crypt unlock");
+
+        locked.git("crypt unlock " + scratch.resolve("key"));
+        locked.apply().run("suil diff --detailed-exit-code").exits(0);
+        assertThat(scratch.resolve("host/env")).content().startsWith("# A large file");
+    }
+
+    @Test
+    @Needs(programs = "git-crypt")
+    void lockedFileThatTheRunDoesNotNeed() throws IOException {
+        lockedClone("modules/site/files/unused/file").apply();
+    }
+}

@@ -1,0 +1,32 @@
+package dev.suil.ssh;
+
+import dev.suil.OpenWorkspace;
+import dev.suil.OpenWorkspace.Checked;
+import dev.suil.SuilException;
+import dev.suil.internal.open.WorkspaceFacade;
+import dev.suil.ssh.internal.git.CheckoutGaps;
+import java.util.stream.Stream;
+
+/** Checks a workspace as {@code suil validate} does. It runs {@code git}, which {@link OpenWorkspace#check} never does. */
+public final class GitCheck {
+
+    private GitCheck() {}
+
+    /**
+     * The result of {@link OpenWorkspace#check}, with Git's warnings about the needed files.
+     *
+     * @throws SuilException if a needed file is in a stale submodule, or outside a sparse checkout
+     */
+    public static Checked of(OpenWorkspace workspace) {
+        CheckoutGaps gaps =
+                new CheckoutGaps(WorkspaceFacade.layered(workspace).data().revision());
+        Checked checked = gaps.after(workspace::check);
+        return new Checked(
+                checked.nodes(),
+                checked.modules(),
+                checked.unchecked(),
+                checked.problems(),
+                Stream.concat(gaps.warnings().stream(), checked.warnings().stream())
+                        .toList());
+    }
+}
