@@ -75,4 +75,40 @@ final class LayerTyposTest {
         assertThat(mistakes.hiding("m").isPresent()).isEqualTo(says != null);
         assertThat(mistakes.hiding("unrelated")).isEmpty();
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            evn: prod              | evn
+            Env: prod              | Env
+            environment: prod      | environment
+            group: [eu, backup]    | group
+            cd: prod               | cd
+            evn: other             |
+            evn: prod, env: test   |
+            tier: prod             |
+            envs: prod             |
+            """)
+    void misspeltNameOfALabel(String labels, String misspelt) {
+        SmallSite site = SmallSite.in(folder)
+                .with("data/common.yaml", """
+                        hierarchy: ['env/{label.env}.yaml', 'envs/{label.envs}.yaml', 'dc/{label.dc}.yaml',
+                          'groups/{label.groups}.yaml', 'roles/{role}.yaml', 'nodes/{node}.yaml']
+                        """)
+                .with("data/nodes/a.yaml", "role: web\nlabels: {" + labels + "}\n")
+                .with("data/nodes/b.yaml", "role: web\nlabels: {env: prod, dc: prod, groups: [backup]}\n");
+        List.of("env/prod", "dc/prod", "groups/backup")
+                .forEach(layer -> site.with("data/" + layer + ".yaml", "m: {x: 1}\n"));
+        OpenWorkspace workspace =
+                Suil.open(site.root(), WorkspaceOptions.defaults().withCache(folder.resolve("cache")));
+
+        for (List<Problem> warnings : List.of(
+                workspace.check().warnings(),
+                Suil.preview(workspace, Run.node("a")).warnings())) {
+            assertThat(warnings)
+                    .filteredOn(warning -> warning.code() == ProblemCode.WORKSPACE_UNUSED_FILE)
+                    .hasSize(misspelt == null ? 0 : 1)
+                    .allSatisfy(warning -> assertThat(warning + " " + warning.other())
+                            .contains("is named '" + misspelt + "'", "data/nodes/a.yaml:2"));
+        }
+    }
 }

@@ -64,9 +64,140 @@ final class GitHabitsTest {
 
     @Test
     void rebase() throws IOException {
-        Checkout mine = rebasedBranchWithBob();
+        rebasedBranchWithBob().git("push -q");
 
-        goesAfterTheAdvice("bob", mine.delete("bob").commit("Delete"));
+        nothingIsBehindAndBobGoes();
+    }
+
+    /** In a clone that never had the applied commit. */
+    private void nothingIsBehindAndBobGoes() throws IOException {
+        Checkout theirs = team().checkout();
+        assertThat(theirs.plan().all("risk_planned")).isEmpty();
+        goesAtOnce("bob", theirs.delete("bob").commit("Delete"));
+    }
+
+    @Test
+    void rebaseOverAnEditNearby() throws IOException {
+        Checkout mine = start(Pruning.YES).add("bob").commit("Add").apply();
+        team().checkout().add("eve").commit("Eve").git("push -q");
+        mine.git("pull -q --rebase");
+        mine.git("push -q");
+
+        Checkout theirs = team().checkout().delete("eve");
+
+        goesAtOnce("bob", theirs.delete("bob").commit("Delete"));
+    }
+
+    @Test
+    void cherryPick() throws IOException {
+        Checkout mine = start(Pruning.YES).add("bob").commit("Add").apply();
+        pickLatest(mine, team().checkout().editGreeting().commit("Greet")).git("push -q");
+
+        nothingIsBehindAndBobGoes();
+    }
+
+    @Test
+    void cherryPickOfALaterCommitHasNeitherTheGrantNorTheEnd() throws IOException {
+        Checkout mine = start(Pruning.YES).apply().add("bob").commit("Add");
+        mine.editGreeting().commit("Greet").apply();
+        Checkout theirs = pickLatest(mine, team().checkout());
+        staysAndIsARisk("bob", theirs);
+
+        mine.delete("ann").commit("Delete").editGreeting().commit("Greet").apply();
+        pickLatest(mine, theirs).run("suil apply --all --confirm").exits(1);
+
+        assertThat(team().admitted()).containsExactly("bob");
+    }
+
+    private static Checkout pickLatest(Checkout branch, Checkout main) {
+        main.git("fetch -q " + branch.repository().url() + " HEAD");
+        main.git("cherry-pick -x FETCH_HEAD");
+        return main;
+    }
+
+    @Test
+    void squashAfterAReviewFix() throws IOException {
+        Checkout mine = start(Pruning.YES).add("bob").commit("Add").apply();
+        squash(mine.editGreeting().commit("Fix"), team().checkout());
+
+        nothingIsBehindAndBobGoes();
+    }
+
+    @Test
+    void furtherEditAfterAnUncommittedApply() throws IOException {
+        start(Pruning.YES).add("bob").apply().editGreeting().commit("Add").git("push -q");
+
+        nothingIsBehindAndBobGoes();
+    }
+
+    @Test
+    void amendThatEditsTheAppliedLines() throws IOException {
+        Checkout mine =
+                start(Pruning.YES).add("bob").editGreeting().commit("Add").apply();
+        mine.editGreeting().git("commit -q -a --amend -m Add");
+        mine.git("push -q");
+        assertThat(mine.plan().all("risk_planned")).isEmpty();
+
+        Checkout theirs = team().checkout().delete("bob").commit("Delete");
+
+        assertThat(theirs.plan().toString()).contains("no pull brings it");
+        goesAfterTheAdvice("bob", theirs);
+    }
+
+    @Test
+    void commitFromBeforeAnAmendGivesNoKeyBack() throws IOException {
+        Checkout mine =
+                start(Pruning.YES).add("bob").editGreeting().commit("Add").apply();
+        mine.git("push -q");
+        Checkout outdated = team().checkout();
+        mine.delete("bob").git("commit -q -a --amend -m Greet");
+        goesAfterTheAdvice("bob", mine);
+
+        outdated.run("suil apply --all --confirm").exits(1);
+
+        assertThat(team().admitted()).containsExactly("ann");
+    }
+
+    @Test
+    void earlierCommitWithTheSamePatchDoesNotCount() throws IOException {
+        Checkout mine =
+                start(Pruning.YES).add("bob").commit("Add").delete("bob").commit("Delete");
+        mine.add("bob").commit("Again").apply().git("push -q");
+        Checkout outdated = team().checkout().editGreeting().commit("Greet");
+        mine.delete("bob").commit("Delete").add("eve").commit("Eve").apply();
+
+        outdated.add("eve").commit("Eve").run("suil apply --all --confirm").exits(1);
+
+        assertThat(team().admitted()).containsExactly("ann", "eve");
+    }
+
+    @Test
+    void returnAfterARebasedEndThatWasNeverApplied() throws IOException {
+        Checkout mine =
+                start(Pruning.YES).apply().delete("ann").commit("Delete").apply();
+        team().checkout().editGreeting().commit("Greet").git("push -q");
+        mine.git("pull -q --rebase");
+
+        mine.add("ann").commit("Return").apply();
+
+        assertThat(team().admitted()).containsExactly("ann");
+    }
+
+    @Test
+    void returnOfAccessFromBeforeTheFirstCommit() throws IOException {
+        Checkout mine = start(Pruning.YES);
+        mine.git("checkout -q --orphan first");
+        mine.apply()
+                .commit("First")
+                .delete("ann")
+                .editGreeting()
+                .commit("Delete")
+                .apply();
+        mine.editGreeting().git("commit -q -a --amend -m Delete");
+
+        mine.apply().add("ann").commit("Return").apply();
+
+        assertThat(team().admitted()).containsExactly("ann");
     }
 
     @Test
@@ -100,7 +231,7 @@ final class GitHabitsTest {
         Checkout mine = start(Pruning.YES).add("bob").commit("Add").apply();
         squash(mine, team().checkout().editGreeting().commit("Greet"));
 
-        goesAfterTheAdvice("bob", team().checkout().delete("bob").commit("Delete"));
+        nothingIsBehindAndBobGoes();
     }
 
     /** The apply from {@code main} changes nothing that the branch has applied. */

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Two clones commit, pull, revert, forget to pull and leave stray files. Real {@code ssh} and {@code sudo} judge: ended access
+ * Two clones commit, pull, revert, rewrite, forget to pull and leave stray files. Real {@code ssh} and {@code sudo} judge: ended access
  * returns only by a commit that knows of its end, or by a reviewed plan. An up-to-date clone is never held back.
  */
 @Tag(Tier.SUBJECT)
@@ -62,6 +62,7 @@ final class RealNodesTwoClonesTest {
     private final RealNodes.Host host = RealNodes.of(HOST).host(HOST);
     private final Random random = new Random(Sample.seed());
     private final Set<Person> declared = new TreeSet<>(List.of(Person.values()));
+    private int published = random.nextInt(5);
 
     @TempDir
     Path scratch;
@@ -102,6 +103,52 @@ final class RealNodesTwoClonesTest {
                 converges(clones.get(0));
             }
         }
+    }
+
+    @Test
+    @Needs(programs = "git-crypt")
+    void cloneWithoutTheFilesOfItsCommitChangesNoAccess() throws Exception {
+        List<Repository> clones = clones();
+        Repository mine = clones.get(0);
+        Repository theirs = clones.get(1);
+        Repository people = Repository.in(scratch.resolve("people"))
+                .file("users.yaml", Files.readString(mine.folder().resolve("data/modules/users.yaml")));
+        people.commit();
+        mine.git("rm", "-rq", "data/modules");
+        mine.git("submodule", "-q", "add", people.url(), "data/modules");
+        mine.commit();
+        mine.git("push", "-q");
+        pull(theirs);
+        theirs.git("submodule", "-q", "update", "--init");
+        declared.remove(Person.EVE);
+        write(mine).git("-C", "data/modules", "commit", "-qam", "Remove");
+        mine.git("-C", "data/modules", "push", "-q", "origin", "HEAD:refs/heads/next");
+        mine.git("crypt", "init");
+        mine.git("crypt", "export-key", "../key");
+        mine.file(".gitattributes", "web.yaml filter=git-crypt\n").git("add", "--renormalize", ".");
+        mine.commit();
+        mine.git("push", "-q");
+        converges(mine);
+
+        theirs.git("pull", "-q");
+        isRefused(theirs, "git-crypt unlock");
+        theirs.git("submodule", "-q", "update");
+        theirs.git("crypt", "unlock", "../key");
+        theirs.git("-C", "data/modules", "checkout", "-q", "HEAD~");
+        isRefused(theirs, "git submodule update");
+        theirs.git("submodule", "-q", "update");
+        theirs.git("-C", "data/modules", "sparse-checkout", "set", "--no-cone", "/other");
+        isRefused(theirs, "git sparse-checkout");
+        theirs.git("-C", "data/modules", "sparse-checkout", "disable");
+
+        converges(theirs);
+    }
+
+    private void isRefused(Repository clone, String advice) throws Exception {
+        JsonRun refused = run(clone, APPLY);
+        refused.exits(3);
+        assertThat(refused.toString()).contains(advice);
+        assertThat(admitted()).isEqualTo(declared);
     }
 
     @Test
@@ -166,12 +213,12 @@ final class RealNodesTwoClonesTest {
         first.commit();
         first.git("clone", "-q", "--bare", ".", "../origin.git");
         List<Repository> clones = new ArrayList<>();
-        for (String name : List.of("a", "b")) {
+        for (String name : List.of("a", "b", "colleague")) {
             first.git("clone", "-q", "../origin.git", "../" + name);
             clones.add(new Repository(scratch.resolve(name)));
         }
         converges(clones.get(0));
-        return clones;
+        return clones.subList(0, 2);
     }
 
     private Repository write(Repository clone) throws IOException {
@@ -192,17 +239,48 @@ final class RealNodesTwoClonesTest {
                                         .strip()));
     }
 
-    /** Applies the edits before or after their commit. */
+    /** Applies the edits before or after their commit. The habits take turns at rewriting it before the push. */
     private void publish(Repository clone) throws Exception {
         boolean before = random.nextBoolean();
         if (before) {
             converges(clone);
         }
         clone.git("commit", "-qam", "Change access");
-        clone.git("push", "-q");
         if (!before) {
             converges(clone);
         }
+        switch (published++ % 5) {
+            case 0 -> {
+                colleaguePushes();
+                clone.git("pull", "-q", "--rebase");
+            }
+            case 1 -> {
+                colleaguePushes();
+                String applied = clone.git("rev-parse", "HEAD").strip();
+                pull(clone);
+                clone.git("cherry-pick", applied);
+            }
+            case 2 -> annotated(clone).git("commit", "-qa", "--amend", "--no-edit");
+            case 3 -> {
+                annotated(clone).git("commit", "-qam", "Fix after a review");
+                clone.git("reset", "-q", "--soft", "origin/main");
+                clone.git("commit", "-qm", "Squashed");
+            }
+            default -> {}
+        }
+        clone.git("push", "-q");
+    }
+
+    private void colleaguePushes() throws IOException {
+        Repository colleague = new Repository(scratch.resolve("colleague"));
+        pull(colleague);
+        annotated(colleague).git("commit", "-qam", "Note");
+        colleague.git("push", "-q");
+    }
+
+    private Repository annotated(Repository clone) throws IOException {
+        String common = Files.readString(clone.folder().resolve("data/common.yaml"));
+        return clone.file("data/common.yaml", common + "# Note " + published + "\n");
     }
 
     /** Drops the clone's own work, and keeps its stray files. */

@@ -1,5 +1,6 @@
 package dev.suil.internal.resolve;
 
+import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.internal.resolve.IgnoredFiles.Match;
@@ -15,6 +16,7 @@ import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -229,8 +231,41 @@ final class LayerReaders {
                                             path -> warnings.add(missedBy(node, path, label, value, meant))));
                         }
                     }));
+            misnamed(nodes, label, layers, warnings);
         });
         return warnings;
+    }
+
+    /** Finds the nodes that lack {@code label}, and have one of its layers' values under almost the same name. */
+    private void misnamed(
+            Collection<LoadedNode> nodes, String label, Map<String, List<String>> layers, List<Problem> warnings) {
+        Set<String> seen = new HashSet<>();
+        data.common().hierarchy().patterns().forEach(pattern -> seen.addAll(pattern.placeholders()));
+        for (LoadedNode node : nodes) {
+            for (String name : node.labels().containsKey(label)
+                    ? Set.<String>of()
+                    : node.labels().keySet()) {
+                for (String value : LabelMap.values(node.labels(), name)) {
+                    if (layers.containsKey(value)
+                            && !seen.contains("label." + name)
+                            && seen.add(name + "=" + value)
+                            && (NameTypos.mayMean(name, label) || Suggest.rank(name, label) >= 0)) {
+                        layers.get(value)
+                                .forEach(path -> warnings.add(missedBy(
+                                        node,
+                                        name,
+                                        value,
+                                        Problem.of(
+                                                        ProblemCode.WORKSPACE_UNUSED_FILE,
+                                                        Origin.file(path),
+                                                        Messages.text(
+                                                                "LayerReaders.misnamed", node.name(), name, label))
+                                                .withPath(KeyPath.of("labels", name))
+                                                .withHint(Messages.text("LayerReaders.misnamedHint", label)))));
+                    }
+                }
+            }
+        }
     }
 
     private Problem missedBy(LoadedNode node, String path, String label, String value, String meant) {
@@ -239,6 +274,10 @@ final class LayerReaders {
                         Origin.file(path),
                         Messages.text("LayerReaders.missed", node.name(), label, value, meant))
                 .withHint(Messages.text("LayerReaders.missedHint", value));
+        return missedBy(node, label, value, warning);
+    }
+
+    private Problem missedBy(LoadedNode node, String label, String value, Problem warning) {
         return written(label, Stream.of(data.nodeFile(node.name()), data.roleFile(node.role())))
                 .filter(word -> word.text().equals(value))
                 .findFirst()

@@ -98,7 +98,8 @@ public final class NodeMistakes {
     private void warning(Problem warning) {
         Origin place = warning.place();
         KeyPath path = warning.path();
-        if (place != null && warning.code() == ProblemCode.WORKSPACE_UNUSED_FILE) {
+        boolean ofLabels = path != null && path.segments().indexOf("labels") == 0; // see labels()
+        if (place != null && warning.code() == ProblemCode.WORKSPACE_UNUSED_FILE && !ofLabels) {
             unread(place.file());
         } else if (place != null
                 && warning.code() == ProblemCode.WORKSPACE_UNUSED_KEY

@@ -36,13 +36,21 @@ public record AccessRecord(String unrecorded, Map<String, Span> grants) {
         /** @param named whether the run asks for its removal by name */
         Span dropped(boolean named, Revisions checkout) {
             if (isRevoked()) {
-                // The end may have been committed or rebased since. A checkout from before the grant says nothing about
-                // it.
-                return checkout.includes(ended, given) || checkout.includes(given, List.of())
+                // The end may have been committed or rewritten since. A checkout from before the grant says nothing
+                // about it, and a grant without marks is older than every commit.
+                return given.isEmpty() || checkout.includes(ended, given) || checkout.includes(given, List.of())
                         ? new Span(module, given, checkout.marking(ended), false)
                         : this;
-            } else if (named || checkout.mayInclude(given)) {
+            } else if (checkout.mayInclude(given)) {
                 return new Span(module, given, checkout.marking(List.of()), false);
+            } else if (named) {
+                // No patch of this history removes the grant, so a checkout can have them all and the grant too.
+                return new Span(
+                        module,
+                        given,
+                        List.of(Revisions.withoutPatches(
+                                checkout.marking(List.of()).get(0))),
+                        false);
             }
             return ended.isEmpty() ? new Span(module, given, checkout.marking(ended), true) : this;
         }

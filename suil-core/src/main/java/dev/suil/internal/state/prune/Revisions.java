@@ -78,4 +78,15 @@ public interface Revisions {
     static String commit(String revision) {
         return revision.split(":", 2)[0];
     }
+
+    /** The summary of the latest changes in a revision or a mark; empty if it has none. */
+    static String patches(String revision) {
+        String[] parts = revision.split(":", 4);
+        return parts.length < 3 ? "" : parts[2].split("#", 2)[0];
+    }
+
+    static String withoutPatches(String revision) {
+        String patches = patches(revision);
+        return patches.isEmpty() ? revision : revision.replace(":" + patches, "");
+    }
 }

@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Asks Git about the checkout of a workspace. It fetches nothing, and writes nothing. */
 final class CheckoutHistory {
@@ -32,8 +31,11 @@ final class CheckoutHistory {
         this.workspace = workspace;
     }
 
-    /** @param content the digest of the workspace, as a commit of it has it or would have it; empty if that is unknown */
-    record State(WorkspaceCommit commit, String content) {}
+    /**
+     * @param content the digest of the workspace, as a commit of it has it or would have it; empty if that is unknown
+     * @param tracked whether {@code git diff} shows all its edits
+     */
+    record State(WorkspaceCommit commit, String content, boolean tracked) {}
 
     /** The commit of what {@code revision} has read, also if the checkout has moved on; empty if there is none yet. */
     Optional<State> of(Revision revision) throws GitException {
@@ -44,10 +46,9 @@ final class CheckoutHistory {
             return Optional.empty();
         } else if (opened.equals(now) && revision.isCurrent()) {
             LocalEdits edits = new LocalEdits(revision, git);
-            Map<String, CommitTree.Item> edited = edits.find(
-                    onInput("diff-index", "--relative", "--ignore-submodules=none", "-z", now),
-                    onInput("ls-files", "-v", "--cached", "--others", "-z"),
-                    now);
+            String changed = onInput("diff-index", "--relative", "--ignore-submodules=none", "-z", now);
+            Map<String, CommitTree.Item> edited =
+                    edits.find(changed, onInput("ls-files", "-v", "--cached", "--others", "-z"), now);
             if (edited.isEmpty()) {
                 return clean(now);
             }
@@ -57,7 +58,9 @@ final class CheckoutHistory {
                                     edit -> !edits.isInput(edit.getKey()) || tree.holds(edit.getKey(), edit.getValue()))
                     ? clean(now)
                     : Optional.of(new State(
-                            new WorkspaceCommit(now, true), digest(String.join(" ", tree.idsWith(edited, INPUT)))));
+                            new WorkspaceCommit(now, true),
+                            digest(String.join(" ", tree.idsWith(edited, INPUT))),
+                            edited.keySet().stream().allMatch(path -> changed.contains("\0" + path + "\0"))));
         }
         // A workspace that is opened at the end of a checkout has the new files, and Git still has the old commit.
         for (String commit : new LinkedHashSet<>(List.of(opened, now))) {
@@ -65,12 +68,12 @@ final class CheckoutHistory {
                 return clean(commit);
             }
         }
-        return Optional.of(new State(new WorkspaceCommit(opened, true), ""));
+        return Optional.of(new State(new WorkspaceCommit(opened, true), "", false));
     }
 
     private Optional<State> clean(String commit) throws GitException {
         return Optional.of(new State(
-                new WorkspaceCommit(commit, false), contents(List.of(commit)).get(0)));
+                new WorkspaceCommit(commit, false), contents(List.of(commit)).get(0), true));
     }
 
     private CommitTree tree(String commit) throws GitException {
@@ -87,9 +90,7 @@ final class CheckoutHistory {
     Set<String> ancestors(String commit) throws GitException {
         Set<String> commits = new HashSet<>();
         StringBuilder oldest = new StringBuilder();
-        for (String line : git.run(workspace, "rev-list", "--parents", commit, "--")
-                .lines()
-                .toList()) {
+        for (String line : commits("--parents", commit)) {
             commits.add(line.split(" ", 2)[0]);
             oldest.append(line.contains(" ") ? "" : line + "\n");
         }
@@ -99,6 +100,48 @@ final class CheckoutHistory {
                 .flatMap(header -> header.group(1).lines())
                 .forEach(parent -> commits.add(parent.substring("parent ".length())));
         return commits;
+    }
+
+    List<String> commits(String... selection) throws GitException {
+        return git.run(workspace, words(List.of("rev-list"), List.of(selection), List.of("--")))
+                .lines()
+                .toList();
+    }
+
+    /** Patches with whole files as their context. A large file counts as binary. */
+    String diff(String input, String... command) throws GitException {
+        List<String> options = List.of("-p", "-U99999", "--full-index", "--ignore-submodules=none", "--");
+        return git.ask(
+                workspace,
+                input,
+                words(
+                        List.of("-c", "core.bigFileThreshold=512k", "-c", "core.quotePath=false"),
+                        List.of(command),
+                        options,
+                        INPUT));
+    }
+
+    /** The commits that this clone has amended, and whose replacement is one of {@code commits}. */
+    Set<String> amendedTo(Set<String> commits) throws GitException {
+        List<String> moves = git.run(
+                        workspace,
+                        "log",
+                        "--walk-reflogs",
+                        "--no-show-signature",
+                        "--format=%H %gs",
+                        "--max-count=" + COMPARED,
+                        "HEAD",
+                        "--")
+                .lines()
+                .toList();
+        Set<String> amended = new HashSet<>();
+        for (int at = 0; at + 1 < moves.size(); at++) {
+            String[] move = moves.get(at).split(" ", 2);
+            if (move[1].startsWith("commit (amend)") && (commits.contains(move[0]) || amended.contains(move[0]))) {
+                amended.add(moves.get(at + 1).split(" ", 2)[0]);
+            }
+        }
+        return amended;
     }
 
     /** The digest of the workspace after each change up to {@code commit}, without the history of the commits {@code after}. */
@@ -146,10 +189,15 @@ final class CheckoutHistory {
     }
 
     private String onInput(String... arguments) throws GitException {
-        return git.run(
-                workspace,
-                Stream.of(List.of(arguments), List.of("--"), INPUT)
-                        .flatMap(List::stream)
-                        .toArray(String[]::new));
+        return git.run(workspace, words(List.of(arguments), List.of("--"), INPUT));
+    }
+
+    @SafeVarargs
+    private static String[] words(List<String>... parts) {
+        List<String> words = new ArrayList<>();
+        for (List<String> part : parts) {
+            words.addAll(part);
+        }
+        return words.toArray(String[]::new);
     }
 }

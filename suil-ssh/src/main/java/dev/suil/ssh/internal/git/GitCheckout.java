@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * The checkout from which a run starts. All nodes of the run share it, so Git is asked each question once. A revision is
  * {@code COMMIT:CONTENT}, or {@code COMMIT:CONTENT::CHECKOUT} if there were uncommitted changes. Releases stored those
  * without the content, and 0.2.0 a commit alone. A mark is {@code REVISION#N}: the history had that content for the Nth time.
- * That tells a revert from the state that it restores.
+ * That tells a revert from the state that it restores. A host also stores {@link Patches} after the content and a colon.
  */
 public final class GitCheckout implements Revisions {
 
@@ -46,7 +47,10 @@ public final class GitCheckout implements Revisions {
 
     private final Map<String, Boolean> older = new HashMap<>();
     private final Map<String, Optional<byte[]>> files = new HashMap<>();
+    private final Map<String, Boolean> patched = new HashMap<>();
     private @Nullable Head head;
+    private @Nullable String stored;
+    private @Nullable Set<String> amended;
     private @Nullable Set<String> ancestors;
     private @Nullable Boolean shallow;
     private final Map<List<String>, List<String>> contents = new HashMap<>();
@@ -58,6 +62,7 @@ public final class GitCheckout implements Revisions {
     private record Head(
             @Nullable WorkspaceCommit commit,
             String revision,
+            boolean tracked,
             @Nullable String error) {}
 
     /** @param machine the name of this machine */
@@ -95,13 +100,33 @@ public final class GitCheckout implements Revisions {
             CheckoutHistory.State state =
                     isInRepository() ? history.of(revision).orElse(null) : null;
             if (state == null) {
-                return new Head(null, "", null);
+                return new Head(null, "", false, null);
             }
             WorkspaceCommit commit = state.commit();
-            return new Head(commit, commit.id() + ":" + state.content() + (commit.dirty() ? "::" + place : ""), null);
+            return new Head(
+                    commit,
+                    commit.id() + ":" + state.content() + (commit.dirty() ? "::" + place : ""),
+                    state.tracked(),
+                    null);
         } catch (GitException e) {
-            return new Head(null, "", e.getMessage());
+            return new Head(null, "", false, e.getMessage());
         }
+    }
+
+    /** The revision with its patches. Only a host that does not know the revision yet needs them. */
+    private String stored() {
+        if (stored == null) {
+            String own = head().revision();
+            String summary = "";
+            try {
+                summary =
+                        head().tracked() ? new Patches(history).summary(Revisions.commit(own), isUncommitted(own)) : "";
+            } catch (GitException e) {
+                // A partial clone may lack the older files. The commit and its content are still recognised.
+            }
+            stored = summary.isEmpty() ? own : own.replaceFirst("(?=::)|$", ":" + summary);
+        }
+        return stored;
     }
 
     /** Saves starting Git. */
@@ -122,18 +147,24 @@ public final class GitCheckout implements Revisions {
         }
         try {
             for (String revision : revisions) {
-                if (has(revision)) {
+                if (hasCommitOrContent(revision)) {
                     return Optional.empty();
                 }
             }
+            if (hasPatches(revisions)) {
+                return Optional.empty();
+            }
+            String last = revisions.get(revisions.size() - 1);
+            if (hasCommit() && isShallow()) {
+                return Optional.of(Messages.text("GitCheckout.shallow", shown(last)));
+            }
+            return Optional.of(
+                    isUncommitted(last)
+                            ? Messages.text("GitCheckout.uncommitted")
+                            : Messages.text("GitCheckout.lacks", shown(last)));
         } catch (GitException e) {
             return Optional.of(Messages.text("GitCheckout.failed", e.getMessage()));
         }
-        String last = revisions.get(revisions.size() - 1);
-        return Optional.of(
-                isUncommitted(last)
-                        ? Messages.text("GitCheckout.uncommitted")
-                        : Messages.text("GitCheckout.lacks", shown(last)));
     }
 
     @Override
@@ -142,18 +173,20 @@ public final class GitCheckout implements Revisions {
         if (own.isEmpty()) {
             return head().error() == null ? List.of() : revisions;
         }
-        return with(own, revisions);
+        return with("", revisions);
     }
 
-    private static List<String> with(String own, List<String> revisions) {
+    /** Adds this checkout, as a revision or a mark with this {@code ending}. */
+    private List<String> with(String ending, List<String> revisions) {
+        String own = head().revision() + ending;
         List<String> committed =
                 revisions.stream().filter(one -> !isUncommitted(one)).toList();
         // A commit says more than uncommitted changes do, which any branch of their checkout can claim.
-        if (revisions.contains(own) || isUncommitted(own) && !committed.isEmpty()) {
+        if (isAmong(own, revisions) || isUncommitted(own) && !committed.isEmpty()) {
             return revisions;
         }
         List<String> all = new ArrayList<>(isUncommitted(own) ? revisions : committed);
-        all.add(own);
+        all.add(stored() + ending);
         all.subList(1, Math.max(1, all.size() - KEPT + 1)).clear();
         return List.copyOf(all);
     }
@@ -163,9 +196,12 @@ public final class GitCheckout implements Revisions {
         String latest = stored.split(INSTEAD, -1)[0];
         String commit = Revisions.commit(latest);
         try {
-            if (latest.isEmpty() || has(latest) && !isLaterRevert(latest, known)) {
+            if (latest.isEmpty()
+                    || hasCommitOrContent(latest) && !isLaterRevert(latest, known)
+                    || hasPatches(List.of(latest))
+                    || isAmended(latest)) {
                 return Optional.empty();
-            } else if (!isUncommitted(latest) || !has(commit)) {
+            } else if (!isUncommitted(latest) || !hasCommitOrContent(commit)) {
                 return Optional.of(Messages.text("GitCheckout.behind", shown(latest)));
             }
             // A later commit probably has those changes.
@@ -180,9 +216,9 @@ public final class GitCheckout implements Revisions {
     public synchronized boolean isOutdated(String latest, Set<String> known) {
         String own = head().revision();
         return !isUncommitted(own)
-                && !latest.endsWith(INSTEAD + own)
+                && !isAmong(own, Stream.of(latest.split(INSTEAD, -1)).skip(1).toList())
                 && behind(latest, known).isPresent()
-                && (known.contains(own) || isOlderThan(latest));
+                && (isAmong(own, known) || isOlderThan(latest));
     }
 
     /** Whether {@code latest} came after this checkout, and only has the content of one of its earlier commits. */
@@ -191,21 +227,21 @@ public final class GitCheckout implements Revisions {
         return !isUncommitted(latest)
                 && !content(latest).equals(content(own))
                 && !descendsFrom(latest)
-                && (known.contains(own) || isOlderThan(latest));
+                && (isAmong(own, known) || isOlderThan(latest));
     }
 
     @Override
     public synchronized String applied(String latest) {
         String own = head().revision();
         String[] parts = latest.split(INSTEAD, -1);
-        if (head().error() != null || isOlderThan(latest) || parts[0].equals(own)) {
+        if (head().error() != null || isOlderThan(latest) || isAmong(own, List.of(parts[0]))) {
             return latest;
         }
         return Stream.of(parts)
                 .filter(earlier -> !own.isEmpty() && behind(earlier, Set.of()).isPresent())
                 .findFirst()
-                .map(displaced -> own + INSTEAD + displaced)
-                .orElse(own);
+                .map(displaced -> stored() + INSTEAD + displaced)
+                .orElseGet(this::stored);
     }
 
     @Override
@@ -228,9 +264,9 @@ public final class GitCheckout implements Revisions {
                     return marks;
                 }
             }
-            return with(own + "#" + (times(own) + (isUncommitted(own) ? 1 : 0)), marks);
+            return with("#" + (times(own) + (isUncommitted(own) ? 1 : 0)), marks);
         } catch (GitException e) {
-            return with(own, marks);
+            return with("", marks);
         }
     }
 
@@ -259,7 +295,7 @@ public final class GitCheckout implements Revisions {
                     return true;
                 }
             }
-            return false;
+            return hasPatches(marks);
         } catch (GitException e) {
             return false;
         }
@@ -274,10 +310,7 @@ public final class GitCheckout implements Revisions {
                     return true;
                 }
             }
-            if (shallow == null) {
-                shallow = history.isShallow();
-            }
-            return shallow || marks.isEmpty() || includes(marks, List.of());
+            return isShallow() || marks.isEmpty() || includes(marks, List.of());
         } catch (GitException e) {
             return true;
         }
@@ -306,7 +339,7 @@ public final class GitCheckout implements Revisions {
                 : descendsFrom(revision);
     }
 
-    private boolean has(String revision) throws GitException {
+    private boolean hasCommitOrContent(String revision) throws GitException {
         WorkspaceCommit own = head().commit();
         String error = head().error();
         if (error != null) {
@@ -322,13 +355,48 @@ public final class GitCheckout implements Revisions {
     }
 
     private boolean descendsFrom(String revision) throws GitException {
-        String own = Revisions.commit(head().revision());
-        if (Revisions.commit(revision).equals(own)) {
-            return true;
-        } else if (ancestors == null) {
-            ancestors = history.ancestors(own);
+        String commit = Revisions.commit(revision);
+        return commit.equals(Revisions.commit(head().revision())) || ancestors().contains(commit);
+    }
+
+    private Set<String> ancestors() throws GitException {
+        if (ancestors == null) {
+            ancestors = history.ancestors(Revisions.commit(head().revision()));
         }
-        return ancestors.contains(Revisions.commit(revision));
+        return ancestors;
+    }
+
+    private boolean isShallow() throws GitException {
+        if (shallow == null) {
+            shallow = history.isShallow();
+        }
+        return shallow;
+    }
+
+    /** Whether the history of this checkout has all the changes of one of the revisions or marks. */
+    private boolean hasPatches(List<String> revisions) throws GitException {
+        for (String revision : revisions) {
+            String summary = Revisions.patches(revision);
+            if (!summary.isEmpty() && hasCommit() && !patched.containsKey(summary)) {
+                patched.put(
+                        summary, new Patches(history).isIn(summary, Revisions.commit(head().revision()), ancestors()));
+            }
+            if (patched.getOrDefault(summary, false)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isAmended(String revision) throws GitException {
+        if (amended == null) {
+            amended = hasCommit() ? history.amendedTo(ancestors()) : Set.of();
+        }
+        return !isUncommitted(revision) && amended.contains(Revisions.commit(revision));
+    }
+
+    private static boolean isAmong(String own, Collection<String> revisions) {
+        return revisions.stream().map(Revisions::withoutPatches).anyMatch(own::equals);
     }
 
     private static String content(String revision) {
