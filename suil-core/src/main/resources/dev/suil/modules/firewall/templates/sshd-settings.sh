@@ -7,7 +7,7 @@ ask() { answer=$(printenv new | sshd "$@" 2>&1); }
 # A server that has never run lacks its host keys or its folder in /run. Since 9.3, -G needs neither.
 ask -T "$@" || case $answer in
   *'no hostkeys available'*) ! sshd -G -f /dev/null >/dev/null 2>&1 || ask -G "$@" ;;
-  *'Missing privilege separation directory: /run/sshd'*) ask -G "$@" || { mkdir -p -m 755 /run/sshd && ask -T "$@"; } ;;
+  *'Missing privilege separation directory: /run/sshd'*) ask -G "$@" || { install -d -m 755 /run/sshd && ask -T "$@"; } ;;
 esac
 # Not printf: a command in `validate` has another use for the percent sign.
 answer=$answer printenv answer | awk '
