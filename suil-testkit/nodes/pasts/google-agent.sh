@@ -15,7 +15,7 @@ has() { grep -qw "$1" /etc/os-login; }
 rest=$({ cat $file; ! has plugin || echo; } | sed "/^$start/,/^$end/d"; echo .)
 {
   if has on; then
-    printf '%s\n' "$start" 'AuthorizedKeysCommand /usr/bin/cat /etc/ssh/keys/%u' 'AuthorizedKeysCommandUser root'
+    printf '%s\n' "$start" 'AuthorizedKeysCommand /bin/cat /etc/ssh/keys/%u' 'AuthorizedKeysCommandUser root'
     ! has 2fa || printf '%s\n' 'AuthenticationMethods publickey,keyboard-interactive' 'ChallengeResponseAuthentication yes'
     echo "$end"
   fi

@@ -16,7 +16,7 @@ AllowUsers deploy ann carl dora
 allowusers=erik fay gus hal ida
 DenyGroups	barred
 TrustedUserCAKeys "/etc/ssh/ca.pub"
-AuthorizedKeysCommand /usr/bin/cat /etc/ssh/keys/%u
+AuthorizedKeysCommand /bin/cat /etc/ssh/keys/%u
 AuthorizedKeysCommandUser nobody
 PasswordAuthentication no
 Match Group upload

@@ -18,6 +18,6 @@ steps:
     holds: login-as fay && login-as olduser | grep limited
   - before: |
       echo >/etc/os-login && google-agent
-      sed -i '1i AuthorizedKeysCommand /usr/bin/cat /etc/ssh/keys/%u\nAuthorizedKeysCommandUser root\nPermitRootLogin yes' /etc/ssh/sshd_config
+      sed -i '1i AuthorizedKeysCommand /bin/cat /etc/ssh/keys/%u\nAuthorizedKeysCommandUser root\nPermitRootLogin yes' /etc/ssh/sshd_config
     plan: [these logins over SSH end, keys from AuthorizedKeysCommand, root (not allowed)]
     holds: "! login-as fay"
