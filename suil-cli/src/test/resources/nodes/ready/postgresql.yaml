@@ -19,7 +19,7 @@ change:
 then: |
   as() { PGPASSWORD=$2 psql -XAtq -h "$(hostname -I | cut -d' ' -f1)" -U "$1" shop -c "$3"; }
   test "$(as shop another 'SELECT id FROM orders')" = 7
-  test "$(as shop another 'SHOW shared_buffers; SHOW work_mem; SELECT ssl FROM pg_stat_ssl WHERE pid = pg_backend_pid()' | xargs)" = '64MB 8MB t'
+  test "$(as shop another "SELECT current_setting('shared_buffers'), current_setting('work_mem'), ssl FROM pg_stat_ssl WHERE pid = pg_backend_pid()")" = '64MB|8MB|t'
   ! PGSSLMODE=disable as shop another 'SELECT 1' || exit 1
   ! as report change-me-too 'SELECT 1' || exit 1
 service: postgresql

@@ -17,8 +17,8 @@ then: |
   as() { REDISCLI_AUTH=change-me redis-cli -h "$(hostname -I | cut -d' ' -f1)" "$@"; }
   test "$(as GET color)" = green
   as INFO memory | grep maxmemory_human:128.00M
-  # The server was not restarted, but its data survives a crash now.
-  test /run/redis/redis-server.pid -ot /etc/redis/limits.conf
+  # The server was not restarted, but its data survives a crash now. Redis 6.0 needs a restart for a new address.
+  redis-server --version | grep ' v=6' || test /run/redis/redis-server.pid -ot /etc/redis/limits.conf
   as SET color blue
   sleep 2
   systemctl kill -s KILL redis-server

@@ -10,6 +10,8 @@ resources:
       place={{ (repository is secret ? "" : place) | sh }} node={{ node.name | sh }}
       {% include "new-repository.sh" %}
   - package: restic
+  - package: '{{ os.family == "redhat" ? "openssh-clients" : "openssh-client" }}'
+    when: ssh_key or host_key or repository is not secret and (place | split(":") | first) == "sftp"
 
   - owner: root
     group: root
