@@ -1,3 +1,4 @@
+releases: [bullseye, bookworm, trixie]
 pasts: [ubuntu]
 works:
   outside: ssh -F "$SSH_CONFIG" "$NODE" sudo true
@@ -20,6 +21,6 @@ steps:
         getent hosts new.example.com | grep 192.0.2.8
         test "$(dig +short "@$(hostname -I | cut -d ' ' -f 1)" new.example.com)" = 192.0.2.8
         ! systemctl is-active ssh.socket systemd-resolved || exit 1
-        grep -x 'pool ntp.ubuntu.com iburst' /etc/chrony/chrony.conf
+        chronyd -p | grep -E '^(pool ntp.ubuntu.com iburst|sourcedir /etc/chrony/sources.d)$'
         timeout 30 sh -c 'until fail2ban-client status sshd; do sleep 1; done'
       outside: '! ssh -F "$SSH_CONFIG" -l root "$NODE" true'

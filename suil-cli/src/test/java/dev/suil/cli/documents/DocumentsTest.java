@@ -57,7 +57,7 @@ final class DocumentsTest {
     @Test
     void programsThatAHostIsAskedForAreThoseOfTheManual() throws IOException {
         String list = Pages.text(Pages.DOCS.resolve("reference/operations.md"))
-                .split("from GNU, BusyBox or uutils:", -1)[1]
+                .split("from GNU or BusyBox:", -1)[1]
                 .split("\n- ", -1)[0];
         Process withoutPrograms = new ProcessBuilder(
                         "/bin/sh",

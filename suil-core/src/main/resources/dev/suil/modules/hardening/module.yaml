@@ -18,6 +18,7 @@ facts:
   modprobe: {path: /etc/modprobe.d}
   crontab: {path: /etc/crontab}
   apport: {path: /usr/lib/systemd/system/apport.service}
+  apport_script: {path: /etc/init.d/apport}
   pwquality:
     command: |
       {% include "kept.sh" %}
@@ -64,7 +65,7 @@ resources:
   # ---- kernel
   # Ubuntu's crash reporter switches core dumps on at each boot. Stopping it would write the kernel's settings too.
   - service: apport
-    when: facts.apport and not core_dumps
+    when: (facts.apport or facts.apport_script) and not core_dumps
     enabled: no
   - each: sysctl
     when: key in facts.kernel

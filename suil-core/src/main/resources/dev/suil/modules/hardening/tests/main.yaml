@@ -60,3 +60,10 @@ apport does not start at the next boot:
   state:
     <<: *applied
     service.systemd: {apport.service: {file: enabled}}
+
+neither does apport as an init script:
+  config: *example
+  facts: {<<: *machine, apport_script: {type: file}}
+  state:
+    <<: *applied
+    service.systemd: {apport.service: {file: enabled}}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.suil.internal.host;
+
+import org.jspecify.annotations.NullMarked;
