@@ -13,4 +13,4 @@ steps:
       timeout 30 sh -c 'until timedatectl show-timesync | grep -q "^LinkNTPServers=127"; do sleep 0.1; done'
     role: {modules: [chrony]}
     plan: [server 127.0.0.9 iburst]
-    holds: test "$(grep -E '^(server|pool)' /etc/chrony/chrony.conf | xargs)" = 'server 127.0.0.8 iburst server 127.0.0.9 iburst'
+    holds: test "$(grep -E '^(server|pool)' /etc/chrony/chrony.conf | sort | xargs)" = 'server 127.0.0.8 iburst server 127.0.0.9 iburst'

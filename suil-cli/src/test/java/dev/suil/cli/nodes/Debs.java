@@ -16,7 +16,7 @@ final class Debs {
     static final String PASTS = """
             authselect@trixie createrepo-c!bullseye dnf!bullseye gawk libpam-pwquality media-types
             apache2 bind9-dnsutils cron dnsmasq-base e2fsprogs firewalld libnss-extrausers rpm rust-coreutils@trixie
-            sudo-rs@trixie rust-coreutils@forky sudo-rs@forky systemd-resolved!bullseye systemd-timesyncd ufw
+            sudo-rs@trixie rust-coreutils@forky sudo-rs@forky systemd-resolved!bullseye ufw
             needrestart!forky rsyslog!forky systemd-timesyncd""";
 
     /** What the modules in {@code nodes/roles} and {@code nodes/site} install. */
