@@ -22,7 +22,7 @@ suil_check_chown() {
   [ -z "$suil_chown_checked" ] || return 0
   suil_chown_checked=yes
   set -- "$1/chown.$$"
-  if mkdir -p "$1" && ln -sfn . "$1/link"; then
+  if (umask 077; exec mkdir -p "$1") && ln -sfn . "$1/link"; then
     chown -h 1 "$1/link" || :
     chgrp -h 1 "$1/link" || :
   fi

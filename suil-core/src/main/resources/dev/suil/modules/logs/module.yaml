@@ -18,6 +18,9 @@ resources:
     template: logrotate
     validate: |
       new=%s own={{ files | keys | join(" ") | sh }}
+      {% if os.family == "debian" and os.distribution != "debian" %}
+      {% include "daily-run.sh" %}
+      {% endif %}
       {% include "test-rule.sh" %}
     absent: "{{ item.absent }}"
   - service: logrotate.timer
