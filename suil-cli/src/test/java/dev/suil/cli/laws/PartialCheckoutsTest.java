@@ -158,6 +158,15 @@ final class PartialCheckoutsTest {
         pulledPast(path, "pull -q").apply();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"--node web-01", "--role web", "--all --limit web-01"})
+    void staleSubmoduleOfAnotherNode(String selection) throws IOException {
+        Checkout stale = pulledPast("modules/other", "pull -q");
+        stale.repository().file("data/nodes/db-01.yaml", "role: db\n").file("data/roles/db.yaml", "modules: [other]\n");
+
+        stale.run("suil apply --confirm " + selection).exits(0);
+    }
+
     @Test
     void submoduleThatIsAheadOrEditedIsUncommittedWork() throws IOException {
         Checkout mine = withSite();

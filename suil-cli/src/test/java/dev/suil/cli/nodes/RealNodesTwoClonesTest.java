@@ -142,6 +142,8 @@ final class RealNodesTwoClonesTest {
         theirs.git("-C", "data/modules", "sparse-checkout", "disable");
 
         converges(theirs);
+        declared.add(Person.EVE);
+        converges(write(theirs));
     }
 
     private void isRefused(Repository clone, String advice) throws Exception {

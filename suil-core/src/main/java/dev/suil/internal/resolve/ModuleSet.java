@@ -43,6 +43,7 @@ final class ModuleSet {
     private final Map<String, String> sources = new LinkedHashMap<>();
 
     private final Set<String> names;
+    private final Set<String> needed = ConcurrentHashMap.newKeySet();
     /**
      * A cache of module lists in run order. Lists with problems are not cached, because problem locations are specific
      * to one node.
@@ -155,7 +156,6 @@ final class ModuleSet {
                         requiredBy,
                         layers.requires(key.code(module)).value().on(os).keySet(),
                         key.code(module))));
-        order.forEach(this::need);
         if (found.isEmpty()) {
             List<NodeModule> first = ordered.putIfAbsent(key, List.copyOf(order));
             return first == null ? List.copyOf(order) : first;
@@ -166,8 +166,11 @@ final class ModuleSet {
         return List.copyOf(order);
     }
 
-    /** Without these files a module has no error. It only declares less. */
-    private void need(NodeModule module) {
+    /** Notes the files without which a module has no error, but declares less. */
+    void need(NodeModule module) {
+        if (needed.contains(module.code())) {
+            return;
+        }
         FileTree files = homes.revision().files();
         for (String name : List.of("module.yaml", "schema.yaml", "requires.yaml", "data")) {
             files.need("modules/" + module.code() + "/" + name);
@@ -175,6 +178,7 @@ final class ModuleSet {
         if (!isFromElsewhere(module.name())) {
             layers.moduleData(module.code()).forEach(files::need);
         }
+        needed.add(module.code());
     }
 
     private Map<String, @Nullable String> order(

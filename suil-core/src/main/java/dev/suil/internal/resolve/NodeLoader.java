@@ -176,6 +176,7 @@ final class NodeLoader {
 
     private NodeReferences.Resolved merge(NodeFiles node, Map<String, Origin> listed) {
         cancellation.check();
+        node.modules().forEach(data.modules()::need);
         Merged merged = data.nodeLayers().merge(node, overrides);
         return NodeReferences.resolve(
                 merged.with(data.dataOnly().check(node.name(), listed, merged.data())), node, data);

@@ -131,7 +131,10 @@ public final class CheckoutGaps {
     }
 
     private Place place(@Nullable Path folder) throws IOException {
-        Place place = folder == null ? new Place(null, false) : places.get(folder);
+        if (folder == null) {
+            return new Place(null, false);
+        }
+        Place place = places.get(folder);
         if (place == null) {
             place = folder.resolve(".git").toFile().exists() ? new Place(folder, false) : place(folder.getParent());
             Path attributes = folder.resolve(".gitattributes");
