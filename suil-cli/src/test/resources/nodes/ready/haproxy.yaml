@@ -55,7 +55,7 @@ works: |
   curl -fsS http://localhost:5432/ | grep 'port 8081'
 
   # Only the host itself sees the statistics.
-  curl -fsS http://127.0.0.1:8404/metrics | grep 'haproxy_server_status{proxy="web",server="shop-8082",state="UP"} 1'
+  curl -fsS http://127.0.0.1:8404/metrics | grep -E 'haproxy_server_status.proxy="web",server="shop-8082"(,state="UP")?. 1'
   test "$(curl -s -o /dev/null -w '%{http_code}' "http://$(hostname -I | cut -d ' ' -f 1):8404/" || :)" = 000
 
   # No request fails while haproxy reads its configuration again, or a server stops.
