@@ -24,7 +24,7 @@ steps:
       restic: {repository: /var/backup, password: only for this test, paths: !replace [/srv]}
     # The mirror has only Debian's versions of PostgreSQL.
     files:
-      data/os/debian/22.04.yaml: {postgresql: {version: 15}}
+      data/os/debian/24.04.yaml: {postgresql: {version: 15}}
       data/os/debian/26.04.yaml: {postgresql: {version: 17}}
     hides: [may not work]
     holds: |

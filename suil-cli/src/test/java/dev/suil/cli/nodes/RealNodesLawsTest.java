@@ -16,13 +16,13 @@ import org.junit.jupiter.params.provider.Arguments;
 @Tag(Tier.CI)
 @Tag(Subject.PASTS)
 @Needs(
-        hosts = {"web-01", "web-03@trixie", "web-04@bullseye"},
+        hosts = {"web-01", "web-03@trixie"},
         packages = {Debs.READY, Debs.PASTS, Debs.PODMAN},
         programs = "curl")
 final class RealNodesLawsTest {
 
     static List<Arguments> cases() throws IOException {
-        return LawRun.cases("bookworm", "bullseye", "trixie");
+        return LawRun.cases("bookworm", "trixie");
     }
 
     @ParameterizedTest(name = "{0} {1}")

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 
-/** The README's role on each supported system, or on its stand-in, and the ready servers on the oldest one. */
+/** The README's role on each supported system, or on its stand-in, and the ready servers and the laws on the oldest. */
 @Tag(Tier.SUBJECT)
 @Tag(Subject.SYSTEMS)
 @Needs(
@@ -50,5 +50,15 @@ final class RealNodesSystemsTest {
     @SampleSource("servers")
     void serverWorksOnTheStandInForUbuntu2204(String module, @TempDir Path scratch) throws IOException {
         new ReadyRun(scratch).check(module, List.of("bullseye"), "ubuntu");
+    }
+
+    static List<Arguments> cases() throws IOException {
+        return LawRun.cases("bullseye");
+    }
+
+    @ParameterizedTest(name = "{0} {1}")
+    @SampleSource("cases")
+    void lawsHold(String name, String release, @TempDir Path scratch) throws IOException {
+        new LawRun(scratch).check(name, release);
     }
 }

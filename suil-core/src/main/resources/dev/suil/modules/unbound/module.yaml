@@ -55,6 +55,11 @@ resources:
         when: facts.dhcpcd
         text: skip_hooks="$skip_hooks resolv.conf"
         create: yes
+      # It tells systemd-resolved about unbound, and fails without that service.
+      - service: unbound-resolvconf
+        when: facts.resolved
+        running: no
+        enabled: no
       # Since systemd 258, these would start systemd-resolved again.
       - service: [systemd-resolved-varlink.socket, systemd-resolved-monitor.socket]
         when: facts.resolved and facts.resolved_socket
