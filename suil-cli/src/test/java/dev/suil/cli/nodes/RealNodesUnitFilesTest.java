@@ -136,6 +136,19 @@ final class RealNodesUnitFilesTest {
     }
 
     @Test
+    void timerThatSystemdCannotLoadAnyMoreIsAnError() {
+        String file = "{file: /etc/systemd/system/shop.timer, content: \"[Timer]\\nOnCalendar=%s\\n\"}";
+        String timer = "{service: shop.timer, running: yes}";
+        apply(0, file.formatted("daily"), timer);
+
+        assertThat(apply(1, file.formatted("dialy"), timer)).contains("shop.timer");
+        assertThat(apply(1, file.formatted("dialy"), timer)).contains("systemd cannot load shop.timer");
+
+        apply(0, file.formatted("weekly"), timer);
+        assertThat(shell("systemctl show -p SubState shop.timer")).isEqualTo("SubState=waiting");
+    }
+
+    @Test
     void killedNginxOfTheReadmeComesBack() throws IOException {
         site = ReadmeRole.site(scratch, nodes.host(HOST));
 

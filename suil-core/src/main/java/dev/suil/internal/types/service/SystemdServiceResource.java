@@ -97,7 +97,7 @@ public record SystemdServiceResource(
                 Messages.text("SystemdServiceResource.missingUnit", unit));
         Need sound = Need.of(
                 SystemdUnits.of(unit),
-                is -> !is.load().equals("error") && !is.load().equals("bad-setting"),
+                is -> !is.isRejected(),
                 Messages.text("SystemdServiceResource.cannotLoad", unit));
         Predicate<Fact<?, ?>> sources = Needs.filesBelow(UNIT_SOURCES);
         return List.of(there.orBroughtBy(sources.and(fact -> !isDropIn(fact))), sound.orBroughtBy(sources));
@@ -179,7 +179,11 @@ public record SystemdServiceResource(
 
     private SystemdUnit startedOrStopped(SystemdUnit is) {
         return Boolean.TRUE.equals(running)
-                ? new SystemdUnit(is.load().equals("not-found") ? "loaded" : is.load(), "active", "running", is.file())
+                ? new SystemdUnit(
+                        is.load().equals("not-found") || is.isRejected() ? "loaded" : is.load(),
+                        "active",
+                        "running",
+                        is.file())
                 : new SystemdUnit(is.load(), "inactive", "dead", is.file());
     }
 

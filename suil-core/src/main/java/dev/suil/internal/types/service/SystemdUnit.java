@@ -29,7 +29,9 @@ public record SystemdUnit(String load, String active, String sub, String file, L
     /** Whether it does its job. {@link #running} only says what systemd calls it. */
     public boolean works(Facts facts) {
         List<String> others = otherFailedParts(facts);
-        return (running() || health.stream().anyMatch(one -> !one.isPart() && one.isIdle()))
+        // A timer whose new file is rejected stays active, and never fires. A process goes on working.
+        return (!isRejected() || !daemons().isEmpty())
+                && (running() || health.stream().anyMatch(one -> !one.isPart() && one.isIdle()))
                 && health.stream().noneMatch(one -> one.isDown() && !others.contains(one.unit()));
     }
 
@@ -62,6 +64,11 @@ public record SystemdUnit(String load, String active, String sub, String file, L
             case "activating" -> !sub.startsWith("auto-restart");
             default -> false;
         };
+    }
+
+    /** True if systemd has found its file, but cannot use it. */
+    public boolean isRejected() {
+        return load.equals("error") || load.equals("bad-setting");
     }
 
     public boolean masked() {
