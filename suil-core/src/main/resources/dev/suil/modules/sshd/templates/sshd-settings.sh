@@ -3,7 +3,13 @@
 # Prints a line `keyword value` for each setting, in the same form for all versions, and with -dd a line `include FILE`
 # for each included file. If sshd gives no answer, prints one line `error REASON`, and fails.
 # shellcheck shell=sh
-ask() { answer=$(printenv new | sshd "$@" 2>&1); }
+# No pipe: sshd may not read it, and some versions of uutils then complain.
+ask() {
+  answer=$(sshd "$@" 2>&1 <<END
+${new:-}
+END
+  )
+}
 # A server that has never run lacks its host keys or its folder in /run. Since 9.3, -G needs neither.
 ask -T "$@" || case $answer in
   *'no hostkeys available'*) ! sshd -G -f /dev/null >/dev/null 2>&1 || ask -G "$@" ;;
