@@ -126,11 +126,12 @@ for path in /usr/bin/sudo /usr/sbin/visudo; do
 done
 
 # gnu-coreutils: GNU's programs have the prefix gnu. coreutils-from-uutils: the plain names are uutils, except for three.
+# mkdir stays GNU's only here: that of 0.0.30 has no -Z yet, which the package of MariaDB uses.
 uutils=/usr/lib/cargo/bin/coreutils
 for path in $(dpkg-query -L coreutils | grep ^/usr/bin/); do
   name=${path##*/}
   /usr/bin/coreutils ln "$path" "/usr/bin/gnu$name"
-  case $name in cp | mv | rm) ;; *) [ ! -e "$uutils/$name" ] || /usr/bin/coreutils ln -sf "$uutils/$name" "$path" ;; esac
+  case $name in cp | mv | rm | mkdir) ;; *) [ ! -e "$uutils/$name" ] || /usr/bin/coreutils ln -sf "$uutils/$name" "$path" ;; esac
 done
 
 # rust-coreutils is 0.8.0 in the first images, and 0.0.30 here. These wrappers add two faults of 0.8.0: see ubuntu-uutils.yaml.
