@@ -12,6 +12,7 @@ import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -106,6 +107,13 @@ final class PartialCheckoutsTest {
         return theirs;
     }
 
+    private static List<String> risks(Checkout checkout) throws IOException {
+        return checkout.plan().all("risk_planned").stream()
+                .filter(risk -> risk.path("module").asText().equals("(checkout)"))
+                .map(risk -> risk.path("message").asText())
+                .toList();
+    }
+
     private void refused(Checkout checkout, String... words) throws IOException {
         for (String line : new String[] {APPLY, "suil validate"}) {
             SuilCommand.Result result = checkout.suil().line(line);
@@ -145,11 +153,56 @@ final class PartialCheckoutsTest {
     void ownCommitInAStaleSubmoduleCountsOnceItIsAdded() throws IOException {
         Checkout stale = pulledPast("modules/site", "pull -q");
         stale.git("-C modules/site commit -q --allow-empty -m Own");
-        refused(stale, "git add");
+        refused(stale, "git add", "back to the older content");
 
         stale.git("add modules/site");
 
         stale.apply();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"add data/modules", "commit -q -a -m Accident"})
+    void submoduleThatGoesBackIsARiskWhoseAdviceHelps(String slip) throws IOException {
+        Checkout mine = team().checkout().add("bob");
+        submodule(mine.repository(), "data/modules");
+        publish(mine).apply();
+        Checkout theirs = team().checkout("--recurse-submodules");
+        mine.delete("bob").git("-C data/modules commit -q -a -m Leaves");
+        mine.git("-C data/modules push -q origin HEAD:refs/heads/later");
+        assertThat(risks(publish(mine))).as("going forward").isEmpty();
+        mine.apply();
+        String newer = mine.git("-C data/modules rev-parse HEAD").substring(0, 7);
+        theirs.git("pull -q --no-recurse-submodules");
+        theirs.plan().exits(3);
+        theirs.editGreeting().git(slip);
+
+        assertThat(risks(theirs))
+                .singleElement()
+                .asString()
+                .contains("data/modules", "older", "'git -C data/modules merge " + newer + "'");
+
+        theirs.git("-C data/modules fetch -q");
+        theirs.git("-C data/modules merge -q " + newer);
+        assertThat(risks(theirs.commit("Forward"))).isEmpty();
+
+        theirs.git("-C data/modules checkout -q HEAD~");
+        theirs.git(slip);
+        theirs.apply();
+        assertThat(team().admitted()).contains("bob");
+        assertThat(risks(theirs)).as("once it is applied").isEmpty();
+    }
+
+    @Test
+    void accessThatUncommittedChangesEndedNamesThem() throws IOException {
+        Checkout mine = publish(team().checkout().add("bob")).apply();
+        mine.delete("bob").apply();
+
+        JsonRun apply = team().checkout().run(APPLY);
+
+        apply.exits(1);
+        assertThat(apply.toString())
+                .contains("lacks changes that were applied to the host", "with uncommitted changes")
+                .doesNotContain("lacks the commit");
     }
 
     @ParameterizedTest
@@ -254,6 +307,43 @@ final class PartialCheckoutsTest {
         SuilCommand.Result lookup = sparse.suil().line("suil apply --node web-01 --confirm");
         assertThat(lookup.exit()).as(lookup.all()).isEqualTo(3);
         assertThat(lookup.err()).contains("db-01.yaml");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"data/nodes/db*", "data/roles/db*", "modules/other"})
+    void lookupOfTheNodeItselfNeedsNoOtherNode(String omitted) throws IOException {
+        Checkout mine = withSite();
+        mine.repository()
+                .file("data/nodes/db-01.yaml", "role: db\n")
+                .file("data/roles/db.yaml", "modules: [other]\n")
+                .file("data/modules/site.yaml", "site: {titles: !LOOKUP {field: site.title, self: only}}\n");
+        publish(mine);
+        Checkout sparse = sparseWithout(omitted);
+
+        sparse.run("suil apply --node web-01 --dry-run").exits(0);
+        sparse.run("suil validate").exits(omitted.contains("nodes") ? 0 : 3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--node db-01", "--role db"})
+    void selectionOutsideASparseCheckoutIsNoTypo(String selection) throws IOException {
+        Checkout mine = withSite();
+        mine.repository().file("data/nodes/db-01.yaml", "role: db\n").file("data/roles/db.yaml", "{}\n");
+        publish(mine);
+
+        SuilCommand.Result apply = sparseWithout("data/*/db*").suil().line("suil apply --dry-run " + selection);
+
+        assertThat(apply.exit()).isEqualTo(3);
+        assertThat(apply.err()).contains("outside the sparse checkout");
+    }
+
+    @Test
+    void linkToAFolderOutsideASparseCheckout() throws IOException {
+        Checkout mine = withSite();
+        Files.createSymbolicLink(mine.repository().folder().resolve("modules/site/files/www/look"), Path.of("theme"));
+        publish(mine);
+
+        refused(sparseWithout("modules/site/files/www/theme"), "www/theme/style", "git sparse-checkout disable");
     }
 
     @Test

@@ -142,6 +142,16 @@ final class RealNodesTwoClonesTest {
         theirs.git("-C", "data/modules", "sparse-checkout", "disable");
 
         converges(theirs);
+        theirs.git("-C", "data/modules", "checkout", "-q", "HEAD~");
+        theirs.git("add", "data/modules");
+        JsonRun back = run(theirs, APPLY);
+        back.exits(0);
+        assertThat(back.all("risk_planned").toString()).contains("the submodule data/modules is older");
+        assertThat(admitted()).contains(Person.EVE);
+
+        theirs.git("reset", "-q");
+        theirs.git("submodule", "-q", "update");
+        converges(theirs);
         declared.add(Person.EVE);
         converges(write(theirs));
     }

@@ -214,8 +214,10 @@ public final class ModuleFolder {
     public List<String> leadingOut(List<String> paths) throws IOException {
         List<String> out = new ArrayList<>();
         for (String path : paths) {
-            if (files.entry(path).link() != null
-                    && (!(files.isFile(path) || files.isFolder(path)) || files.leadsOut(path))) {
+            String link = files.entry(path).link();
+            if (link != null && (!(files.isFile(path) || files.isFolder(path)) || files.leadsOut(path))) {
+                // The checkout may lack the target.
+                files.need(FileTree.join(FileTree.parent(path), link.replaceFirst("/+$", "")));
                 out.add(path);
             }
         }

@@ -65,7 +65,7 @@ final class Selection {
         Lookups ofWorkspace = Lookups.ofWorkspace(
                         run.kind() == Run.Kind.NODE ? new Lazy<>(() -> load(namesLeniently())) : () -> all,
                         data.osLayers()::have)
-                .noting(needsAll);
+                .noting(needsAll, run.kind() == Run.Kind.NODE ? ofRun : List.of());
         Run.Scope scope = run.scope() == null ? data.common().lookups() : run.scope();
         boolean wide = scope == Run.Scope.WORKSPACE;
         return new Nodes(
@@ -73,7 +73,9 @@ final class Selection {
                 wide ? namesLeniently() : ofRun.stream().map(LoadedNode::name).toList(),
                 wide
                         ? ofWorkspace
-                        : ofWorkspace.ofRun(ofRun).noting(run.kind() == Run.Kind.NODE ? () -> {} : needsAll));
+                        : ofWorkspace
+                                .ofRun(ofRun)
+                                .noting(run.kind() == Run.Kind.NODE ? () -> {} : needsAll, List.of()));
     }
 
     /**
@@ -120,7 +122,7 @@ final class Selection {
     }
 
     private List<LoadedNode> one(String name) {
-        if (!Names.isNode(name) || !data.layers().files().isLayer(data.nodeFile(name))) {
+        if (!Names.isNode(name) || !isNeededLayer(data.nodeFile(name))) {
             reportNothing(
                     Messages.text("Selection.unknownNode", name),
                     data.roles().contains(name)
@@ -129,6 +131,12 @@ final class Selection {
             return List.of();
         }
         return List.of(loader.load(name));
+    }
+
+    /** Whether the layer exists. If only this checkout lacks it, the run reports that. */
+    private boolean isNeededLayer(String path) {
+        data.revision().files().need(path);
+        return data.layers().files().isLayer(path);
     }
 
     private Optional<String> nearFile(String path) {
@@ -140,7 +148,7 @@ final class Selection {
                 .filter(node -> node.role().equals(role) || !isKnown(node))
                 .toList();
         if (ofRole.stream().noneMatch(Selection::isKnown)) {
-            boolean exists = Names.isName(role) && data.layers().files().isLayer(data.roleFile(role));
+            boolean exists = Names.isName(role) && isNeededLayer(data.roleFile(role));
             if (!exists) {
                 reportNothing(
                         Messages.text("Selection.unknownRole", role),

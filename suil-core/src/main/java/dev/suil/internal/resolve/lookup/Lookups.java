@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the values of lookups. Nodes with the same marker and environments share one result. Thread-safe. */
@@ -33,7 +34,9 @@ public final class Lookups {
     private final Supplier<? extends List<? extends SeenNode>> seen;
     private final Predicate<KeyPath> osLayers;
     private final @Nullable Lookups workspace;
-    private final Map<Search, Gathered> gathered = new ConcurrentHashMap<>();
+    private final Runnable searching;
+    private final Map<String, SeenNode> loaded = new HashMap<>();
+    private final Map<Object, Gathered> gathered = new ConcurrentHashMap<>();
     private final Map<Search, EmptyLookup> empty = new ConcurrentHashMap<>();
     private volatile @Nullable Map<String, SeenNode> byName;
 
@@ -55,7 +58,9 @@ public final class Lookups {
     private Lookups(
             Supplier<? extends List<? extends SeenNode>> seen,
             Predicate<KeyPath> osLayers,
-            @Nullable Lookups workspace) {
+            @Nullable Lookups workspace,
+            Runnable searching) {
+        this.searching = searching;
         this.seen = seen;
         this.osLayers = osLayers;
         this.workspace = workspace;
@@ -68,33 +73,35 @@ public final class Lookups {
      * @param osLayers whether a layer for any OS has a value at a path
      */
     public static Lookups ofWorkspace(Supplier<? extends List<? extends SeenNode>> nodes, Predicate<KeyPath> osLayers) {
-        return new Lookups(nodes, osLayers, null);
+        return new Lookups(nodes, osLayers, null, () -> {});
     }
 
     /** Lookups that search only the nodes of a run, sorted by name. */
     public Lookups ofRun(List<? extends SeenNode> nodes) {
-        return new Lookups(() -> nodes, osLayers, this);
+        return new Lookups(() -> nodes, osLayers, this, () -> {});
     }
 
-    /** Returns a copy that calls {@code search} whenever it goes through the nodes. */
-    public Lookups noting(Runnable search) {
-        return new Lookups(
-                () -> {
-                    search.run();
-                    return seen.get();
-                },
-                osLayers,
-                workspace);
+    /**
+     * Returns a copy that calls {@code search} whenever a lookup searches other nodes than its own.
+     *
+     * @param known nodes that can be found without loading all the others
+     */
+    public Lookups noting(Runnable search, List<? extends SeenNode> known) {
+        Lookups copy = new Lookups(seen, osLayers, workspace, search);
+        known.forEach(node -> copy.loaded.put(node.name(), node));
+        return copy;
     }
 
     /** Returns a copy that uses the given version of {@code node}. */
     public Lookups with(SeenNode node) {
         return new Lookups(
-                () -> seen.get().stream()
-                        .<SeenNode>map(one -> one.name().equals(node.name()) ? node : one)
-                        .toList(),
-                osLayers,
-                workspace);
+                        () -> seen.get().stream()
+                                .<SeenNode>map(one -> one.name().equals(node.name()) ? node : one)
+                                .toList(),
+                        osLayers,
+                        workspace,
+                        searching)
+                .noting(searching, List.of(node));
     }
 
     /** The lookups that search every node of the workspace; may be this object. */
@@ -117,7 +124,7 @@ public final class Lookups {
     }
 
     private @Nullable SeenNode node(String name) {
-        Map<String, SeenNode> known = byName;
+        Map<String, SeenNode> known = loaded.containsKey(name) ? loaded : byName;
         if (known == null) {
             known = new HashMap<>();
             for (SeenNode node : seen.get()) {
@@ -147,7 +154,7 @@ public final class Lookups {
     }
 
     /**
-     * The values that all nodes have for a marker.
+     * The values that all nodes have for a marker. With {@code self: only}, those of the node that asks.
      *
      * @param all the values of all nodes, in order
      * @param sources the names of the nodes that have values
@@ -165,11 +172,8 @@ public final class Lookups {
 
         /** The results that {@code self} allows for the node {@code asking}. */
         Collection<LookupResult> of(Self self, String asking) {
-            if (self == Self.INCLUDE) {
+            if (self != Self.EXCLUDE) {
                 return found.values();
-            } else if (self == Self.ONLY) {
-                LookupResult own = found.get(asking);
-                return own == null ? List.of() : List.of(own);
             }
             return found.values().stream()
                     .filter(one -> !one.node().name().equals(asking))
@@ -182,9 +186,7 @@ public final class Lookups {
          */
         List<Value> values(Self self, String asking) {
             LookupResult own = found.get(asking);
-            if (self == Self.ONLY) {
-                return own == null ? List.of() : own.values();
-            } else if (self == Self.INCLUDE || own == null) {
+            if (self != Self.EXCLUDE || own == null) {
                 return all;
             }
             int start = starts.getOrDefault(asking, 0);
@@ -193,20 +195,27 @@ public final class Lookups {
 
         List<String> sources(Self self, String asking) {
             int own = Collections.binarySearch(sources, asking);
-            if (self == Self.ONLY) {
-                return own < 0 ? List.of() : List.of(asking);
-            }
-            return self == Self.INCLUDE || own < 0 ? sources : new AllBut<>(sources, own, own + 1);
+            return self != Self.EXCLUDE || own < 0 ? sources : new AllBut<>(sources, own, own + 1);
         }
     }
 
     private Gathered gathered(LookupMarker marker, String asking) {
         Search search = new Search(marker, environments(asking));
+        if (marker.self() == Self.ONLY) {
+            return gathered.computeIfAbsent(
+                    List.of(marker, asking),
+                    any -> gather(search, Stream.ofNullable(node(asking)).toList()));
+        }
         Gathered known = gathered.get(search);
-        return known != null ? known : gathered.computeIfAbsent(search, this::gather);
+        return known != null ? known : gathered.computeIfAbsent(search, any -> gather(search, searched()));
     }
 
-    private Gathered gather(Search search) {
+    private List<? extends SeenNode> searched() {
+        searching.run();
+        return seen.get();
+    }
+
+    private Gathered gather(Search search, List<? extends SeenNode> among) {
         LookupMarker marker = search.marker();
         List<SuppliedFact> facts = new ArrayList<>();
         Glob nodes = Glob.of(marker.nodes());
@@ -215,7 +224,7 @@ public final class Lookups {
         List<String> sources = new ArrayList<>();
         Map<String, Integer> starts = new HashMap<>();
         boolean clean = true;
-        for (SeenNode node : seen.get()) {
+        for (SeenNode node : among) {
             if (filtered(node, marker, nodes) == null && search.environments().overlap(node.environments())) {
                 LookupResult one = LookupResult.on(node, marker);
                 found.put(node.name(), one);
@@ -253,7 +262,7 @@ public final class Lookups {
      */
     public List<String> mayHave(LookupMarker marker, String asking, Set<String> nodes) {
         Glob names = Glob.of(marker.nodes());
-        return seen.get().stream()
+        return searched().stream()
                 .filter(node -> nodes.contains(node.name())
                         && skipped(node, marker, names, asking) == null
                         && (!LookupResult.on(node, marker).values().isEmpty()

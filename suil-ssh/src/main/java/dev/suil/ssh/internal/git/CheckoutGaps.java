@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -45,7 +46,8 @@ public final class CheckoutGaps {
     private final Set<String> seen = new HashSet<>();
     private final Map<String, Path> realFolders = new HashMap<>();
     private final Map<Path, Place> places = new HashMap<>();
-    private final Set<Path> repositories = new HashSet<>();
+    private final Set<Path> repositories = new TreeSet<>();
+    private final Map<String, Optional<String>> older = new HashMap<>();
     private final Map<Object, Problem> errors = new LinkedHashMap<>();
     private final Map<Object, Problem> warnings = new LinkedHashMap<>();
 
@@ -88,7 +90,44 @@ public final class CheckoutGaps {
         return List.copyOf(warnings.values());
     }
 
+    /** Names a needed submodule that lacks the commit which the workspace's {@code commit} records for it. */
+    synchronized Optional<String> olderThanIn(String commit) {
+        return older.computeIfAbsent(commit, any -> {
+            try {
+                return commit.matches("[0-9a-f]{40,64}") && !repositories.isEmpty()
+                        ? olderThanIn(commit, place(real("")).repository())
+                        : Optional.empty();
+            } catch (GitException | IOException e) {
+                return Optional.empty(); // the clone has only a rewritten form of the commit
+            }
+        });
+    }
+
+    private Optional<String> olderThanIn(String commit, @Nullable Path outer) throws GitException, IOException {
+        for (Path inner : repositories) {
+            if (outer == null || !outer.equals(place(inner.getParent()).repository())) {
+                continue;
+            }
+            String[] entry = git.run(outer, "--literal-pathspecs", "ls-tree", commit, "--", relative(outer, inner))
+                    .split("\\s", 4);
+            if (!entry[0].equals("160000")) {
+                continue;
+            }
+            if (git.isAncestor(inner, entry[2], "HEAD")) {
+                Optional<String> nested = olderThanIn(entry[2], inner);
+                if (nested.isPresent()) {
+                    return nested;
+                }
+            } else if (!new CheckoutHistory(inner).isShallow()) { // a shallow one also lacks earlier commits
+                return Optional.of(Messages.text(
+                        "CheckoutGaps.older", relative(real(""), inner), new WorkspaceCommit(entry[2], false)));
+            }
+        }
+        return Optional.empty();
+    }
+
     private void check() throws GitException, IOException {
+        older.clear();
         Map<Path, Map<Path, Boolean>> needed = new TreeMap<>();
         Map<Path, Set<String>> filtered = new TreeMap<>();
         for (String need : revision.needed()) {

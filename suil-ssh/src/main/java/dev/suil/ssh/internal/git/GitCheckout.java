@@ -194,6 +194,13 @@ public final class GitCheckout implements Revisions {
     @Override
     public synchronized Optional<String> behind(String stored, Set<String> known) {
         String latest = stored.split(INSTEAD, -1)[0];
+        // No commit says which submodules this checkout's own uncommitted work had.
+        boolean own = latest.endsWith("::" + place) || isAmong(head().revision(), List.of(latest));
+        return lacking(stored, known).or(() -> own ? Optional.empty() : gaps.olderThanIn(Revisions.commit(latest)));
+    }
+
+    private Optional<String> lacking(String stored, Set<String> known) {
+        String latest = stored.split(INSTEAD, -1)[0];
         String commit = Revisions.commit(latest);
         try {
             if (latest.isEmpty()
@@ -217,7 +224,7 @@ public final class GitCheckout implements Revisions {
         String own = head().revision();
         return !isUncommitted(own)
                 && !isAmong(own, Stream.of(latest.split(INSTEAD, -1)).skip(1).toList())
-                && behind(latest, known).isPresent()
+                && lacking(latest, known).isPresent()
                 && (isAmong(own, known) || isOlderThan(latest));
     }
 
@@ -238,7 +245,7 @@ public final class GitCheckout implements Revisions {
             return latest;
         }
         return Stream.of(parts)
-                .filter(earlier -> !own.isEmpty() && behind(earlier, Set.of()).isPresent())
+                .filter(earlier -> !own.isEmpty() && lacking(earlier, Set.of()).isPresent())
                 .findFirst()
                 .map(displaced -> stored() + INSTEAD + displaced)
                 .orElseGet(this::stored);
