@@ -64,7 +64,14 @@ remove_pending() { [ ! -e "$state/owed" ] || set_pending "$(grep -v "$@" "$state
 # ---- systemd's unit files. Their list is beside the lock in /run, because systemd reads them all after a reboot.
 # Lists them before a step that may change one, unless an earlier change still waits for the reload.
 list_unit_files() { [ -e "$locks/unit-files" ] || [ ! -d /run/systemd/system ] || unit_files >"$locks/unit-files"; }
-reload_units() { systemctl daemon-reload && rm -f "$locks/unit-files"; }
+reload_units() {
+  # A timer whose file was rejected stays active, but does not take up a corrected schedule.
+  set -- "$(systemctl list-units --all --plain --no-legend --type=timer --state=bad-setting,error | awk '$3 == "active" { print $1 }')"
+  systemctl daemon-reload && rm -f "$locks/unit-files" || return
+  for suil_timer in $1; do
+    [ "$(systemctl show -p LoadState -- "$suil_timer")" != LoadState=loaded ] || systemctl restart -- "$suil_timer" </dev/null || return
+  done
+}
 reload_changed_units() { if has_unread_units; then reload_units; else [ ! -e "$locks/unit-files" ] || rm "$locks/unit-files"; fi; }
 
 # ---- Triggers
