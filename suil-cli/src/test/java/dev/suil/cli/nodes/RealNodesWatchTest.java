@@ -131,8 +131,10 @@ final class RealNodesWatchTest {
     @ParameterizedTest
     @ValueSource(strings = {"bad", "late"})
     void laterChangeRepairsAServiceThatIsDown(String broken) {
+        // The service must have crashed twice when the check gives up. After one crash it counts as running.
+        String check = CHECK.replace("timeout: 2", "timeout: 5");
         crash(broken);
-        assertThat(apply(0, RUNNING, CHECK, FILE.formatted("v2"))).doesNotContain("rejected");
+        assertThat(apply(0, RUNNING, check, FILE.formatted("v2"))).doesNotContain("rejected");
         assertThat(serves()).isEqualTo("v2");
 
         crash(broken);
@@ -140,7 +142,7 @@ final class RealNodesWatchTest {
         site.file(
                 "modules/server/module.yaml",
                 "resources: [{file: /etc/shop.d/more, content: x, notify: restart shop}, %s, {run_handlers: yes}, %s]"
-                        .formatted(RUNNING, CHECK));
+                        .formatted(RUNNING, check));
         apply(0, FILE.formatted("v3"));
         assertThat(serves()).isEqualTo("v3x");
         assertThat(apply(0, FILE.formatted("v3"))).contains("nothing to do");
