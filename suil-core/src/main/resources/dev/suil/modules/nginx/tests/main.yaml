@@ -54,3 +54,8 @@ the Red Hat family has another user:
   os: redhat/9
   config:
     sites: {www.example.com: {proxy: "127.0.0.1:8080"}}
+
+Debian testing has no number, and is newer than Debian 13:
+  os: debian/forky
+  config:
+    sites: {}
