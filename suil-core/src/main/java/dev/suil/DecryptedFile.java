@@ -1,7 +1,7 @@
 package dev.suil;
 
 import dev.suil.internal.secret.Recipients;
-import dev.suil.internal.secret.files.EditedSecrets;
+import dev.suil.internal.workspace.secrets.EditedSecrets;
 import java.io.IOException;
 
 /** A file that {@link WorkspaceSecrets#edit} has decrypted in memory. It holds plain text, so discard it soon. */

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.data.KeyPath;
 import dev.suil.internal.json.RunJson;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.workspace.yaml.YamlScalars;
+import dev.suil.internal.yaml.YamlScalars;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;

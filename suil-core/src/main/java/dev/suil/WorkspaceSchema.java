@@ -1,11 +1,11 @@
 package dev.suil;
 
 import dev.suil.internal.json.JsonOutput;
-import dev.suil.internal.json.schema.EditorSchemas;
-import dev.suil.internal.json.schema.KnownNames;
 import dev.suil.internal.module.ModuleSchemas;
 import dev.suil.internal.module.config.TypeRecord;
 import dev.suil.internal.open.WorkspaceFacade;
+import dev.suil.internal.schema.EditorSchemas;
+import dev.suil.internal.schema.KnownNames;
 import dev.suil.internal.support.problem.Rejections;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;

@@ -2,9 +2,9 @@ package dev.suil;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.internal.check.LikelyMistakes;
-import dev.suil.internal.host.Declarer;
+import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.module.load.ModuleLoader;
+import dev.suil.internal.module.mistakes.LikelyMistakes;
 import dev.suil.internal.open.WorkspaceFacade;
 import java.nio.file.Path;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import dev.suil.internal.module.template.Text;
+import dev.suil.internal.template.Text;
 import dev.suil.module.Resources;
 import dev.suil.resource.ModuleFiles;
 import dev.suil.resource.NodeContext;

@@ -9,6 +9,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -23,6 +24,29 @@ import org.jspecify.annotations.NullMarked;
 /** Checks which packages may depend on each other. {@code docs/architecture.md} explains why. */
 @AnalyzeClasses(packages = "dev.suil", importOptions = MainClasses.class)
 final class ArchitectureTest {
+
+    /** The top-level internal packages of the core, lowest first. Each uses only those before it. */
+    private static final List<String> STACK = List.of(
+            "support",
+            "secret",
+            "yaml",
+            "revision",
+            "template",
+            "binding",
+            "workspace",
+            "json",
+            "resolve",
+            "statefolder",
+            "types",
+            "declared",
+            "module",
+            "host",
+            "state",
+            "plan",
+            "schema",
+            "check",
+            "importing",
+            "open");
 
     private static final String NIXOS = "dev\\.suil\\.internal\\..*\\.(Nixos|BuiltSystem).*";
 
@@ -40,12 +64,11 @@ final class ArchitectureTest {
             "UnknownHostException");
 
     @ArchTest
-    static final ArchRule onlyTheYamlPackageUsesTheYamlLibrary =
-            onlyIn("org.snakeyaml..", "dev.suil.internal.workspace.yaml..");
+    static final ArchRule onlyTheYamlPackageUsesTheYamlLibrary = onlyIn("org.snakeyaml..", "dev.suil.internal.yaml..");
 
     @ArchTest
     static final ArchRule onlyTheTemplatePackageUsesTheTemplateLibrary =
-            onlyIn("io.pebbletemplates..", "dev.suil.internal.module.template..");
+            onlyIn("io.pebbletemplates..", "dev.suil.internal.template..");
 
     @ArchTest
     static final ArchRule onlyTheSecretPackageUsesTheAgeLibrary =
@@ -184,6 +207,22 @@ final class ArchitectureTest {
     }
 
     @ArchTest
+    static void packagesOfCoreFormAStack(JavaClasses classes) {
+        List<JavaClass> stacked = classes.stream()
+                .filter(type -> !topLevelPackage(type).matches("|released"))
+                .toList();
+        assertThat(stacked.stream().map(ArchitectureTest::topLevelPackage).distinct())
+                .containsExactlyInAnyOrderElementsOf(STACK);
+        assertThat(stacked.stream()
+                        .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                        .filter(use -> STACK.indexOf(topLevelPackage(use.getTargetClass()))
+                                > STACK.indexOf(topLevelPackage(use.getOriginClass())))
+                        .map(Dependency::getDescription))
+                .as("uses of a package that is higher in the stack")
+                .isEmpty();
+    }
+
+    @ArchTest
     static void everyPackageIsNullMarked(JavaClasses classes) {
         assertThat(classes.stream().map(JavaClass::getPackage).distinct())
                 .allSatisfy(pkg -> assertThat(pkg.isAnnotatedWith(NullMarked.class))
@@ -207,6 +246,12 @@ final class ArchitectureTest {
                 .allSatisfy(module -> assertThat(classes.stream().anyMatch(belongTo(module)))
                         .as(module)
                         .isTrue());
+    }
+
+    /** The package directly below {@code dev.suil.internal}; empty for other classes. */
+    private static String topLevelPackage(JavaClass type) {
+        String name = type.getBaseComponentType().getName();
+        return name.startsWith("dev.suil.internal.") ? name.split("[.]", 5)[3] : "";
     }
 
     private static ArchRule onlyIn(String library, String... packages) {

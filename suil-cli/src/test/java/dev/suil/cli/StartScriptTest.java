@@ -113,7 +113,7 @@ final class StartScriptTest {
     })
     void optionsOfTheUserWin(String variable, String options, String inForce) throws Exception {
         java("17.0.9", """
-                case $* in *Rehearsal*) exit 1 ;; esac
+                case $* in *Warmup*) exit 1 ;; esac
                 all=$*
                 exec '%s/bin/java' ${all%%%% -cp *} -XX:+PrintCommandLineFlags -version
                 """.formatted(System.getProperty("java.home")));
@@ -126,7 +126,7 @@ final class StartScriptTest {
 
     @Test
     void archiveIsMadeWithoutTheOptionsOfOneRun() throws Exception {
-        java("25.0.1", "case $*:${JAVA_TOOL_OPTIONS:-} in *Rehearsal*:?*) exit 1 ;; esac");
+        java("25.0.1", "case $*:${JAVA_TOOL_OPTIONS:-} in *Warmup*:?*) exit 1 ;; esac");
 
         assertThat(start(script, folder, Map.of("JAVA_TOOL_OPTIONS", "-XX:+UseZGC"))
                         .text())
@@ -159,7 +159,7 @@ final class StartScriptTest {
 
     @Test
     void startsWithoutAnArchiveIfMakingOneFails() throws Exception {
-        java("17.0.9", "case $* in *Rehearsal*) exit 1 ;; esac");
+        java("17.0.9", "case $* in *Warmup*) exit 1 ;; esac");
 
         Started started = start(script);
 

@@ -1,7 +1,7 @@
 package dev.suil.plan;
 
 import com.fasterxml.jackson.annotation.JsonValue;
-import dev.suil.internal.plan.BuiltInHandlers;
+import dev.suil.internal.declared.BuiltInHandlers;
 import dev.suil.internal.plan.PlanJson;
 import dev.suil.resource.Operation;
 import dev.suil.resource.ResourceId;

@@ -1,6 +1,6 @@
 package dev.suil.plan;
 
-import dev.suil.internal.support.problem.Harmless;
+import dev.suil.internal.support.problem.TerminalSanitizer;
 import org.jspecify.annotations.Nullable;
 
 /** Formats the title of an item, as suil shows it in plans and failures. */
@@ -15,6 +15,6 @@ public final class Titles {
 
     /** Returns the title in quotes, on one line. */
     public static String quoted(String title) {
-        return '"' + Harmless.inLine(title) + '"';
+        return '"' + TerminalSanitizer.inLine(title) + '"';
     }
 }

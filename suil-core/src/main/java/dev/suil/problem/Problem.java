@@ -2,7 +2,7 @@ package dev.suil.problem;
 
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
-import dev.suil.internal.support.problem.Harmless;
+import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
 import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
@@ -36,8 +36,8 @@ public record Problem(
      * Removes control characters, because a message may quote output from a host, which must not control the terminal.
      */
     public Problem {
-        message = Harmless.of(message);
-        hint = hint == null ? null : Harmless.of(hint);
+        message = TerminalSanitizer.of(message);
+        hint = hint == null ? null : TerminalSanitizer.of(hint);
     }
 
     public static Problem of(ProblemCode code, @Nullable Origin place, String message) {

@@ -2,7 +2,7 @@ package dev.suil.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.internal.workspace.yaml.YamlReader;
+import dev.suil.internal.yaml.YamlReader;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package dev.suil.ssh;
 
 import dev.suil.internal.json.RecordJson;
-import dev.suil.internal.support.problem.Harmless;
+import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.internal.git.WorkspaceCommit;
 import dev.suil.ssh.internal.record.RecordReader;
@@ -103,7 +103,7 @@ public record LogEntry(
                 + (approver == null
                         ? ""
                         : ", "
-                                + Harmless.inLine(Messages.text(
+                                + TerminalSanitizer.inLine(Messages.text(
                                         "LogEntry.approved", approver, reason == null ? "" : ": " + reason)));
     }
 

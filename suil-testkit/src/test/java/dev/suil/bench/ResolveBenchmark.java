@@ -3,7 +3,7 @@ package dev.suil.bench;
 import dev.suil.Directory;
 import dev.suil.Run;
 import dev.suil.Suil;
-import dev.suil.internal.workspace.yaml.YamlReader;
+import dev.suil.internal.yaml.YamlReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -14,7 +14,7 @@ import dev.suil.cli.render.RunText;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Value;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.workspace.yaml.YamlWriter;
+import dev.suil.internal.yaml.YamlWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -5,7 +5,7 @@ import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.render.Columns;
-import dev.suil.internal.support.problem.Harmless;
+import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.HandlerRef;
 import java.util.ArrayList;
@@ -68,8 +68,8 @@ final class HandlersCommand implements Subcommand {
 
     private static String text(Map<String, List<HandlerRef>> found, boolean drop) {
         List<List<String>> rows = new ArrayList<>();
-        found.forEach((host, handlers) -> handlers.forEach(
-                handler -> rows.add(List.of(host, Harmless.inLine(handler.toString()), drop ? "dropped" : "pending"))));
+        found.forEach((host, handlers) -> handlers.forEach(handler ->
+                rows.add(List.of(host, TerminalSanitizer.inLine(handler.toString()), drop ? "dropped" : "pending"))));
         return Columns.of(rows);
     }
 }

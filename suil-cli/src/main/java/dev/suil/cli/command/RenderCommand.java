@@ -7,7 +7,7 @@ import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
-import dev.suil.internal.support.problem.Harmless;
+import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RenderedTemplate;
 import java.util.List;
@@ -48,7 +48,7 @@ final class RenderCommand implements Subcommand {
                 invocation.out().println("==> " + rendering.use() + " <==");
             }
             boolean terminal = invocation.context().terminal();
-            invocation.out().print(terminal ? Harmless.onTerminal(rendering.text()) : rendering.text());
+            invocation.out().print(terminal ? TerminalSanitizer.onTerminal(rendering.text()) : rendering.text());
         }
         return ExitCode.OK;
     }

@@ -9,9 +9,9 @@ import dev.suil.data.Value;
 import dev.suil.explain.Contribution;
 import dev.suil.explain.Contribution.Effect;
 import dev.suil.explain.Part;
-import dev.suil.internal.support.problem.Harmless;
+import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.workspace.yaml.YamlWriter;
+import dev.suil.internal.yaml.YamlWriter;
 import dev.suil.ssh.internal.text.Colours;
 import java.util.ArrayList;
 import java.util.List;
@@ -164,10 +164,10 @@ final class AnnotatedYaml {
             boolean holds = value instanceof Mapping mapping
                             && !mapping.entries().isEmpty()
                     || value instanceof Sequence sequence && !sequence.items().isEmpty();
-            return holds ? "" : Harmless.inLine(value.origin().toString());
+            return holds ? "" : TerminalSanitizer.inLine(value.origin().toString());
         }
         if (part == null) {
-            return Harmless.inLine(
+            return TerminalSanitizer.inLine(
                     Messages.text("AnnotatedYaml.lookedUp", value.origin())); // the whole list comes from one lookup
         }
         List<Contribution> parts = part.contributions().stream()
@@ -183,7 +183,7 @@ final class AnnotatedYaml {
                             .map(AnnotatedYaml::place)
                             .toList());
         } else if (!part.lookups().isEmpty()) {
-            return Harmless.inLine(Messages.text("AnnotatedYaml.lookedUp", value.origin()));
+            return TerminalSanitizer.inLine(Messages.text("AnnotatedYaml.lookedUp", value.origin()));
         }
         int last = parts.size() - 1;
         String place = place(parts.get(last));
@@ -196,6 +196,6 @@ final class AnnotatedYaml {
 
     private static String place(Contribution part) {
         String reference = part.written() instanceof Reference ? " !REF" : "";
-        return Harmless.inLine(part.place() + (part.tag() == null ? "" : " " + part.tag()) + reference);
+        return TerminalSanitizer.inLine(part.place() + (part.tag() == null ? "" : " " + part.tag()) + reference);
     }
 }

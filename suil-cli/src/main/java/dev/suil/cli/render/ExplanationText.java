@@ -6,9 +6,9 @@ import dev.suil.explain.Explanation;
 import dev.suil.explain.LayerLookup;
 import dev.suil.explain.Lookup;
 import dev.suil.explain.Part;
-import dev.suil.internal.support.problem.Harmless;
+import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.workspace.yaml.YamlWriter;
+import dev.suil.internal.yaml.YamlWriter;
 import dev.suil.ssh.internal.text.Colours;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -61,7 +61,9 @@ public final class ExplanationText {
 
     private void add(StringBuilder text, Explanation explanation, String heading) {
         Part root = explanation.root();
-        text.append(heading).append(Harmless.inLine(root.path().toString())).append("\n\n");
+        text.append(heading)
+                .append(TerminalSanitizer.inLine(root.path().toString()))
+                .append("\n\n");
         if (!explanation.isEmpty() || allLayers) {
             rows(text, explanation);
         } else {
@@ -81,9 +83,9 @@ public final class ExplanationText {
         for (LayerLookup layer : explanation.layers()) {
             Contribution part = parts.get(layer);
             if (part != null) {
-                rows.add(List.of(Harmless.inLine(part.place().toString()), effect(part), written(part)));
+                rows.add(List.of(TerminalSanitizer.inLine(part.place().toString()), effect(part), written(part)));
             } else if (allLayers) {
-                rows.add(List.of(Harmless.inLine(layer.file()), absence(layer), ""));
+                rows.add(List.of(TerminalSanitizer.inLine(layer.file()), absence(layer), ""));
             }
         }
         if (allLayers) {

@@ -1,6 +1,6 @@
 package dev.suil.cli.render;
 
-import dev.suil.internal.support.problem.Harmless;
+import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.LogEntry;
 import dev.suil.ssh.internal.text.Colours;
@@ -44,11 +44,11 @@ public final class HistoryText {
         for (Apply apply : applies) {
             LogEntry entry = apply.entry();
             table.row(
-                    Harmless.inLine(times.brief(entry.time())),
-                    Harmless.inLine(apply.node()),
-                    Harmless.inLine(entry.outcome()),
-                    Harmless.inLine(entry.by() + "@" + entry.machine()),
-                    Harmless.inLine(entry.workspace()));
+                    TerminalSanitizer.inLine(times.brief(entry.time())),
+                    TerminalSanitizer.inLine(apply.node()),
+                    TerminalSanitizer.inLine(entry.outcome()),
+                    TerminalSanitizer.inLine(entry.by() + "@" + entry.machine()),
+                    TerminalSanitizer.inLine(entry.workspace()));
             table.below(changes(entry, all ? Integer.MAX_VALUE : LISTED));
         }
         return table.toString();
@@ -68,6 +68,6 @@ public final class HistoryText {
     }
 
     private static void line(String what, StringBuilder text) {
-        text.append("  ").append(Harmless.inLine(what)).append('\n');
+        text.append("  ").append(TerminalSanitizer.inLine(what)).append('\n');
     }
 }

@@ -1,7 +1,7 @@
 package dev.suil.cli.render;
 
 import dev.suil.cli.process.Terminal;
-import dev.suil.internal.support.problem.Harmless;
+import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent;
@@ -93,7 +93,7 @@ public final class LiveProgress implements RunListener, AutoCloseable {
         } else if (event instanceof RunEvent.StepEnded e && !started.contains(e.node())) {
             working.remove(e.node()); // only its OS was read; it starts later
         } else if (event instanceof RunEvent.OperationStarted e) {
-            String operation = Harmless.inLine(e.module() + ": " + e.summary());
+            String operation = TerminalSanitizer.inLine(e.module() + ": " + e.summary());
             working.put(e.node(), new Work(ProgressText.step(RunEvent.Step.APPLY), operation, now));
         } else if (event instanceof RunEvent.TransferProgressed e) {
             String sent = e.sent() < e.total() ? ": " + TransferText.of(e) : "";

@@ -10,9 +10,9 @@ import dev.suil.explain.Lookup;
 import dev.suil.explain.LookupAnswer;
 import dev.suil.explain.LookupAnswer.Reason;
 import dev.suil.explain.LookupAnswer.Skip;
-import dev.suil.internal.support.problem.Harmless;
+import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.workspace.yaml.YamlWriter;
+import dev.suil.internal.yaml.YamlWriter;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -38,7 +38,7 @@ final class LookupText {
                 rows.add(List.of(
                         answer.node(),
                         YamlWriter.written(value),
-                        Harmless.inLine(value.origin().toString())));
+                        TerminalSanitizer.inLine(value.origin().toString())));
             }
             for (Skip skip : answer.skips()) {
                 if (skip.place() == null) {
@@ -48,15 +48,15 @@ final class LookupText {
                     rows.add(List.of(
                             answer.node(),
                             Messages.text("LookupText.skipped", why(skip.reason(), lookup.marker())),
-                            Harmless.inLine(skip.place().toString())));
+                            TerminalSanitizer.inLine(skip.place().toString())));
                 }
             }
         }
         StringBuilder text = new StringBuilder("  ")
                 .append(Messages.text(
                         "LookupText.heading",
-                        Harmless.inLine(question(lookup.marker())),
-                        Harmless.inLine(lookup.marker().origin().toString())))
+                        TerminalSanitizer.inLine(question(lookup.marker())),
+                        TerminalSanitizer.inLine(lookup.marker().origin().toString())))
                 .append('\n');
         if (lookup.count() == 0) {
             text.append("    " + Messages.text("LookupText.foundNothing") + "\n");
@@ -92,7 +92,8 @@ final class LookupText {
                 marker.self() == Self.ONLY ? Messages.text("LookupText.notSelf") : Messages.text("LookupText.self");
             case NOT_SET ->
                 Messages.text(
-                        "LookupText.noValue", Harmless.inLine(marker.field().toString()));
+                        "LookupText.noValue",
+                        TerminalSanitizer.inLine(marker.field().toString()));
             case LABELS -> Messages.text("LookupText.otherLabels");
             case ENVIRONMENT -> Messages.text("LookupText.otherEnvironment");
             case UNKNOWN -> Messages.text("LookupText.unknown");

@@ -1,7 +1,7 @@
 package dev.suil.cli.render;
 
 import dev.suil.data.Origin;
-import dev.suil.internal.support.problem.Harmless;
+import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -55,13 +55,14 @@ public final class ProblemText {
         Origin place = problem.place();
         boolean shown = !holdsPassword(problem);
         if (place != null) {
-            text.append(colours.heading(Harmless.inLine(place.toString()))).append(": ");
+            text.append(colours.heading(TerminalSanitizer.inLine(place.toString())))
+                    .append(": ");
         }
         text.append(prefix);
         if (problem.path() != null && !problem.path().isRoot()) {
-            text.append(Harmless.inLine(problem.path().toString())).append(": ");
+            text.append(TerminalSanitizer.inLine(problem.path().toString())).append(": ");
         }
-        text.append(Harmless.inLine(problem.message()))
+        text.append(TerminalSanitizer.inLine(problem.message()))
                 .append(colours.faint(" [" + problem.code().id() + "]"))
                 .append('\n');
         if (place != null && shown) {
@@ -70,7 +71,7 @@ public final class ProblemText {
         Origin other = problem.other();
         if (other != null) {
             text.append("  " + Messages.text("Problem.seeAlso") + " ")
-                    .append(Harmless.inLine(other.toString()))
+                    .append(TerminalSanitizer.inLine(other.toString()))
                     .append('\n');
             if (shown) {
                 text.append(lines.excerpt(other, colours));
@@ -78,13 +79,13 @@ public final class ProblemText {
         }
         if (problem.node() != null) {
             text.append("  ")
-                    .append(Messages.text("ProblemText.forNode", Harmless.inLine(problem.nodes())))
+                    .append(Messages.text("ProblemText.forNode", TerminalSanitizer.inLine(problem.nodes())))
                     .append('\n');
         }
         if (problem.hint() != null) {
             // The hint can be the output of a program, such as a build log.
             for (String line : problem.hint().split("\n {0,2}")) {
-                text.append("  ").append(Harmless.inLine(line)).append('\n');
+                text.append("  ").append(TerminalSanitizer.inLine(line)).append('\n');
             }
         }
     }

@@ -6,7 +6,7 @@ import dev.suil.OsFacts;
 import dev.suil.Run;
 import dev.suil.internal.json.RunJson;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.workspace.yaml.YamlWriter;
+import dev.suil.internal.yaml.YamlWriter;
 import dev.suil.ssh.internal.text.Colours;
 import dev.suil.ssh.internal.text.Table;
 import dev.suil.ssh.internal.text.Wrapping;

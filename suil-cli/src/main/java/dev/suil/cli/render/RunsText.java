@@ -1,6 +1,6 @@
 package dev.suil.cli.render;
 
-import dev.suil.internal.support.problem.Harmless;
+import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.Titles;
 import dev.suil.ssh.NodeRecord;
@@ -207,7 +207,7 @@ public final class RunsText {
 
     static Optional<String> approval(@Nullable String approver, @Nullable String reason) {
         return Optional.ofNullable(approver)
-                .map(name ->
-                        Harmless.inLine(Messages.text("LogEntry.approved", name, reason == null ? "" : ": " + reason)));
+                .map(name -> TerminalSanitizer.inLine(
+                        Messages.text("LogEntry.approved", name, reason == null ? "" : ": " + reason)));
     }
 }

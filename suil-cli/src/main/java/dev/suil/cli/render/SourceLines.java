@@ -1,7 +1,7 @@
 package dev.suil.cli.render;
 
 import dev.suil.data.Origin;
-import dev.suil.internal.support.problem.Harmless;
+import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.workspace.ReadyModules;
 import dev.suil.resource.Bytes;
 import dev.suil.ssh.internal.text.Colours;
@@ -120,7 +120,7 @@ final class SourceLines {
                     return null;
                 }
                 boolean marked = place.line() == 1 && line.startsWith("\uFEFF");
-                return Harmless.onTerminal((marked ? line.substring(1) : line).replace('\t', ' '));
+                return TerminalSanitizer.onTerminal((marked ? line.substring(1) : line).replace('\t', ' '));
             }
         } catch (IOException | UncheckedIOException | InvalidPathException e) {
             return null;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.suil.cli.SuilCommand;
 import dev.suil.cli.process.ExitCode;
-import dev.suil.internal.json.schema.EditorSchemas;
+import dev.suil.internal.schema.EditorSchemas;
 import dev.suil.ssh.RunSettings;
 import dev.suil.testing.Tier;
 import java.io.IOException;

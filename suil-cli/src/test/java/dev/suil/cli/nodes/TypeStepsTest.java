@@ -2,7 +2,7 @@ package dev.suil.cli.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.internal.module.config.RecordField;
+import dev.suil.internal.binding.RecordField;
 import dev.suil.internal.module.config.TypeRecord;
 import java.util.Map;
 import java.util.Objects;

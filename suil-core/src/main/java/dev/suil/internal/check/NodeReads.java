@@ -1,8 +1,8 @@
 package dev.suil.internal.check;
 
 import dev.suil.Node;
-import dev.suil.internal.module.template.Unknown;
 import dev.suil.internal.support.data.LabelMap;
+import dev.suil.internal.template.Unknown;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -4,9 +4,12 @@ import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.Node.NodeModule;
 import dev.suil.SuilException;
-import dev.suil.internal.host.Declarer;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleSupport;
+import dev.suil.internal.module.declare.Declarer;
+import dev.suil.internal.module.mistakes.LikelyMistakes;
+import dev.suil.internal.module.mistakes.LookupTypos;
+import dev.suil.internal.module.mistakes.UnreadKeys;
 import dev.suil.internal.resolve.IgnoredInput;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.ResolvedRun;
@@ -62,7 +65,7 @@ public final class RunChecks {
             warnings.addAll(ModuleSupport.of(node, node.os(), ofNode).warnings());
             for (LoadedModule module : ofNode) {
                 if (seen.add(module.name() + module.digest())) {
-                    warnings.addAll(impossibleConditions(directory, module));
+                    warnings.addAll(LikelyMistakes.impossibleConditions(directory, module));
                     warnings.addAll(module.warnings().stream()
                             .filter(warning -> warning.code() != ProblemCode.MODULE_UPGRADE)
                             .toList());
@@ -78,20 +81,6 @@ public final class RunChecks {
             }
         }
         return warnings.list();
-    }
-
-    static List<Problem> impossibleConditions(Directory directory, LoadedModule module) {
-        WorkspaceData data = ResolvedRun.of(directory).workspace();
-        return module.impossibleConditions(path -> data == null ? List.of() : valuesOf(path, data));
-    }
-
-    /** The values that the workspace has for a variable of templates; empty if they are not known. */
-    private static List<String> valuesOf(String path, WorkspaceData data) {
-        String labels = "node.labels.";
-        if (path.startsWith(labels)) {
-            return data.labelValues(path.substring(labels.length()));
-        }
-        return path.equals("node.role") ? data.roles() : List.of();
     }
 
     static Directory with(Directory directory, List<Problem> more) {

@@ -1,7 +1,7 @@
 package dev.suil.internal.check;
 
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.module.LoadedModule;
-import dev.suil.internal.plan.Desired;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.system.MountResource;
 import dev.suil.problem.Problem;

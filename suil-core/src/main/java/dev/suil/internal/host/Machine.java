@@ -2,7 +2,7 @@ package dev.suil.internal.host;
 
 import dev.suil.Node;
 import dev.suil.OsFacts;
-import dev.suil.internal.state.StateFolder;
+import dev.suil.internal.statefolder.StateFolder;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.OsRelease;

@@ -1,7 +1,7 @@
 package dev.suil.internal.host;
 
 import dev.suil.data.Origin;
-import dev.suil.internal.plan.BuiltInHandlers;
+import dev.suil.internal.declared.BuiltInHandlers;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;

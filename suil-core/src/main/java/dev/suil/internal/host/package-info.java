@@ -1,4 +1,4 @@
-/** Reads hosts, collects the declarations of their modules, and plans a host through any shell. */
+/** Reads hosts: the script that asks for all facts, and the parser for its output. */
 @NullMarked
 package dev.suil.internal.host;
 

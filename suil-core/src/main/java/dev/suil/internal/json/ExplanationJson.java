@@ -11,7 +11,7 @@ import dev.suil.explain.LayerLookup;
 import dev.suil.explain.Lookup;
 import dev.suil.explain.LookupAnswer;
 import dev.suil.explain.Part;
-import dev.suil.internal.workspace.yaml.WrittenText;
+import dev.suil.internal.yaml.WrittenText;
 import java.io.IOException;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;

@@ -3,7 +3,7 @@ package dev.suil.internal.module;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Scalar;
 import dev.suil.data.Value;
-import dev.suil.internal.module.config.Binder;
+import dev.suil.internal.binding.Binder;
 import dev.suil.internal.module.config.TypeRecord;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;

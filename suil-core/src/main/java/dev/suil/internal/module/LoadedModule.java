@@ -2,9 +2,9 @@ package dev.suil.internal.module;
 
 import dev.suil.data.Mapping;
 import dev.suil.data.Secret;
-import dev.suil.internal.plan.Declarations;
-import dev.suil.internal.plan.prepared.PreparedType;
+import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.secret.Secrets;
+import dev.suil.internal.types.prepared.PreparedType;
 import dev.suil.internal.workspace.EarlierFiles;
 import dev.suil.module.Supports;
 import dev.suil.problem.Problem;
@@ -183,7 +183,7 @@ public interface LoadedModule {
     }
 
     /**
-     * Returns a copy that declares an item as a {@link dev.suil.internal.plan.LateItem} if it prints a fact that is null.
+     * Returns a copy that declares an item as a {@link dev.suil.internal.declared.LateItem} if it prints a fact that is null.
      *
      * @param start the answers at the start of the apply; none if the node has no later ones
      */

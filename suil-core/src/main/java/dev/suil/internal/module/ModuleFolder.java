@@ -1,13 +1,13 @@
 package dev.suil.internal.module;
 
 import dev.suil.data.Origin;
+import dev.suil.internal.revision.FileTree;
+import dev.suil.internal.revision.MissingSubmodules;
+import dev.suil.internal.revision.Placeholder;
+import dev.suil.internal.revision.Revision;
 import dev.suil.internal.workspace.FileTrees;
 import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.internal.workspace.Names;
-import dev.suil.internal.workspace.revision.FileTree;
-import dev.suil.internal.workspace.revision.MissingSubmodules;
-import dev.suil.internal.workspace.revision.Placeholder;
-import dev.suil.internal.workspace.revision.Revision;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Bytes;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.suil.internal.module;
 
-import dev.suil.internal.module.template.DataReads;
-import dev.suil.internal.module.template.PathUse;
+import dev.suil.internal.template.DataReads;
+import dev.suil.internal.template.PathUse;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

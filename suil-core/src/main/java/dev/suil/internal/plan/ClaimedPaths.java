@@ -1,5 +1,6 @@
 package dev.suil.internal.plan;
 
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;

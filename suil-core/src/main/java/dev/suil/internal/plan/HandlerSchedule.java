@@ -1,5 +1,7 @@
 package dev.suil.internal.plan;
 
+import dev.suil.internal.declared.Desired;
+import dev.suil.internal.module.declare.Handlers;
 import dev.suil.internal.types.service.UnitFiles;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.PlannedHandler;

@@ -1,6 +1,9 @@
 package dev.suil.internal.plan;
 
 import dev.suil.SuilException;
+import dev.suil.internal.declared.Desired;
+import dev.suil.internal.declared.LateItem;
+import dev.suil.internal.module.declare.DeclarationChecks;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AskedFacts;
 import dev.suil.internal.types.base.BuiltInResource;

@@ -1,5 +1,6 @@
 package dev.suil.internal.plan;
 
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.types.remark.Assertion;
 import dev.suil.internal.types.remark.Remark;
 import dev.suil.internal.types.remark.Risk;

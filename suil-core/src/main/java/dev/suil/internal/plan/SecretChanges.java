@@ -1,5 +1,7 @@
 package dev.suil.internal.plan;
 
+import dev.suil.internal.declared.Desired;
+import dev.suil.internal.declared.LateItem;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.edit.EditResource;

@@ -14,7 +14,7 @@ import dev.suil.internal.workspace.Hierarchy;
 import dev.suil.internal.workspace.LayerPattern;
 import dev.suil.internal.workspace.NearNames;
 import dev.suil.internal.workspace.WorkspaceFiles;
-import dev.suil.internal.workspace.yaml.ReadFile;
+import dev.suil.internal.yaml.ReadFile;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;

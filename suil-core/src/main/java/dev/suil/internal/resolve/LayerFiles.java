@@ -22,7 +22,7 @@ import dev.suil.internal.workspace.ModuleNames;
 import dev.suil.internal.workspace.OsCache;
 import dev.suil.internal.workspace.Requires;
 import dev.suil.internal.workspace.WorkspaceFiles;
-import dev.suil.internal.workspace.yaml.ReadFile;
+import dev.suil.internal.yaml.ReadFile;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;

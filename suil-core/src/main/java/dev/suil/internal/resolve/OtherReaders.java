@@ -8,7 +8,7 @@ import dev.suil.data.Written;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.Layer;
-import dev.suil.internal.workspace.yaml.ReadFile;
+import dev.suil.internal.yaml.ReadFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -12,7 +12,7 @@ import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
-import dev.suil.internal.module.config.Binder;
+import dev.suil.internal.binding.Binder;
 import dev.suil.internal.resolve.lookup.Environments;
 import dev.suil.internal.resolve.lookup.NodeLookup;
 import dev.suil.internal.support.data.Kinds;

@@ -1,7 +1,7 @@
 package dev.suil.internal.workspace;
 
-import dev.suil.internal.workspace.yaml.ReadFile;
-import dev.suil.internal.workspace.yaml.YamlReader;
+import dev.suil.internal.yaml.ReadFile;
+import dev.suil.internal.yaml.YamlReader;
 import java.util.Optional;
 import java.util.function.Predicate;
 

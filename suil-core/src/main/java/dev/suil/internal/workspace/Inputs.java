@@ -1,7 +1,7 @@
 package dev.suil.internal.workspace;
 
 import dev.suil.internal.support.threads.Workers;
-import dev.suil.internal.workspace.yaml.ReadFile;
+import dev.suil.internal.yaml.ReadFile;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;

@@ -5,7 +5,7 @@ import dev.suil.LayerSource.Text;
 import dev.suil.SuilException;
 import dev.suil.data.Origin;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.workspace.yaml.ReadFile;
+import dev.suil.internal.yaml.ReadFile;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.io.IOException;

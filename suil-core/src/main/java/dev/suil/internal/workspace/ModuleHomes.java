@@ -2,12 +2,12 @@ package dev.suil.internal.workspace;
 
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
+import dev.suil.internal.revision.FileTree;
+import dev.suil.internal.revision.Revision;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.YamlFiles;
-import dev.suil.internal.workspace.revision.FileTree;
-import dev.suil.internal.workspace.revision.Revision;
 import dev.suil.module.Module;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;

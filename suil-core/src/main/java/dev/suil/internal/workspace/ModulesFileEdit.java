@@ -8,7 +8,7 @@ import dev.suil.data.Scalar;
 import dev.suil.data.Value;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.YamlFiles;
-import dev.suil.internal.workspace.yaml.YamlReader;
+import dev.suil.internal.yaml.YamlReader;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package dev.suil.internal.workspace;
 
 import dev.suil.LayerSource;
-import dev.suil.internal.module.template.Text;
 import dev.suil.internal.support.threads.CallerThread;
+import dev.suil.internal.template.Text;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package dev.suil.internal.workspace;
 
+import dev.suil.internal.revision.FileEntry;
+import dev.suil.internal.revision.FileTree;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.workspace.revision.FileEntry;
-import dev.suil.internal.workspace.revision.FileTree;
-import dev.suil.internal.workspace.yaml.YamlReader;
+import dev.suil.internal.yaml.YamlReader;
 import dev.suil.resource.Bytes;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;

@@ -7,7 +7,7 @@ import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.internal.support.problem.Problems;
-import dev.suil.internal.workspace.yaml.ReadFile;
+import dev.suil.internal.yaml.ReadFile;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -12,7 +12,7 @@ import dev.suil.data.Origin;
 import dev.suil.data.Secret;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.open.WorkspaceFacade;
-import dev.suil.internal.workspace.revision.Revision;
+import dev.suil.internal.revision.Revision;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.NodeContext;
 import java.io.IOException;

@@ -10,7 +10,7 @@ import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Written;
 import dev.suil.internal.support.data.Contents;
-import dev.suil.internal.workspace.yaml.YamlReader;
+import dev.suil.internal.yaml.YamlReader;
 import dev.suil.testing.Expected;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -11,13 +11,13 @@ import dev.suil.data.Mapping;
 import dev.suil.data.Secret;
 import dev.suil.internal.host.Machine;
 import dev.suil.internal.host.Sections;
-import dev.suil.internal.module.template.RandomTemplates;
 import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.secret.Identities;
 import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.secret.Redactor;
 import dev.suil.internal.secret.Revealer;
+import dev.suil.internal.template.RandomTemplates;
 import dev.suil.resource.NodeContext;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Subject;
@@ -244,8 +244,7 @@ class SameAsAnsibleTest {
 
     private static JsonNode ansible(String yaml, List<String> sources) throws IOException {
         ObjectMapper json = new ObjectMapper();
-        Process python = new ProcessBuilder(
-                        PYTHON, "src/test/resources/dev/suil/internal/module/template/ansible_render.py")
+        Process python = new ProcessBuilder(PYTHON, "src/test/resources/dev/suil/internal/template/ansible_render.py")
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         try (OutputStream in = python.getOutputStream()) {

@@ -2,7 +2,7 @@ package dev.suil.internal.module;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.internal.module.template.Templates;
+import dev.suil.internal.template.Templates;
 import dev.suil.testing.Expected;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,6 +6,8 @@ import static dev.suil.internal.plan.PlannerTest.module;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.data.Origin;
+import dev.suil.internal.declared.Desired;
+import dev.suil.internal.module.declare.DeclarationChecks;
 import dev.suil.internal.types.account.AuthorizedKeyResource;
 import dev.suil.internal.types.account.GroupResource;
 import dev.suil.internal.types.account.SshFiles;

@@ -8,6 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.SuilException;
 import dev.suil.data.Origin;
+import dev.suil.internal.declared.Declarations;
+import dev.suil.internal.declared.Desired;
+import dev.suil.internal.module.declare.DeclarationChecks;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.command.CommandResource;
 import dev.suil.internal.types.edit.Anchor;

@@ -2,6 +2,9 @@ package dev.suil.internal.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.internal.declared.Declarations;
+import dev.suil.internal.declared.Desired;
+import dev.suil.internal.module.declare.DeclarationChecks;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.source.GitResource;

@@ -6,6 +6,8 @@ import static dev.suil.internal.types.Fixtures.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.data.Origin;
+import dev.suil.internal.declared.Declarations;
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.types.TypeCases;
 import dev.suil.internal.types.TypeCases.Mistake;
 import dev.suil.internal.types.base.Attributes;

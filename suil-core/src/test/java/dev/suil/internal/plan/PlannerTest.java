@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.suil.SuilException;
 import dev.suil.data.Origin;
+import dev.suil.internal.declared.Declarations;
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.types.base.RunHandlers;
 import dev.suil.internal.types.packages.AptPackages;
 import dev.suil.internal.types.packages.PackageResource;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.suil.SuilException;
+import dev.suil.internal.declared.Declarations;
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.types.Items;
 import dev.suil.internal.types.ReferenceTest;
 import dev.suil.internal.types.TypeCases;

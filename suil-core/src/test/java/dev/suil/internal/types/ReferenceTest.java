@@ -3,8 +3,8 @@ package dev.suil.internal.types;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.OsFacts;
+import dev.suil.internal.binding.RecordField;
 import dev.suil.internal.module.ItemOptions;
-import dev.suil.internal.module.config.RecordField;
 import dev.suil.internal.module.config.TypeRecord;
 import dev.suil.internal.module.yaml.ModuleKeys;
 import dev.suil.internal.types.TypePages.TypeSection;

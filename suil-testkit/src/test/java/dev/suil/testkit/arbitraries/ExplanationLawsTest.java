@@ -25,7 +25,7 @@ import dev.suil.internal.resolve.merge.References;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.workspace.Layer;
-import dev.suil.internal.workspace.yaml.YamlReader;
+import dev.suil.internal.yaml.YamlReader;
 import dev.suil.problem.Problem;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

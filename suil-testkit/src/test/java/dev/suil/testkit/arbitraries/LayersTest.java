@@ -2,8 +2,8 @@ package dev.suil.testkit.arbitraries;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.internal.workspace.yaml.ReadFile;
-import dev.suil.internal.workspace.yaml.YamlReader;
+import dev.suil.internal.yaml.ReadFile;
+import dev.suil.internal.yaml.YamlReader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import net.jqwik.api.Arbitrary;

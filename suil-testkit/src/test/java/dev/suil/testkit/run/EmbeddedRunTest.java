@@ -8,7 +8,7 @@ import dev.suil.Run;
 import dev.suil.Suil;
 import dev.suil.WorkspaceOptions;
 import dev.suil.internal.host.SimulatedHost;
-import dev.suil.internal.module.template.Text;
+import dev.suil.internal.template.Text;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SshCredentials;

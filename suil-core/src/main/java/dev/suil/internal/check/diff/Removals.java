@@ -2,7 +2,7 @@ package dev.suil.internal.check.diff;
 
 import dev.suil.diff.Difference;
 import dev.suil.internal.check.Rendered;
-import dev.suil.internal.plan.Declarations;
+import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.resource.Claim;
 import dev.suil.resource.DeclaredResource;

@@ -1,15 +1,15 @@
 package dev.suil.internal.check.diff;
 
 import dev.suil.diff.Difference;
+import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.module.config.ItemFields;
-import dev.suil.internal.plan.Declarations;
-import dev.suil.internal.plan.prepared.PreparedResource;
 import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.state.prune.Removables;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.RunHandlers;
 import dev.suil.internal.types.packages.PackageResource;
+import dev.suil.internal.types.prepared.PreparedResource;
 import dev.suil.internal.types.remark.Remark;
 import dev.suil.resource.Claim;
 import dev.suil.resource.DeclaredResource;

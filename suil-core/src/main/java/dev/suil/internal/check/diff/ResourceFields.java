@@ -1,10 +1,10 @@
 package dev.suil.internal.check.diff;
 
 import dev.suil.diff.Difference;
+import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.plan.ContentDiff;
-import dev.suil.internal.plan.Declarations;
+import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.secret.Redactor;
-import dev.suil.internal.secret.files.PlainSecretMask;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;

@@ -2,10 +2,10 @@ package dev.suil.internal.check.diff;
 
 import dev.suil.diff.Difference;
 import dev.suil.internal.check.Rendered;
+import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.module.OfflineHost;
-import dev.suil.internal.module.template.Unknown;
-import dev.suil.internal.plan.Declarations;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.template.Unknown;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -12,7 +12,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.DeploymentKey;
 import dev.suil.internal.workspace.Names;
-import dev.suil.internal.workspace.yaml.YamlScalars;
+import dev.suil.internal.yaml.YamlScalars;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -11,7 +11,7 @@ import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
 import dev.suil.internal.workspace.DeploymentKey;
-import dev.suil.internal.workspace.yaml.ReferenceReader;
+import dev.suil.internal.yaml.ReferenceReader;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;

@@ -8,7 +8,7 @@ import dev.suil.data.Value;
 import dev.suil.data.Written;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.text.YamlFiles;
-import dev.suil.internal.workspace.yaml.YamlReader;
+import dev.suil.internal.yaml.YamlReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

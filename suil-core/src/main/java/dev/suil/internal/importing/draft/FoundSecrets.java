@@ -1,6 +1,6 @@
 package dev.suil.internal.importing.draft;
 
-import dev.suil.internal.secret.files.PlainSecrets;
+import dev.suil.internal.secret.PlainSecrets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

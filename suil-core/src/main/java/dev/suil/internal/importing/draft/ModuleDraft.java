@@ -3,10 +3,10 @@ package dev.suil.internal.importing.draft;
 import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.secret.Recipients;
-import dev.suil.internal.support.problem.Harmless;
+import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.workspace.yaml.YamlScalars;
-import dev.suil.internal.workspace.yaml.YamlWriter;
+import dev.suil.internal.yaml.YamlScalars;
+import dev.suil.internal.yaml.YamlWriter;
 import dev.suil.resource.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -140,8 +140,11 @@ public final class ModuleDraft {
         Map<String, String> words = new LinkedHashMap<>();
         leftOut.forEach((kind, all) -> {
             int most = usual.contains(kind) ? USUAL_LISTED : LISTED;
-            String listed =
-                    all.stream().sorted().limit(most).map(Harmless::inLine).collect(Collectors.joining(", "));
+            String listed = all.stream()
+                    .sorted()
+                    .limit(most)
+                    .map(TerminalSanitizer::inLine)
+                    .collect(Collectors.joining(", "));
             words.put(kind, all.size() > most ? Messages.text("Suggest.andMore", listed, all.size() - most) : listed);
         });
         return words;

@@ -1,8 +1,8 @@
 package dev.suil.internal.module.compile;
 
+import dev.suil.internal.revision.DiskFolder;
 import dev.suil.internal.workspace.CacheFolder;
 import dev.suil.internal.workspace.FileTrees;
-import dev.suil.internal.workspace.revision.DiskFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

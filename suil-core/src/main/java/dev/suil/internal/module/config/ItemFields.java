@@ -1,6 +1,7 @@
 package dev.suil.internal.module.config;
 
 import dev.suil.SuilException;
+import dev.suil.internal.binding.RecordField;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.IdleFields;
 import dev.suil.internal.types.base.RunAs;

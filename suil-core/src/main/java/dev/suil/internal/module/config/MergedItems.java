@@ -1,5 +1,6 @@
 package dev.suil.internal.module.config;
 
+import dev.suil.internal.binding.RecordField;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;

@@ -2,7 +2,7 @@ package dev.suil.internal.module.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.suil.internal.json.JsonTrees;
-import dev.suil.internal.module.template.KnownKeys;
+import dev.suil.internal.template.KnownKeys;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
 package dev.suil.internal.module.yaml;
 
-import dev.suil.internal.module.template.PathUse;
 import dev.suil.internal.support.problem.NameTypos;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.template.PathUse;
 import dev.suil.internal.workspace.OsRelease;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;

@@ -1,6 +1,6 @@
 package dev.suil.internal.module.yaml;
 
-import dev.suil.internal.module.config.RecordField;
+import dev.suil.internal.binding.RecordField;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Description;
 import dev.suil.resource.Mode;

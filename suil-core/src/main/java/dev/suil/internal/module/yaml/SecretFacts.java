@@ -2,9 +2,9 @@ package dev.suil.internal.module.yaml;
 
 import dev.suil.data.Secret;
 import dev.suil.internal.module.ModuleScope;
-import dev.suil.internal.module.template.Variables;
 import dev.suil.internal.secret.Masking;
 import dev.suil.internal.secret.Revealer;
+import dev.suil.internal.template.Variables;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,11 +1,11 @@
 package dev.suil.internal.module.yaml;
 
 import dev.suil.data.Secret;
+import dev.suil.internal.binding.Binder;
 import dev.suil.internal.module.Texts;
-import dev.suil.internal.module.config.Binder;
-import dev.suil.internal.module.template.Variables;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.template.Variables;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.command.CommandRun;
 import dev.suil.problem.Problem;

@@ -1,7 +1,7 @@
 package dev.suil.internal.plan.node;
 
 import dev.suil.Node;
-import dev.suil.internal.plan.Desired;
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.state.memory.Probe;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.suil.internal.plan.node;
 
-import dev.suil.internal.plan.Desired;
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Claim;

@@ -1,8 +1,8 @@
 package dev.suil.internal.plan.node;
 
 import dev.suil.internal.plan.ContentDiff;
+import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.secret.Redactor;
-import dev.suil.internal.secret.files.PlainSecretMask;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.edit.EditResource;
 import dev.suil.internal.types.file.FileResource;

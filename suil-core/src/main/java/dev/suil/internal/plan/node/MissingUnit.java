@@ -63,7 +63,7 @@ record MissingUnit(String name, NodePlan plan, int part, Facts facts) {
 
     private static boolean bringsNoUnit(Claim claim) {
         return claim.kind().equals(Claim.PATH)
-                ? !Foresight.mayBringUnit(claim)
+                ? !RollbackPrechecks.mayBringUnit(claim)
                 : claim.backup() == Backup.Copy.NOTHING || claim.kind().matches("user|group");
     }
 

@@ -1,8 +1,8 @@
 package dev.suil.internal.plan.node;
 
 import dev.suil.Run;
-import dev.suil.internal.check.LikelyMistakes;
-import dev.suil.internal.plan.Desired;
+import dev.suil.internal.declared.Desired;
+import dev.suil.internal.module.mistakes.LikelyMistakes;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.WorkspaceData;

@@ -1,6 +1,6 @@
 package dev.suil.internal.plan.node;
 
-import dev.suil.internal.plan.Desired;
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.plan.OldArchiveFiles;
 import dev.suil.internal.plan.OpenConditions;
 import dev.suil.internal.plan.Planner;
@@ -101,7 +101,7 @@ public final class NodePlanner {
         NodePlan due = plan.without(conditions.notDue());
 
         // Some questions are worth asking only about what changes.
-        Foresight foresight = new Foresight(due, desired, declared.probe());
+        RollbackPrechecks foresight = new RollbackPrechecks(due, desired, declared.probe());
         Set<Fact<?, ?>> questions = Remarks.riskReads(desired, due);
         questions.addAll(foresight.reads(first));
         AptForecast apt = new AptForecast(due, first);

@@ -1,6 +1,6 @@
 package dev.suil.internal.plan.node;
 
-import dev.suil.internal.plan.Desired;
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedResource;

@@ -1,7 +1,7 @@
 package dev.suil.internal.plan.node;
 
 import dev.suil.Directory;
-import dev.suil.internal.host.Declarer;
+import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.state.prune.Revisions;
 import java.util.function.Predicate;
 

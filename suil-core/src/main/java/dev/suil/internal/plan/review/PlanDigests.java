@@ -1,12 +1,12 @@
 package dev.suil.internal.plan.review;
 
-import dev.suil.internal.plan.Desired;
-import dev.suil.internal.plan.LateItem;
-import dev.suil.internal.plan.ValueDigest;
-import dev.suil.internal.plan.prepared.PreparedResource;
+import dev.suil.internal.declared.Desired;
+import dev.suil.internal.declared.LateItem;
+import dev.suil.internal.declared.ValueDigest;
 import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.support.text.ReleasedText;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.prepared.PreparedResource;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;

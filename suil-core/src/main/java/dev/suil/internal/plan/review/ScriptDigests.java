@@ -1,6 +1,6 @@
 package dev.suil.internal.plan.review;
 
-import dev.suil.internal.plan.Desired;
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.plan.Planner;
 import dev.suil.internal.support.text.ReleasedText;
 import dev.suil.plan.HandlerRef;

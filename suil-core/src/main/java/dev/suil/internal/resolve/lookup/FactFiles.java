@@ -9,7 +9,7 @@ import dev.suil.internal.resolve.lookup.SuppliedFact.State;
 import dev.suil.internal.support.data.Truth;
 import dev.suil.internal.workspace.OsCache;
 import dev.suil.internal.workspace.WorkspaceFiles;
-import dev.suil.internal.workspace.yaml.ReadFile;
+import dev.suil.internal.yaml.ReadFile;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

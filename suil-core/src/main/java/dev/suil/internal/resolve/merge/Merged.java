@@ -7,7 +7,7 @@ import dev.suil.data.Reference;
 import dev.suil.data.Scalar;
 import dev.suil.data.Tagged;
 import dev.suil.data.Written;
-import dev.suil.internal.secret.files.PlainSecrets;
+import dev.suil.internal.secret.PlainSecrets;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;

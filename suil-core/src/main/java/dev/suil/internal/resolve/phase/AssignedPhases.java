@@ -5,6 +5,7 @@ import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.workspace.phase.PhaseCondition;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;

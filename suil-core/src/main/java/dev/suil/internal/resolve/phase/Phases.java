@@ -2,7 +2,9 @@ package dev.suil.internal.resolve.phase;
 
 import dev.suil.NodeView;
 import dev.suil.PhaseRule;
-import dev.suil.internal.module.template.VariableNames;
+import dev.suil.internal.template.VariableNames;
+import dev.suil.internal.workspace.phase.NodeVariables;
+import dev.suil.internal.workspace.phase.PhaseCondition;
 import dev.suil.problem.Problem;
 import java.util.Collection;
 import java.util.List;

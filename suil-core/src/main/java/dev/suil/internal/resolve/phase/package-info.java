@@ -1,4 +1,4 @@
-/** Phases: reads their definitions, and finds the phase of each node. */
+/** Finds the phase of each node. */
 @NullMarked
 package dev.suil.internal.resolve.phase;
 

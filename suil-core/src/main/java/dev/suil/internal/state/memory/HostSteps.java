@@ -1,7 +1,7 @@
 package dev.suil.internal.state.memory;
 
-import dev.suil.internal.plan.Desired;
-import dev.suil.internal.state.StateFolder;
+import dev.suil.internal.declared.Desired;
+import dev.suil.internal.statefolder.StateFolder;
 import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Fact;

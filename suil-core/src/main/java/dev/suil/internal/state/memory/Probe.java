@@ -5,10 +5,10 @@ import dev.suil.OsFacts;
 import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.Machine;
 import dev.suil.internal.host.Section;
-import dev.suil.internal.state.StateFolder;
-import dev.suil.internal.state.prune.Holding;
 import dev.suil.internal.state.prune.HostJournal;
 import dev.suil.internal.state.prune.Ledger;
+import dev.suil.internal.state.prune.LedgerEntry;
+import dev.suil.internal.statefolder.StateFolder;
 import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.HandlerRef;
@@ -131,7 +131,7 @@ public record Probe(
      */
     public Set<String> secretsInPlace() {
         return ledger().holdings().stream()
-                .map(Holding::resource)
+                .map(LedgerEntry::resource)
                 .filter(memory.secrets()::contains)
                 .collect(Collectors.toSet());
     }

@@ -1,8 +1,8 @@
 package dev.suil.internal.state.memory;
 
 import dev.suil.Node;
-import dev.suil.internal.plan.Desired;
-import dev.suil.internal.plan.ValueDigest;
+import dev.suil.internal.declared.Desired;
+import dev.suil.internal.declared.ValueDigest;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.lookup.Environments;
 import dev.suil.internal.types.base.RunAs;

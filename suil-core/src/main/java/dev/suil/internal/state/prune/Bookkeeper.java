@@ -1,6 +1,6 @@
 package dev.suil.internal.state.prune;
 
-import dev.suil.internal.plan.Desired;
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.state.prune.LedgerChange.Before;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.file.FileRemoval;
@@ -32,19 +32,19 @@ public final class Bookkeeper {
     private static final String UNRECORDED = "unrecorded";
 
     private final Ledger stored;
-    private final Map<String, Holding> inherited;
+    private final Map<String, LedgerEntry> inherited;
     private final Circumstances run;
     private final Set<String> ofJob;
-    private final Map<String, Holding> before = new LinkedHashMap<>();
+    private final Map<String, LedgerEntry> before = new LinkedHashMap<>();
     private final Map<String, Applied> modules = new HashMap<>();
 
     /** @param inherited the records of things that have another key now, by that key */
-    public Bookkeeper(Ledger stored, Map<String, Holding> inherited, Circumstances run) {
+    public Bookkeeper(Ledger stored, Map<String, LedgerEntry> inherited, Circumstances run) {
         this.stored = stored;
         this.inherited = inherited;
         this.run = run;
         this.ofJob = run.addedByJob();
-        for (Holding holding : stored.holdings()) {
+        for (LedgerEntry holding : stored.holdings()) {
             before.put(holding.key(), holding);
         }
     }
@@ -60,7 +60,11 @@ public final class Bookkeeper {
      * @param skipped the leftovers that the run was to prune and had to keep
      */
     public Ledger succeeded(
-            List<Desired> desired, Facts facts, Leftovers leftovers, List<LedgerChange> changes, Set<Holding> skipped) {
+            List<Desired> desired,
+            Facts facts,
+            Leftovers leftovers,
+            List<LedgerChange> changes,
+            Set<LedgerEntry> skipped) {
         Map<String, Before> seen = new HashMap<>();
         Map<Fact<?, ?>, Object> written = new HashMap<>();
         for (LedgerChange change : changes) {
@@ -71,12 +75,12 @@ public final class Bookkeeper {
         Facts own = facts.with(written);
         Claims claims = new Claims(desired);
         Map<String, Claims.Tracked> declared = claims.tracked();
-        Map<String, Optional<Holding>> outcome = leftovers.outcome();
+        Map<String, Optional<LedgerEntry>> outcome = leftovers.outcome();
         skipped.forEach(kept -> outcome.put(kept.key(), Optional.of(kept.undeclared())));
-        Map<String, Holding> holdings = new LinkedHashMap<>();
+        Map<String, LedgerEntry> holdings = new LinkedHashMap<>();
         for (Claims.Tracked claim : declared.values()) {
             if (claim.module().touched()) {
-                Holding holding = holding(claim, seen.get(claim.key()));
+                LedgerEntry holding = holding(claim, seen.get(claim.key()));
                 holdings.put(
                         claim.key(), holding.leaving(left(claim, seen.get(claim.key()), holding.left(), facts, own)));
             } else if (before.containsKey(claim.key())) {
@@ -84,7 +88,7 @@ public final class Bookkeeper {
             }
         }
         // Pruning starts at the end, so an old leftover goes while its server still runs.
-        for (Holding holding : before.values()) {
+        for (LedgerEntry holding : before.values()) {
             if (!declared.containsKey(holding.key())) {
                 outcome.getOrDefault(holding.key(), Optional.of(released(holding)))
                         .ifPresent(kept -> holdings.put(kept.key(), kept));
@@ -124,7 +128,7 @@ public final class Bookkeeper {
     }
 
     /** Takes this workspace off a thing that another one applied last. */
-    private Holding released(Holding holding) {
+    private LedgerEntry released(LedgerEntry holding) {
         return run.isWhole() && holding.others().contains(run.workspace())
                 ? holding.sharedWith(holding.others().stream()
                         .filter(other -> !other.equals(run.workspace()))
@@ -133,7 +137,7 @@ public final class Bookkeeper {
     }
 
     /** A thing that had left the data starts anew: the checkouts from the time in between have not seen it return. */
-    private Applied applied(Claims.Tracked claim, @Nullable Holding old) {
+    private Applied applied(Claims.Tracked claim, @Nullable LedgerEntry old) {
         String module = claim.module().module();
         List<String> revisions =
                 old == null || old.leftover() ? List.of() : old.applied().revisions();
@@ -166,17 +170,17 @@ public final class Bookkeeper {
     }
 
     /** @param was null if the resource was not changed */
-    private Holding holding(Claims.Tracked claim, @Nullable Before was) {
+    private LedgerEntry holding(Claims.Tracked claim, @Nullable Before was) {
         String resource = claim.item().id().toString();
-        Holding old = earlier(claim);
+        LedgerEntry old = earlier(claim);
         Set<String> others = new TreeSet<>();
         if (old != null) {
             others.addAll(old.others());
             others.add(old.applied().workspace());
             others.removeAll(List.of("", run.workspace()));
         }
-        Holding.Beginning beginning = old != null ? old.beginning() : beginningOfPart(resource);
-        Holding holding = new Holding(
+        LedgerEntry.Beginning beginning = old != null ? old.beginning() : beginningOfPart(resource);
+        LedgerEntry holding = new LedgerEntry(
                 claim.key(),
                 resource,
                 claim.name(),
@@ -187,16 +191,16 @@ public final class Bookkeeper {
                 old == null ? "" : old.found(),
                 old == null ? "" : old.left(),
                 List.copyOf(others),
-                claim.item().declared().once() ? Holding.ONCE : "",
+                claim.item().declared().once() ? LedgerEntry.ONCE : "",
                 false);
-        boolean created = was != null && was.how() == Holding.Beginning.CREATED;
-        return was != null && (created || beginning == Holding.Beginning.FOUND)
+        boolean created = was != null && was.how() == LedgerEntry.Beginning.CREATED;
+        return was != null && (created || beginning == LedgerEntry.Beginning.FOUND)
                 ? (created ? holding.leaving("") : holding).begun(was.how(), was.note())
                 : holding;
     }
 
     /** If only a declaration of its attributes is left, a file still has the content that suil wrote. */
-    private Removal removal(Claims.Tracked claim, @Nullable Holding old) {
+    private Removal removal(Claims.Tracked claim, @Nullable LedgerEntry old) {
         return old != null
                         && BuiltInResource.innermost(claim.item().applied()) instanceof FileResource
                         && thing(claim) instanceof FileRemoval now
@@ -212,10 +216,10 @@ public final class Bookkeeper {
      *
      * @param after the facts as the change leaves them
      */
-    Holding changed(Claims.Tracked claim, Before was, Facts after) {
-        Holding begun = holding(claim, was);
-        Holding holding = begun.leaving(left(claim, was, begun.left(), after, after));
-        Holding old = before.get(claim.key());
+    LedgerEntry changed(Claims.Tracked claim, Before was, Facts after) {
+        LedgerEntry begun = holding(claim, was);
+        LedgerEntry holding = begun.leaving(left(claim, was, begun.left(), after, after));
+        LedgerEntry old = before.get(claim.key());
         return old != null
                         && holding.left().isEmpty()
                         && Removables.of(old.removal(), run.host()) instanceof FileRemoval file
@@ -225,13 +229,14 @@ public final class Bookkeeper {
     }
 
     /** A file, link or folder that takes the place of another one continues its past. */
-    private @Nullable Holding earlier(Claims.Tracked claim) {
-        Holding same = inherited.getOrDefault(claim.key(), before.get(claim.key()));
+    private @Nullable LedgerEntry earlier(Claims.Tracked claim) {
+        LedgerEntry same = inherited.getOrDefault(claim.key(), before.get(claim.key()));
         if (same != null || !Claims.OF_ONE_TYPE.contains(claim.removal().kind())) {
             return same;
         }
         for (String kind : Claims.OF_ONE_TYPE) {
-            Holding other = before.get(kind + " " + claim.removal().arguments().get(0));
+            LedgerEntry other =
+                    before.get(kind + " " + claim.removal().arguments().get(0));
             if (other != null) {
                 return other.leaving("");
             }
@@ -240,9 +245,11 @@ public final class Bookkeeper {
     }
 
     /** An older state has only the id of the resource, and cannot say who made its parts. */
-    private Holding.Beginning beginningOfPart(String resource) {
-        Holding whole = before.get(resource);
-        return whole != null && whole.applied().node().isEmpty() ? Holding.Beginning.UNKNOWN : Holding.Beginning.FOUND;
+    private LedgerEntry.Beginning beginningOfPart(String resource) {
+        LedgerEntry whole = before.get(resource);
+        return whole != null && whole.applied().node().isEmpty()
+                ? LedgerEntry.Beginning.UNKNOWN
+                : LedgerEntry.Beginning.FOUND;
     }
 
     /** Only what matches the data counts as left by suil: an optional resource may have failed. */
@@ -276,34 +283,34 @@ public final class Bookkeeper {
 
     /** Whether an earlier apply has changed the thing without recording the result, so that others may have too. */
     private boolean isUnrecorded(String key, Before was) {
-        Holding old = before.get(key);
+        LedgerEntry old = before.get(key);
         return old != null
-                && old.beginning() != Holding.Beginning.FOUND
+                && old.beginning() != LedgerEntry.Beginning.FOUND
                 && old.left().isEmpty()
-                && was.how() != Holding.Beginning.CREATED
+                && was.how() != LedgerEntry.Beginning.CREATED
                 && !was.note().equals(old.found());
     }
 
     /** What a job does is meant to stay, so the host does not track it. Access that it gives is a leftover at once. */
-    private Stream<Holding> remembered(Holding holding) {
+    private Stream<LedgerEntry> remembered(LedgerEntry holding) {
         if (!ofJob.contains(holding.applied().module())) {
             return Stream.of(holding);
         }
-        boolean gave = holding.beginning() != Holding.Beginning.FOUND
+        boolean gave = holding.beginning() != LedgerEntry.Beginning.FOUND
                 && (holding.removal().access()
                         || Removables.of(holding.removal(), run.host()).givesAccess());
         return Stream.ofNullable(gave ? holding.undeclared() : before.get(holding.key()));
     }
 
-    Ledger ledger(Collection<Holding> all, List<Desired> desired) {
-        Collection<Holding> holdings =
+    Ledger ledger(Collection<LedgerEntry> all, List<Desired> desired) {
+        Collection<LedgerEntry> holdings =
                 ofJob.isEmpty() ? all : all.stream().flatMap(this::remembered).toList();
         Map<String, Desired> byName = new HashMap<>();
         for (Desired module : desired) {
             byName.put(module.module(), module);
         }
         Map<String, String> handlers = new TreeMap<>();
-        for (Holding holding : holdings) {
+        for (LedgerEntry holding : holdings) {
             Desired module = byName.get(holding.applied().module());
             for (String notify : holding.notifies()) {
                 String name = holding.applied().module() + "/" + notify;

@@ -1,6 +1,6 @@
 package dev.suil.internal.state.prune;
 
-import dev.suil.internal.plan.Desired;
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.internal.types.removal.Removable;
@@ -113,7 +113,7 @@ final class Claims {
         return resources.contains(resource);
     }
 
-    Cover cover(Holding holding, Removable thing) {
+    Cover cover(LedgerEntry holding, Removable thing) {
         for (Claim above : thing.inside()) {
             for (Claim claim : on(above.toString())) {
                 if (clears(claim) || claim.kind().equals(Claim.PATH) && claim.share() == Claim.Share.WHOLE) {

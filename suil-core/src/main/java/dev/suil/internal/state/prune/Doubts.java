@@ -18,12 +18,12 @@ record Doubts(Circumstances run, Set<String> modules) {
 
     /** Why the thing cannot be pruned, whatever the run asks for. */
     Optional<String> obstacle(Unclaimed candidate, Facts facts) {
-        Holding holding = candidate.holding();
+        LedgerEntry holding = candidate.holding();
         if (candidate.cover() == Claims.Cover.HIDDEN
                 || candidate.cover() == Claims.Cover.USED
                 || isAlias(candidate, facts)) {
             return Optional.of(Messages.text("Leftovers.used"));
-        } else if (holding.beginning() == Holding.Beginning.UNKNOWN) {
+        } else if (holding.beginning() == LedgerEntry.Beginning.UNKNOWN) {
             return Optional.of(Messages.text("Leftovers.unknown"));
         } else if (isOfAnotherNode(holding, candidate.thing())) {
             return Optional.of(
@@ -33,11 +33,13 @@ record Doubts(Circumstances run, Set<String> modules) {
         } else if (!holding.others().isEmpty()) {
             return Optional.of(Messages.text("Leftovers.shared", String.join(", ", holding.others())));
         }
-        return holding.doubt().equals(Holding.ONCE) ? Optional.of(Messages.text("Leftovers.once")) : Optional.empty();
+        return holding.doubt().equals(LedgerEntry.ONCE)
+                ? Optional.of(Messages.text("Leftovers.once"))
+                : Optional.empty();
     }
 
     /** Of a node that has left the workspace, as by a new name, this one inherits what gives access and what the run names. */
-    boolean isOfAnotherNode(Holding holding, Removable thing) {
+    boolean isOfAnotherNode(LedgerEntry holding, Removable thing) {
         String node = holding.applied().node();
         boolean inheritable = holding.removal().access() || thing.givesAccess() || run.overrules(holding.name());
         return !node.equals(run.host().name()) && (!inheritable || run.hasNode(node));
@@ -45,7 +47,7 @@ record Doubts(Circumstances run, Set<String> modules) {
 
     /** Why the thing may have left the data by accident, so that its removal waits. */
     Optional<String> of(Unclaimed candidate) {
-        Holding holding = candidate.holding();
+        LedgerEntry holding = candidate.holding();
         Applied applied = holding.applied();
         if (run.overrules(holding.name())) {
             return Optional.empty();
@@ -53,7 +55,7 @@ record Doubts(Circumstances run, Set<String> modules) {
             return Optional.of(Messages.text("Leftovers.otherNode", applied.node()));
         } else if (!applied.workspace().equals(run.workspace()) && !candidate.revoked()) {
             return Optional.of(Messages.text("Leftovers.unnamed"));
-        } else if (holding.doubt().equals(Holding.UNFINISHED)) {
+        } else if (holding.doubt().equals(LedgerEntry.UNFINISHED)) {
             return Optional.of(Messages.text("Leftovers.unfinished"));
         } else if (!holding.doubt().isEmpty() || run.isNarrowed(applied.module())) {
             return Optional.of(Messages.text("Leftovers.lookup"));

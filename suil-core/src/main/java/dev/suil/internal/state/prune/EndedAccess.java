@@ -1,6 +1,6 @@
 package dev.suil.internal.state.prune;
 
-import dev.suil.internal.plan.Desired;
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.state.prune.AccessRecord.Span;
 import dev.suil.internal.types.file.AccessFiles;
 import dev.suil.internal.types.removal.Removable;
@@ -58,7 +58,7 @@ public final class EndedAccess {
         Map<String, Span> spans = new TreeMap<>(stored.grants());
         Set<String> lasting = new HashSet<>();
         Set<String> named = new HashSet<>();
-        for (Holding holding : ledger.holdings()) {
+        for (LedgerEntry holding : ledger.holdings()) {
             Applied applied = holding.applied();
             if (applied.workspace().isEmpty() || applied.workspace().equals(run.workspace())) {
                 for (String grant : Grants.of(holding.key(), holding.removal(), run.host())) {
@@ -127,7 +127,7 @@ public final class EndedAccess {
      * Those are closed accounts, and whatever is missing if the checkout is only an earlier state of what a release applied.
      */
     public List<String> unrecorded(Facts facts) {
-        Map<String, Holding.Beginning> held = new HashMap<>();
+        Map<String, LedgerEntry.Beginning> held = new HashMap<>();
         ledger.holdings().forEach(holding -> held.put(holding.key(), holding.beginning()));
         boolean outdated = run.checkout().isOutdated(stored.unrecorded(), ledger.knownRevisions());
         return claims.tracked().values().stream()
@@ -136,7 +136,7 @@ public final class EndedAccess {
                                 .map(stored.grants()::get)
                                 .allMatch(span -> span != null && span.isRevoked()))
                 .filter(claim -> held.containsKey(claim.key())
-                        ? held.get(claim.key()) == Holding.Beginning.CREATED
+                        ? held.get(claim.key()) == LedgerEntry.Beginning.CREATED
                                 && is(claim, thing -> isClosed(thing, facts))
                         : outdated && is(claim, thing -> thing.note(facts).isEmpty() || !thing.exists(facts)))
                 .map(Claims.Tracked::name)
@@ -147,7 +147,7 @@ public final class EndedAccess {
     public Map<String, Set<String>> doubted(List<PlannedResource> changes) {
         Set<ResourceId> changed = changes.stream().map(PlannedResource::id).collect(Collectors.toSet());
         Map<String, Set<String>> doubted = new TreeMap<>();
-        for (Holding holding : changed.isEmpty() ? List.<Holding>of() : ledger.holdings()) {
+        for (LedgerEntry holding : changed.isEmpty() ? List.<LedgerEntry>of() : ledger.holdings()) {
             Claims.Tracked claim = claims.tracked().get(holding.key());
             if (claim != null
                     && changed.contains(claim.item().id())

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param access by workspace
  */
 public record Ledger(
-        List<Holding> holdings,
+        List<LedgerEntry> holdings,
         Map<String, String> handlers,
         Map<String, String> latest,
         Map<String, AccessRecord> access) {
@@ -31,7 +31,7 @@ public record Ledger(
     private static final Set<String> CHECKS =
             Set.of("http", "wait_for", "assert", "risk", "run_handlers", "upgrade", "restart", "nixos");
 
-    public Ledger(List<Holding> holdings, Map<String, String> handlers) {
+    public Ledger(List<LedgerEntry> holdings, Map<String, String> handlers) {
         this(holdings, handlers, Map.of(), Map.of());
     }
 
@@ -45,21 +45,21 @@ public record Ledger(
      * @param resources the ids by module
      */
     public static Ledger ofIds(Map<String, Set<String>> resources) {
-        Map<String, Holding> holdings = new LinkedHashMap<>();
+        Map<String, LedgerEntry> holdings = new LinkedHashMap<>();
         resources.forEach((module, ids) -> {
             Applied applied = new Applied(module, "", "", List.of(), List.of(), List.of());
             for (String id : ids) {
                 claims(id)
                         .forEach((key, removal) -> holdings.put(
                                 key,
-                                new Holding(
+                                new LedgerEntry(
                                         key,
                                         id,
                                         id.startsWith("package ") ? key : id,
                                         removal,
                                         List.of(),
                                         applied,
-                                        Holding.Beginning.UNKNOWN,
+                                        LedgerEntry.Beginning.UNKNOWN,
                                         "",
                                         "",
                                         List.of(),
@@ -99,25 +99,25 @@ public record Ledger(
      * @param unknown those whose end the host did not see. Their things are only listed
      */
     public Ledger after(List<LedgerChange> done, List<LedgerChange> unknown) {
-        Map<String, Holding> all = new LinkedHashMap<>();
+        Map<String, LedgerEntry> all = new LinkedHashMap<>();
         holdings.forEach(holding -> all.put(holding.key(), holding));
         Map<String, String> scripts = new HashMap<>(handlers);
-        Map<String, Holding> first = new HashMap<>();
+        Map<String, LedgerEntry> first = new HashMap<>();
         for (LedgerChange change : done) {
             all.keySet().removeAll(change.ended());
             scripts.putAll(change.added().handlers);
-            for (Holding holding : change.added().holdings) {
+            for (LedgerEntry holding : change.added().holdings) {
                 // Only the first change of a thing has seen what was there before suil.
-                Holding earliest = first.computeIfAbsent(holding.key(), key -> holding);
+                LedgerEntry earliest = first.computeIfAbsent(holding.key(), key -> holding);
                 all.put(holding.key(), holding.begun(earliest.beginning(), earliest.found()));
             }
         }
         for (LedgerChange change : unknown) {
-            for (Holding holding : change.added().holdings) {
+            for (LedgerEntry holding : change.added().holdings) {
                 all.put(
                         holding.key(),
-                        all.getOrDefault(holding.key(), holding.begun(Holding.Beginning.UNKNOWN, ""))
-                                .doubted(Holding.UNFINISHED));
+                        all.getOrDefault(holding.key(), holding.begun(LedgerEntry.Beginning.UNKNOWN, ""))
+                                .doubted(LedgerEntry.UNFINISHED));
             }
         }
         return new Ledger(List.copyOf(all.values()), scripts, latest, access);
@@ -125,7 +125,7 @@ public record Ledger(
 
     /** The paths that this ledger tracks and {@code now} does not. A later file there is someone else's. */
     public List<String> released(Ledger now, NodeContext host) {
-        Set<String> keys = now.holdings.stream().map(Holding::key).collect(Collectors.toSet());
+        Set<String> keys = now.holdings.stream().map(LedgerEntry::key).collect(Collectors.toSet());
         return holdings.stream()
                 .filter(holding -> !keys.contains(holding.key()))
                 .flatMap(holding -> Removables.of(holding.removal(), host).wholePath().stream())

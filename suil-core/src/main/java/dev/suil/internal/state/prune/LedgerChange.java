@@ -22,14 +22,14 @@ public record LedgerChange(Ledger added, Set<String> ended, Map<String, Before> 
     public static final LedgerChange NONE = new LedgerChange(Ledger.EMPTY, Set.of(), Map.of(), Map.of());
 
     /** @param note the thing's {@link Removable#note}, or its {@link Removable#absence} */
-    public record Before(Holding.Beginning how, String note) {
+    public record Before(LedgerEntry.Beginning how, String note) {
         static Before of(Removable thing, Facts facts) {
             try {
                 return thing.note(facts)
-                        .map(note -> new Before(Holding.Beginning.CHANGED, note))
-                        .orElseGet(() -> new Before(Holding.Beginning.CREATED, thing.absence(facts)));
+                        .map(note -> new Before(LedgerEntry.Beginning.CHANGED, note))
+                        .orElseGet(() -> new Before(LedgerEntry.Beginning.CREATED, thing.absence(facts)));
             } catch (PlanException | FactException e) {
-                return new Before(Holding.Beginning.UNKNOWN, "");
+                return new Before(LedgerEntry.Beginning.UNKNOWN, "");
             }
         }
     }
@@ -38,6 +38,6 @@ public record LedgerChange(Ledger added, Set<String> ended, Map<String, Before> 
     public boolean creates(String path) {
         return Stream.concat(Claims.OF_ONE_TYPE.stream(), Stream.of(Claim.PATH, Claim.ENTRIES))
                 .flatMap(kind -> Stream.ofNullable(before.get(kind + " " + path)))
-                .anyMatch(was -> was.how() == Holding.Beginning.CREATED);
+                .anyMatch(was -> was.how() == LedgerEntry.Beginning.CREATED);
     }
 }

@@ -1,6 +1,6 @@
 package dev.suil.internal.state.prune;
 
-import dev.suil.internal.plan.Desired;
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.state.prune.LedgerChange.Before;
 import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.internal.types.removal.ScriptedThing;
@@ -104,7 +104,7 @@ public final class LedgerChanges {
         if (!done) {
             for (Claims.Tracked claim : tracked(resource)) {
                 Before now = Before.of(bookkeeper.thing(claim), facts);
-                if (now.how() != Holding.Beginning.UNKNOWN) {
+                if (now.how() != LedgerEntry.Beginning.UNKNOWN) {
                     before.remove(claim.key(), now);
                 }
             }
@@ -115,7 +115,7 @@ public final class LedgerChanges {
     }
 
     private Ledger added(PlannedResource resource, Map<String, Before> before, Facts after) {
-        List<Holding> holdings = new ArrayList<>();
+        List<LedgerEntry> holdings = new ArrayList<>();
         for (Claims.Tracked claim : tracked(resource)) {
             Optional.ofNullable(before.get(claim.key()))
                     .ifPresent(was -> holdings.add(bookkeeper.changed(claim, was, after)));

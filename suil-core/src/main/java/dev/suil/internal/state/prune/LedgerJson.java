@@ -29,7 +29,7 @@ public final class LedgerJson {
         List<Object> groups = new ArrayList<>();
         List<Object> things = new ArrayList<>();
         @Nullable Applied last = null;
-        for (Holding holding : ledger.holdings()) {
+        for (LedgerEntry holding : ledger.holdings()) {
             Applied applied = holding.applied();
             if (last == null || !applied.isSame(last) || !applied.revisions().equals(last.revisions())) {
                 things = new ArrayList<>();
@@ -82,7 +82,7 @@ public final class LedgerJson {
         return group;
     }
 
-    private static Map<String, Object> thing(Holding holding) {
+    private static Map<String, Object> thing(LedgerEntry holding) {
         Map<String, Object> thing = new LinkedHashMap<>();
         put(thing, "key", holding.key());
         put(thing, "resource", holding.resource().equals(holding.key()) ? "" : holding.resource());
@@ -139,7 +139,7 @@ public final class LedgerJson {
     }
 
     private static Ledger ledger(Map<?, ?> stored) throws IOException {
-        List<Holding> holdings = new ArrayList<>();
+        List<LedgerEntry> holdings = new ArrayList<>();
         for (Object item : as(List.class, stored.get("groups"))) {
             Map<?, ?> group = as(Map.class, item);
             Applied applied = new Applied(
@@ -191,11 +191,11 @@ public final class LedgerJson {
         return texts;
     }
 
-    private static Holding holding(Map<?, ?> thing, Applied applied) throws IOException {
+    private static LedgerEntry holding(Map<?, ?> thing, Applied applied) throws IOException {
         String key = as(String.class, thing.get("key"));
         String resource = text(thing, "resource", key);
         List<String> removal = texts(thing, "removal");
-        return new Holding(
+        return new LedgerEntry(
                 key,
                 resource,
                 text(thing, "name", resource),
@@ -207,10 +207,10 @@ public final class LedgerJson {
                 texts(thing, "notifies"),
                 applied,
                 switch (text(thing, "began", "")) {
-                    case "created" -> Holding.Beginning.CREATED;
-                    case "changed" -> Holding.Beginning.CHANGED;
-                    case "found" -> Holding.Beginning.FOUND;
-                    default -> Holding.Beginning.UNKNOWN;
+                    case "created" -> LedgerEntry.Beginning.CREATED;
+                    case "changed" -> LedgerEntry.Beginning.CHANGED;
+                    case "found" -> LedgerEntry.Beginning.FOUND;
+                    default -> LedgerEntry.Beginning.UNKNOWN;
                 },
                 text(thing, "found", ""),
                 text(thing, "left", ""),

@@ -15,7 +15,7 @@ import java.util.Set;
  * @param waits whether only a doubt keeps this run from removing it
  */
 public record Leftover(
-        Holding holding,
+        LedgerEntry holding,
         Removable thing,
         Verdict verdict,
         boolean givesAccess,
@@ -26,7 +26,7 @@ public record Leftover(
     /** The kinds of things that are text in a file. */
     private static final Set<String> CONTENT = Set.of("file", "path", "line", "section line", "block", "replace");
 
-    Leftover(Holding holding, Removable thing, Verdict verdict, boolean givesAccess, boolean pruned, String note) {
+    Leftover(LedgerEntry holding, Removable thing, Verdict verdict, boolean givesAccess, boolean pruned, String note) {
         this(holding, thing, verdict, givesAccess, pruned, note, false);
     }
 

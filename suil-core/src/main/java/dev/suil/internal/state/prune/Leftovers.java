@@ -1,6 +1,6 @@
 package dev.suil.internal.state.prune;
 
-import dev.suil.internal.plan.Desired;
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.account.UserRemoval;
 import dev.suil.internal.types.base.Check;
@@ -55,7 +55,7 @@ public final class Leftovers {
     private final Map<String, Removing> removals = new LinkedHashMap<>();
 
     /** The records of the leftovers that are declared under another key now, by that key. */
-    private final Map<String, Holding> inherited = new HashMap<>();
+    private final Map<String, LedgerEntry> inherited = new HashMap<>();
 
     private final List<Desired> desired;
     private @Nullable RemovalOrder order;
@@ -72,7 +72,7 @@ public final class Leftovers {
             }
         }
         for (int i = ledger.holdings().size() - 1; i >= 0; i--) {
-            Holding holding = ledger.holdings().get(i);
+            LedgerEntry holding = ledger.holdings().get(i);
             if (!claims.tracked().containsKey(holding.key())) {
                 undeclared(holding);
             }
@@ -83,14 +83,14 @@ public final class Leftovers {
         }
     }
 
-    private void undeclared(Holding holding) {
+    private void undeclared(LedgerEntry holding) {
         String workspace = holding.applied().workspace();
         if (!workspace.isEmpty() && !workspace.equals(run.workspace())) {
             foreign.merge(workspace, 1, Integer::sum);
             return;
         } else if (!run.isWhole() && !holding.leftover()
                 || unbuilt.contains(holding.applied().module())
-                || holding.doubt().equals(Holding.ONCE) && claims.declares(holding.resource())) {
+                || holding.doubt().equals(LedgerEntry.ONCE) && claims.declares(holding.resource())) {
             return;
         }
         Removable thing = holding.asLeftover(run.host());
@@ -103,12 +103,12 @@ public final class Leftovers {
             String why = Messages.text("Leftovers.otherNode", holding.applied().node());
             Inquiry nothing = new Inquiry(Removal.kept(why), false, List.of());
             candidates.add(new Unclaimed(holding, new Untouchable(why, thing.givesAccess()), cover, nothing, false));
-        } else if (!thing.isLeftover(holding.beginning() == Holding.Beginning.CREATED ? null : holding.found())
+        } else if (!thing.isLeftover(holding.beginning() == LedgerEntry.Beginning.CREATED ? null : holding.found())
                 && !run.isReviewed(holding.name())) {
             cleared.add(holding.key());
         } else {
-            boolean touched = holding.beginning() == Holding.Beginning.CREATED
-                    || holding.beginning() == Holding.Beginning.CHANGED;
+            boolean touched = holding.beginning() == LedgerEntry.Beginning.CREATED
+                    || holding.beginning() == LedgerEntry.Beginning.CHANGED;
             boolean revoked = holding.removal().revoked() && claims.declares(holding.resource());
             boolean deep = touched && cover != Claims.Cover.HIDDEN && (!thing.isCostly() || prunes(holding, revoked));
             Inquiry inquiry = new Inquiry(holding.removal(), deep, folders(thing));
@@ -116,7 +116,7 @@ public final class Leftovers {
         }
     }
 
-    private boolean prunes(Holding holding, boolean revoked) {
+    private boolean prunes(LedgerEntry holding, boolean revoked) {
         return run.prunes() || revoked || run.overrules(holding.name());
     }
 
@@ -199,21 +199,22 @@ public final class Leftovers {
         Set<String> going = new HashSet<>();
         for (Unclaimed candidate : candidates) {
             (candidate.mayExist(facts) ? present : gone).add(candidate.key());
-            if (verdicts.mayGo(candidate, facts) && candidate.holding().beginning() == Holding.Beginning.CREATED) {
+            if (verdicts.mayGo(candidate, facts) && candidate.holding().beginning() == LedgerEntry.Beginning.CREATED) {
                 going.add(candidate.key());
             }
         }
         Set<String> declared = claims.keys();
         Set<String> made = ledger.holdings().stream()
-                .filter(holding -> holding.beginning() == Holding.Beginning.CREATED && declared.contains(holding.key()))
-                .map(Holding::key)
+                .filter(holding ->
+                        holding.beginning() == LedgerEntry.Beginning.CREATED && declared.contains(holding.key()))
+                .map(LedgerEntry::key)
                 .collect(Collectors.toSet());
         needed.keySet().forEach(thing -> declared.add(thing.startsWith("user ") ? UserRemoval.jobsOf(thing) : thing));
         List<Leftover> listed = new ArrayList<>();
         Facts then = facts;
         for (Unclaimed candidate : candidates) {
-            Holding holding = candidate.holding();
-            boolean created = holding.beginning() == Holding.Beginning.CREATED;
+            LedgerEntry holding = candidate.holding();
+            boolean created = holding.beginning() == LedgerEntry.Beginning.CREATED;
             Past past = new Past(created ? null : holding.found(), holding.left(), going, declared, made);
             Leftover leftover = present.contains(candidate.key())
                     ? verdicts.of(candidate, past, run.isWhole() && prunes(holding, candidate.revoked()), then)
@@ -275,7 +276,7 @@ public final class Leftovers {
                             if (declared.getClass() == same.thing().getClass()
                                     && ledger.holdings().stream()
                                             .noneMatch(own -> own.key().equals(key)
-                                                    && own.beginning() != Holding.Beginning.FOUND)) {
+                                                    && own.beginning() != LedgerEntry.Beginning.FOUND)) {
                                 inherited.put(key, same.holding());
                             }
                         }));
@@ -292,7 +293,7 @@ public final class Leftovers {
 
     /** A package starts its service, which suil then finds running. To say that the service stays would be wrong. */
     private boolean goesWithPackage(Leftover service) {
-        Holding holding = service.holding();
+        LedgerEntry holding = service.holding();
         return service.ends()
                 && !service.verdict().changes()
                 && holding.removal().kind().equals("unit")
@@ -306,7 +307,7 @@ public final class Leftovers {
 
     /** The keys of the things that are gone once {@code resource}, which makes the claims {@code own}, is done. */
     Set<String> endedBy(Resource resource, Claims own) {
-        Stream<Holding> ended = resource instanceof Removing removal
+        Stream<LedgerEntry> ended = resource instanceof Removing removal
                 ? judged.stream()
                         .filter(Leftover::ends)
                         .map(Leftover::holding)
@@ -316,7 +317,7 @@ public final class Leftovers {
                         .filter(holding -> cleared.contains(holding.key())
                                 && own.cover(holding, Removables.of(holding.removal(), run.host()))
                                         == Claims.Cover.CLEARED);
-        return ended.map(Holding::key).collect(Collectors.toSet());
+        return ended.map(LedgerEntry::key).collect(Collectors.toSet());
     }
 
     /** How many undeclared things each other workspace has applied. */
@@ -348,7 +349,7 @@ public final class Leftovers {
                 .filter(leftover -> leftover.waits() && leftover.givesAccess())
                 .map(Leftover::holding)
                 .filter(holding -> holding.applied().workspace().equals(run.workspace()))
-                .map(Holding::name)
+                .map(LedgerEntry::name)
                 .toList();
     }
 
@@ -385,8 +386,8 @@ public final class Leftovers {
      *
      * @param ran the resources that were changed
      */
-    public Map<Holding, String> skipped(Set<ResourceId> ran, Facts facts) {
-        Map<Holding, String> skipped = new LinkedHashMap<>();
+    public Map<LedgerEntry, String> skipped(Set<ResourceId> ran, Facts facts) {
+        Map<LedgerEntry, String> skipped = new LinkedHashMap<>();
         for (Removing removal : removals.values()) {
             if (!ran.contains(removal.id())) {
                 Optional<String> why = removal.reads().stream().allMatch(facts::has)
@@ -403,8 +404,8 @@ public final class Leftovers {
      *
      * @return empty for a thing that it stops tracking
      */
-    Map<String, Optional<Holding>> outcome() {
-        Map<String, Optional<Holding>> outcome = new HashMap<>();
+    Map<String, Optional<LedgerEntry>> outcome() {
+        Map<String, Optional<LedgerEntry>> outcome = new HashMap<>();
         for (String key : gone) {
             outcome.put(key, Optional.empty());
         }
@@ -413,7 +414,7 @@ public final class Leftovers {
                 outcome.put(key, Optional.empty());
             }
             for (Leftover leftover : judged) {
-                Holding holding = leftover.holding();
+                LedgerEntry holding = leftover.holding();
                 outcome.put(holding.key(), leftover.ends() ? Optional.empty() : Optional.of(holding.undeclared()));
             }
         }

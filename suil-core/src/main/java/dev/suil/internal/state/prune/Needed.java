@@ -1,6 +1,6 @@
 package dev.suil.internal.state.prune;
 
-import dev.suil.internal.plan.Desired;
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.database.DatabaseEntries;
 import dev.suil.internal.types.file.FileResource;
@@ -100,7 +100,7 @@ final class Needed {
     /** The resource that would stop working without {@code leftover}. What only returns to its old state is still there. */
     static Optional<ResourceId> by(Map<String, ResourceId> things, Unclaimed leftover, Facts facts) {
         Removable thing = leftover.thing();
-        boolean created = leftover.holding().beginning() == Holding.Beginning.CREATED;
+        boolean created = leftover.holding().beginning() == LedgerEntry.Beginning.CREATED;
         if (thing.givesAccess()
                 || !created && (!thing.serves() || thing.wholePath().isPresent())) {
             return Optional.empty();

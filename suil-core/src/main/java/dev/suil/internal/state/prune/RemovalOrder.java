@@ -1,7 +1,7 @@
 package dev.suil.internal.state.prune;
 
-import dev.suil.internal.plan.BuiltInHandlers;
-import dev.suil.internal.plan.Desired;
+import dev.suil.internal.declared.BuiltInHandlers;
+import dev.suil.internal.declared.Desired;
 import dev.suil.plan.HandlerRef;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Facts;
@@ -53,7 +53,7 @@ public final class RemovalOrder {
         this.changing = changing;
         this.facts = facts;
         for (Removing removal : removals) {
-            Holding holding = removal.holding();
+            LedgerEntry holding = removal.holding();
             if (removal.thing().serves()) {
                 dismantled.add(holding.applied().module());
                 if (removal.past().created() && !holding.key().startsWith("file ")) {
@@ -71,7 +71,9 @@ public final class RemovalOrder {
     /** @param done the resources that the apply has changed so far */
     List<Desired> merged(List<Desired> desired, Set<ResourceId> done) {
         RemovalPlaces places = new RemovalPlaces(
-                desired, changing, ledger.holdings().stream().map(Holding::key).collect(Collectors.toSet()));
+                desired,
+                changing,
+                ledger.holdings().stream().map(LedgerEntry::key).collect(Collectors.toSet()));
         Map<Integer, List<Removing>> steps = steps(places, done);
         Map<String, Part> parts = new LinkedHashMap<>();
         Part first = new Part(new Desired(FIRST, List.of(), Map.of(), true, false));
@@ -123,7 +125,7 @@ public final class RemovalOrder {
         Map<String, Integer> at = new HashMap<>();
         Set<String> urgent = new HashSet<>(inTheWay);
         for (Removing removal : removals) {
-            Holding holding = removal.holding();
+            LedgerEntry holding = removal.holding();
             at.put(
                     holding.key(),
                     places.of(
@@ -155,7 +157,7 @@ public final class RemovalOrder {
     }
 
     private void add(Removing removal, boolean notifying, Part part, Map<String, Part> parts) {
-        Holding holding = removal.holding();
+        LedgerEntry holding = removal.holding();
         List<String> notifies = new ArrayList<>();
         for (String notify : notifying ? holding.notifies() : List.<String>of()) {
             handler(holding.applied().module(), notify, part, parts).ifPresent(notifies::add);

@@ -1,7 +1,7 @@
 package dev.suil.internal.state.prune;
 
-import dev.suil.internal.plan.BuiltInHandlers;
-import dev.suil.internal.plan.Desired;
+import dev.suil.internal.declared.BuiltInHandlers;
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.state.undo.Undo;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.RunHandlers;
@@ -54,7 +54,7 @@ final class RemovalPlaces {
 
     /** @param dismantled whether its module also loses a service or a package, which may use it until the end */
     int of(Removing removal, boolean inTheWay, boolean dismantled) {
-        Holding holding = removal.holding();
+        LedgerEntry holding = removal.holding();
         Removable thing = removal.thing();
         String module = holding.applied().module();
         Optional<Integer> start = first(slot -> slot.module().module().equals(module));
@@ -119,14 +119,14 @@ final class RemovalPlaces {
     }
 
     /** Whether a change of the same type has notified its handlers already, as a new release does. */
-    boolean isReplaced(Holding holding) {
+    boolean isReplaced(LedgerEntry holding) {
         return first(sharing(holding)
                         .and(item(
                                 item -> holding.resource().startsWith(item.id().type() + " "))))
                 .isPresent();
     }
 
-    private Predicate<Slot> sharing(Holding holding) {
+    private Predicate<Slot> sharing(LedgerEntry holding) {
         List<String> own = holding.notifies().stream()
                 .map(notify -> handler(holding.applied().module(), notify))
                 .toList();

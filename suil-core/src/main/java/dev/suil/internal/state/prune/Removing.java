@@ -1,6 +1,6 @@
 package dev.suil.internal.state.prune;
 
-import dev.suil.internal.plan.Desired;
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.removal.Past;
@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The resource that prunes one leftover. Its plan shows no content, because a leftover may hold a secret. */
-public record Removing(Holding holding, Removable thing, Past past) implements BuiltInResource {
+public record Removing(LedgerEntry holding, Removable thing, Past past) implements BuiltInResource {
 
     public static final String TYPE = "leftover";
 

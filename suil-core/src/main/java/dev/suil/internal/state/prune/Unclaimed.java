@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param revoked whether it goes even without pruning
  */
-record Unclaimed(Holding holding, Removable thing, Claims.Cover cover, Inquiry inquiry, boolean revoked) {
+record Unclaimed(LedgerEntry holding, Removable thing, Claims.Cover cover, Inquiry inquiry, boolean revoked) {
 
     String key() {
         return holding.key();
@@ -31,7 +31,8 @@ record Unclaimed(Holding holding, Removable thing, Claims.Cover cover, Inquiry i
 
     /** A folder that suil found and changed is listed even while it is needed, because its owner or mode stays. */
     boolean isHidden() {
-        return cover == Claims.Cover.HIDDEN && (folder() == null || holding.beginning() != Holding.Beginning.CHANGED);
+        return cover == Claims.Cover.HIDDEN
+                && (folder() == null || holding.beginning() != LedgerEntry.Beginning.CHANGED);
     }
 
     /** A group goes after the files and folders that have it. */

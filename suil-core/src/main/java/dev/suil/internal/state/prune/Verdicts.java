@@ -37,13 +37,13 @@ record Verdicts(Circumstances run, Doubts doubts, Map<String, ResourceId> needed
      * @param pruned whether the run carries out the verdict
      */
     Optional<Leftover> of(Unclaimed candidate, Past past, boolean pruned, Facts facts) {
-        Holding holding = candidate.holding();
+        LedgerEntry holding = candidate.holding();
         Removable thing = candidate.thing();
         boolean access = candidate.givesAccess(facts);
         if (holding.removal().equals(Removal.IMPOSSIBLE)) {
             String impossible = Messages.text("Removables.impossible");
-            return holding.beginning() == Holding.Beginning.FOUND
-                            || holding.doubt().equals(Holding.UNFINISHED)
+            return holding.beginning() == LedgerEntry.Beginning.FOUND
+                            || holding.doubt().equals(LedgerEntry.UNFINISHED)
                     ? Optional.empty()
                     : Optional.of(new Leftover(holding, thing, Verdict.DONE, false, run.isWhole(), impossible));
         } else if (!candidate.reads().stream().allMatch(facts::has)) {
@@ -60,9 +60,9 @@ record Verdicts(Circumstances run, Doubts doubts, Map<String, ResourceId> needed
         }
         Optional<String> obstacle = doubts.obstacle(candidate, facts);
         Optional<String> doubt = obstacle.or(() -> doubts.of(candidate));
-        if (holding.beginning() == Holding.Beginning.FOUND
-                || holding.beginning() == Holding.Beginning.CHANGED && note.equals(past.found())) {
-            String found = thing instanceof ScriptedThing && holding.beginning() == Holding.Beginning.CHANGED
+        if (holding.beginning() == LedgerEntry.Beginning.FOUND
+                || holding.beginning() == LedgerEntry.Beginning.CHANGED && note.equals(past.found())) {
+            String found = thing instanceof ScriptedThing && holding.beginning() == LedgerEntry.Beginning.CHANGED
                     ? Messages.text("Leftovers.changeStays")
                     : Messages.text("Leftovers.asFound");
             if (doubt.isPresent() || thing.staysListed() || holding.removal().access()) {
@@ -99,9 +99,9 @@ record Verdicts(Circumstances run, Doubts doubts, Map<String, ResourceId> needed
     }
 
     /** The next run cannot see any more that a lookup has lost nodes. */
-    private Holding doubted(Holding holding) {
+    private LedgerEntry doubted(LedgerEntry holding) {
         return holding.doubt().isEmpty() && run.isNarrowed(holding.applied().module())
-                ? holding.doubted(Holding.LOOKUP)
+                ? holding.doubted(LedgerEntry.LOOKUP)
                 : holding;
     }
 }

@@ -1,7 +1,7 @@
 package dev.suil.internal.state.undo;
 
 import dev.suil.internal.host.HostPrograms;
-import dev.suil.internal.state.StateFolder;
+import dev.suil.internal.statefolder.StateFolder;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;

@@ -27,7 +27,9 @@ public final class Wording {
 
     /** @param messages the templates of the other build, by key */
     public Wording(Map<String, String> messages) {
-        messages.forEach((key, old) -> {
+        messages.forEach((stored, old) -> {
+            // 0.3.0 and 0.4.0 stored these keys under the former name of their class.
+            String key = stored.replaceFirst("^Foresight[.]", "RollbackPrechecks.");
             if (Messages.keys().contains(key) && !Messages.text(key).equals(old)) {
                 reworded.add(new Reworded(MessageTemplate.of(old), MessageTemplate.of(Messages.text(key))));
             }

@@ -1,9 +1,9 @@
 package dev.suil.internal.types.base;
 
 import dev.suil.OsFacts;
-import dev.suil.internal.module.template.KnownKeys;
 import dev.suil.internal.support.data.UnreadHost;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.template.KnownKeys;
 import dev.suil.resource.NodeContext;
 import java.util.Collections;
 import java.util.LinkedHashMap;

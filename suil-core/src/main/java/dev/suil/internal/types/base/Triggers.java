@@ -1,6 +1,6 @@
 package dev.suil.internal.types.base;
 
-import dev.suil.internal.state.StateFolder;
+import dev.suil.internal.statefolder.StateFolder;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
 import dev.suil.resource.Trigger;

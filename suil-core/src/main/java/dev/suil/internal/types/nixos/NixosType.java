@@ -1,8 +1,8 @@
 package dev.suil.internal.types.nixos;
 
-import dev.suil.internal.plan.prepared.PreparedType;
+import dev.suil.internal.revision.DiskFolder;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.workspace.revision.DiskFolder;
+import dev.suil.internal.types.prepared.PreparedType;
 import dev.suil.resource.Description;
 import dev.suil.resource.ModuleFiles;
 import dev.suil.resource.NodeContext;

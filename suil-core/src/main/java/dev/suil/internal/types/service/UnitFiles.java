@@ -1,6 +1,6 @@
 package dev.suil.internal.types.service;
 
-import dev.suil.internal.state.StateFolder;
+import dev.suil.internal.statefolder.StateFolder;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.HandlerRef;
 import dev.suil.resource.Backup;

@@ -1,6 +1,6 @@
 package dev.suil.internal.types.service;
 
-import dev.suil.internal.state.StateFolder;
+import dev.suil.internal.statefolder.StateFolder;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.resource.Sh;
 import java.time.Duration;

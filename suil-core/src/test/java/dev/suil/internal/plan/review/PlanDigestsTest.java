@@ -2,10 +2,10 @@ package dev.suil.internal.plan.review;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.internal.plan.prepared.PreparedResource;
 import dev.suil.internal.types.TypeCases;
 import dev.suil.internal.types.base.OtherUsers;
 import dev.suil.internal.types.command.WaitForResource;
+import dev.suil.internal.types.prepared.PreparedResource;
 import dev.suil.internal.types.source.OwnFiles;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;

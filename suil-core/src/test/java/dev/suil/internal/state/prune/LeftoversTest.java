@@ -21,15 +21,15 @@ final class LeftoversTest {
 
     @Test
     void serviceIsNotSaidToStayIfItsPackageGoes() {
-        assertThat(listed(Holding.Beginning.CREATED)).containsExactly("package web");
-        assertThat(listed(Holding.Beginning.FOUND)).containsExactly("unit web.service", "package web");
+        assertThat(listed(LedgerEntry.Beginning.CREATED)).containsExactly("package web");
+        assertThat(listed(LedgerEntry.Beginning.FOUND)).containsExactly("unit web.service", "package web");
     }
 
     @Test
     void commentOfAUserIsALeftoverOnlyForAReleasedPlanThatRemovesIt() {
         Removal comment = Removal.of("user field", "ann", "comment", "0123abcd");
         Ledger ledger =
-                new Ledger(List.of(holding("comment of user ann", comment, Holding.Beginning.CREATED)), Map.of());
+                new Ledger(List.of(holding("comment of user ann", comment, LedgerEntry.Beginning.CREATED)), Map.of());
         Circumstances withPlan = new Pruning() {
             @Override
             public boolean isReviewed(String name) {
@@ -43,9 +43,9 @@ final class LeftoversTest {
     }
 
     /** A package starts its service, so suil finds that as it is declared. */
-    private static List<String> listed(Holding.Beginning ofPackage) {
-        Holding installed = holding("package web", Removal.of("package", "web"), ofPackage);
-        Holding unit = holding("unit web.service", Removal.of("unit", "web", "yy-"), Holding.Beginning.FOUND);
+    private static List<String> listed(LedgerEntry.Beginning ofPackage) {
+        LedgerEntry installed = holding("package web", Removal.of("package", "web"), ofPackage);
+        LedgerEntry unit = holding("unit web.service", Removal.of("unit", "web", "yy-"), LedgerEntry.Beginning.FOUND);
         Map<Fact<?, ?>, Object> facts = new HashMap<>();
         Removables.of(unit.removal(), ReferenceTest.DEBIAN)
                 .reads()
@@ -62,9 +62,9 @@ final class LeftoversTest {
                         .toList();
     }
 
-    private static Holding holding(String key, Removal removal, Holding.Beginning beginning) {
+    private static LedgerEntry holding(String key, Removal removal, LedgerEntry.Beginning beginning) {
         Applied applied = new Applied("web", "ours", ReferenceTest.DEBIAN.name(), List.of(), List.of(), List.of());
-        return new Holding(key, key, key, removal, List.of(), applied, beginning, "", "", List.of(), "", false);
+        return new LedgerEntry(key, key, key, removal, List.of(), applied, beginning, "", "", List.of(), "", false);
     }
 
     private static class Pruning implements Circumstances {

@@ -2,12 +2,12 @@ package dev.suil.ssh.internal.git;
 
 import dev.suil.SuilException;
 import dev.suil.data.Origin;
+import dev.suil.internal.revision.DiskFolder;
+import dev.suil.internal.revision.FileEntry;
+import dev.suil.internal.revision.FileTree;
+import dev.suil.internal.revision.GitFolder;
+import dev.suil.internal.revision.Revision;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.workspace.revision.DiskFolder;
-import dev.suil.internal.workspace.revision.FileEntry;
-import dev.suil.internal.workspace.revision.FileTree;
-import dev.suil.internal.workspace.revision.GitFolder;
-import dev.suil.internal.workspace.revision.Revision;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.ssh.internal.git.GitProgram.GitException;

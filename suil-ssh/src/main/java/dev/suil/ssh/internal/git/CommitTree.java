@@ -1,9 +1,9 @@
 package dev.suil.ssh.internal.git;
 
+import dev.suil.internal.revision.FileEntry;
+import dev.suil.internal.revision.FileTree;
+import dev.suil.internal.revision.Revision;
 import dev.suil.internal.support.text.TemporaryFiles;
-import dev.suil.internal.workspace.revision.FileEntry;
-import dev.suil.internal.workspace.revision.FileTree;
-import dev.suil.internal.workspace.revision.Revision;
 import dev.suil.resource.Bytes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package dev.suil.ssh.internal.git;
 
+import dev.suil.internal.revision.DiskFolder;
+import dev.suil.internal.revision.Revision;
 import dev.suil.internal.state.prune.Revisions;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.workspace.revision.DiskFolder;
-import dev.suil.internal.workspace.revision.Revision;
 import dev.suil.ssh.internal.git.GitProgram.GitException;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.git;
 
+import dev.suil.internal.revision.DiskFolder;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.workspace.revision.DiskFolder;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,10 +1,10 @@
 package dev.suil.ssh.internal.git;
 
 import dev.suil.SuilException;
+import dev.suil.internal.revision.Revision;
 import dev.suil.internal.support.problem.Rejections;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.FileTrees;
-import dev.suil.internal.workspace.revision.Revision;
 import dev.suil.ssh.internal.git.GitProgram.GitException;
 import java.io.File;
 import java.io.IOException;

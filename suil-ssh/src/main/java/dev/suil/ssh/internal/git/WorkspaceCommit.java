@@ -1,8 +1,8 @@
 package dev.suil.ssh.internal.git;
 
+import dev.suil.internal.revision.Revision;
 import dev.suil.internal.state.prune.Revisions;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.workspace.revision.Revision;
 import dev.suil.ssh.internal.git.GitProgram.GitException;
 import java.util.Optional;
 

@@ -8,14 +8,14 @@ import dev.suil.Run;
 import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
-import dev.suil.internal.host.Declarer;
+import dev.suil.internal.check.tests.TestResult;
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.module.LoadedModule;
-import dev.suil.internal.module.tests.TestResult;
+import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.open.WorkspaceFacade;
-import dev.suil.internal.plan.Desired;
 import dev.suil.internal.resolve.LayeredWorkspace;
-import dev.suil.internal.support.problem.Harmless;
 import dev.suil.internal.support.problem.ProblemCollector;
+import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.HostFacts;
 import dev.suil.internal.types.nixos.NixosResource;
@@ -203,7 +203,7 @@ final class NixosSystems {
                             one.place(),
                             "",
                             failed.getOrDefault(test, List.of()).stream()
-                                    .map(Harmless::of)
+                                    .map(TerminalSanitizer::of)
                                     .toList()))));
             return results;
         }

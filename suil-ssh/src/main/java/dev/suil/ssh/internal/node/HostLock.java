@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.node;
 
 import dev.suil.internal.host.Section;
-import dev.suil.internal.state.StateFolder;
+import dev.suil.internal.statefolder.StateFolder;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;

@@ -1,8 +1,8 @@
 package dev.suil.ssh.internal.node;
 
 import dev.suil.Node;
-import dev.suil.internal.plan.Desired;
-import dev.suil.internal.plan.prepared.PreparedResource;
+import dev.suil.internal.declared.Desired;
+import dev.suil.internal.types.prepared.PreparedResource;
 import dev.suil.resource.Facts;
 import dev.suil.ssh.RunEvent.NodeResult;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import dev.suil.data.Origin;
 import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.secret.Redactor;
 import dev.suil.internal.secret.Revealer;
-import dev.suil.internal.support.problem.Harmless;
+import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.RunListener;
 import java.lang.reflect.Constructor;
@@ -41,12 +41,12 @@ public final class SafeText {
 
     /** Returns a sanitized copy of {@code text}. */
     public String of(String text) {
-        return Harmless.of(redactor().redact(text));
+        return TerminalSanitizer.of(redactor().redact(text));
     }
 
     /** Sanitizes command output, even if it is truncated in the middle of a secret. */
     public String ofOutput(String output) {
-        return Harmless.of(redactor().redactCut(output));
+        return TerminalSanitizer.of(redactor().redactCut(output));
     }
 
     /** Returns a sanitized copy of {@code text}, or null if {@code text} is null. */
@@ -108,7 +108,7 @@ public final class SafeText {
                 boolean word = WORDS.contains(components.get(i).getName());
                 values[i] = value == null
                         ? null
-                        : word && value instanceof String text ? Harmless.inLine(text) : all(value);
+                        : word && value instanceof String text ? TerminalSanitizer.inLine(text) : all(value);
                 changed |= !Objects.equals(value, values[i]);
             }
             if (!changed) {
@@ -123,7 +123,7 @@ public final class SafeText {
 
     /** Sanitizes a resource or handler name. The name is always shown after its type. */
     private String name(String name) {
-        return Harmless.inLine(redactor().redact(name));
+        return TerminalSanitizer.inLine(redactor().redact(name));
     }
 
     /** Sanitizes a type-prefixed resource or handler name, so that it matches the name in the event. */

@@ -6,7 +6,7 @@ import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.internal.workspace.FileTrees;
-import dev.suil.internal.workspace.yaml.YamlWriter;
+import dev.suil.internal.yaml.YamlWriter;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.RunRecord;
 import java.io.ByteArrayOutputStream;

@@ -20,7 +20,7 @@ final class Refusal {
      * @param status the exit status; -1 for none
      */
     static TransportException of(
-            Elevation elevation, String user, Errors errors, String instead, boolean late, int status) {
+            Elevation elevation, String user, StderrReader errors, String instead, boolean late, int status) {
         String output = errors.text();
         // sudo always prints a message to standard error when it refuses
         if (!late && (!elevation.sudo() || output.isEmpty())) {

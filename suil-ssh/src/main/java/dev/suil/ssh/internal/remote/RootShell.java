@@ -27,9 +27,9 @@ public final class RootShell implements AutoCloseable {
 
     private final Exec exec;
     private final InputStream out;
-    private final Errors errors;
+    private final StderrReader errors;
 
-    private RootShell(Exec exec, InputStream out, Errors errors) {
+    private RootShell(Exec exec, InputStream out, StderrReader errors) {
         this.exec = exec;
         this.out = out;
         this.errors = errors;
@@ -69,8 +69,8 @@ public final class RootShell implements AutoCloseable {
         String ready = "printf \"%s%s\\n\" " + left.text() + " " + right.text() + "; ";
         String rest = input == Input.STREAM ? "exec /bin/sh -s" : "s=$(cat); eval \"$s\"";
         Exec exec = connection.exec(elevation.prefix(prompt, terminal) + "/bin/sh -c '" + ready + rest + "'");
-        Errors errors =
-                new Errors(exec.stderr(), Elevation.prompts(prompt), elevation.password(), exec.stdin(), exec::close);
+        StderrReader errors = new StderrReader(
+                exec.stderr(), Elevation.prompts(prompt), elevation.password(), exec.stdin(), exec::close);
         Thread thread = new Thread(errors, "suil-stderr");
         thread.setDaemon(true);
         thread.start();

@@ -2,7 +2,7 @@ package dev.suil.ssh.internal.report;
 
 import dev.suil.diff.Difference;
 import dev.suil.diff.WorkspaceDiff;
-import dev.suil.internal.support.problem.Harmless;
+import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunEvent.ShownChange;
 import java.util.ArrayList;
@@ -156,11 +156,11 @@ public final class DiffReport {
                 : FoldedRows.kind(difference.subject(), changes);
         return new ChangeRow(
                 difference.module().isEmpty() ? Messages.text("DiffReport.node") : difference.module(),
-                Harmless.inLine(PlanStream.name(difference.subject())),
-                Harmless.of(String.join("\n", lines)),
+                TerminalSanitizer.inLine(PlanStream.name(difference.subject())),
+                TerminalSanitizer.of(String.join("\n", lines)),
                 DiffLines.among(changes).stream()
                         .filter(diff -> !isLeftOut(difference, diff, layout))
-                        .map(Harmless::of)
+                        .map(TerminalSanitizer::of)
                         .toList(),
                 causes(difference.causes()),
                 "",
@@ -178,7 +178,7 @@ public final class DiffReport {
     private static List<String> causes(List<Difference.Cause> causes) {
         String named = causes.stream()
                 .limit(CAUSES)
-                .map(cause -> Harmless.inLine(cause.toString()))
+                .map(cause -> TerminalSanitizer.inLine(cause.toString()))
                 .collect(Collectors.joining(", "));
         return causes.isEmpty()
                 ? List.of()

@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.json.RunJson;
-import dev.suil.internal.support.problem.Harmless;
+import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.PlannedNode;
@@ -73,7 +73,7 @@ public final class PlanReport {
         }
         List<String> paths = new PlannedRun(plan).paths();
         if (!paths.isEmpty()) {
-            facts.add(Messages.text("PlanReport.overrides", Harmless.inLine(String.join(", ", paths))));
+            facts.add(Messages.text("PlanReport.overrides", TerminalSanitizer.inLine(String.join(", ", paths))));
         }
         List<String> machines = plan.nodes().stream()
                 .filter(node -> node.message() == null

@@ -1,6 +1,6 @@
 package dev.suil.ssh.internal.report;
 
-import dev.suil.internal.support.problem.Harmless;
+import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunEvent.ShownChange;
@@ -44,7 +44,7 @@ final class PlanRows {
                     DiffLines.among(changes),
                     verbose
                             ? resource.operations().stream()
-                                    .map(line -> "> " + Harmless.inLine(line))
+                                    .map(line -> "> " + TerminalSanitizer.inLine(line))
                                     .toList()
                             : List.of(),
                     Objects.requireNonNullElse(resource.place(), "").replaceFirst("(:\\d+):\\d+$", "$1"),

@@ -1,6 +1,6 @@
 package dev.suil.ssh.internal.report;
 
-import dev.suil.internal.support.problem.Harmless;
+import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.internal.text.Colours;
 import dev.suil.ssh.internal.text.Wrapping;
@@ -20,8 +20,8 @@ public final class ReportText {
                 nodes -> layout.diffs() == Diffs.FULL ? String.join(", ", nodes) : ChangeReport.names(nodes);
         List<String> head = new ArrayList<>();
         report.risks()
-                .forEach(risk -> head.add(colours.failed(
-                        Messages.text("ReportText.risk", names.apply(risk.nodes()), Harmless.of(risk.text())))));
+                .forEach(risk -> head.add(colours.failed(Messages.text(
+                        "ReportText.risk", names.apply(risk.nodes()), TerminalSanitizer.of(risk.text())))));
         report.warnings().forEach(warning -> head.add(Messages.text("RunEngine.warning", warning)));
         report.leftovers().forEach(one -> head.add(names.apply(one.nodes()) + ": " + one.name() + ": " + one.fate()));
         report.failures()

@@ -2,7 +2,7 @@ package dev.suil.ssh.internal.run;
 
 import dev.suil.Directory;
 import dev.suil.SuilException;
-import dev.suil.internal.plan.prepared.PreparedResource;
+import dev.suil.internal.types.prepared.PreparedResource;
 import dev.suil.ssh.internal.node.RunContext;
 import java.util.function.Supplier;
 

@@ -28,8 +28,8 @@ import dev.suil.ssh.internal.node.RunSource;
 import dev.suil.ssh.internal.node.apply.CommandHosts;
 import dev.suil.ssh.internal.node.once.OnceBoard;
 import dev.suil.ssh.internal.record.FactsFolder;
-import dev.suil.ssh.internal.record.Pruning;
 import dev.suil.ssh.internal.record.RunFolder;
+import dev.suil.ssh.internal.record.RunRetention;
 import dev.suil.ssh.internal.transport.Transport;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -288,7 +288,7 @@ public final class RunEngine {
         }
         if (settings.keep() > 0 && !factsOnly && !settings.dryRun()) {
             try {
-                Pruning.prune(state, settings.keep());
+                RunRetention.prune(state, settings.keep());
             } catch (IOException e) {
                 listener.on(new RunEvent.Notice(
                         null, Messages.text("RunEngine.cannotPrune", e.getMessage()), NoticeCode.NOT_RECORDED));

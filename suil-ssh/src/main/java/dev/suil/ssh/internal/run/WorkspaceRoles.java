@@ -3,7 +3,7 @@ package dev.suil.ssh.internal.run;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.Run;
-import dev.suil.internal.host.Declarer;
+import dev.suil.internal.module.declare.Declarer;
 import dev.suil.ssh.internal.node.once.RoleHosts;
 import java.util.List;
 import java.util.Map;

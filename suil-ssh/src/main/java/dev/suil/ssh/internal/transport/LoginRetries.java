@@ -28,7 +28,7 @@ public final class LoginRetries {
         }
         // retrying cannot fix a wrong key, and may lock the account
         if (failure.kind() != TransportException.Kind.UNREACHABLE
-                || failure.getCause() instanceof ClientLimit
+                || failure.getCause() instanceof UnsupportedByClientException
                 || retries >= deployment.connectRetries()) {
             return Optional.empty();
         }

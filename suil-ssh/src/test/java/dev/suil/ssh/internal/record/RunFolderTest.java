@@ -102,7 +102,7 @@ final class RunFolderTest {
         }
         Files.writeString(RunFolders.newestFirst(workspace).get(1).resolve("a/record.json"), "{\"result\": ");
 
-        assertThat(Pruning.prune(workspace, 1)).isEqualTo(2);
+        assertThat(RunRetention.prune(workspace, 1)).isEqualTo(2);
         assertThat(RunFolders.newestFirst(workspace)).hasSize(1);
     }
 

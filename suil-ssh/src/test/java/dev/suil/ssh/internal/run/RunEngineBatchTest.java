@@ -2,7 +2,7 @@ package dev.suil.ssh.internal.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.internal.plan.Declarations;
+import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.resource.Batch;

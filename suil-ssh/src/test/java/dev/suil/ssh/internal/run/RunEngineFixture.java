@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.run;
 
 import dev.suil.Run;
-import dev.suil.internal.plan.Declarations;
+import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.command.CommandResource;
 import dev.suil.internal.types.file.FileResource;

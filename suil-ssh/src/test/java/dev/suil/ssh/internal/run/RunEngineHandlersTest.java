@@ -2,7 +2,7 @@ package dev.suil.ssh.internal.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.internal.plan.Declarations;
+import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.types.base.RunHandlers;
 import dev.suil.resource.Operation;
 import dev.suil.ssh.RunEvent;

@@ -2,7 +2,7 @@ package dev.suil.ssh.internal.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.internal.plan.Declarations;
+import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.types.base.CommandChecks;
 import dev.suil.resource.Fact;
 import dev.suil.resource.NodeContext;

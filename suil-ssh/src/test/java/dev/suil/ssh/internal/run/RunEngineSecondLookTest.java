@@ -3,7 +3,7 @@ package dev.suil.ssh.internal.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.suil.internal.plan.Declarations;
+import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.command.CommandResource;
 import dev.suil.internal.types.file.DirectoryResource;

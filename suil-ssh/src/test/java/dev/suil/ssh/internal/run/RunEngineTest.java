@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.suil.SuilException;
 import dev.suil.data.Secret;
-import dev.suil.internal.plan.Declarations;
+import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.types.command.CommandResource;

@@ -11,7 +11,7 @@ import dev.suil.Shard;
 import dev.suil.Suil;
 import dev.suil.SuilException;
 import dev.suil.WorkspaceOptions;
-import dev.suil.internal.module.template.Text;
+import dev.suil.internal.template.Text;
 import dev.suil.ssh.PastRuns;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeEnded;

@@ -1,9 +1,9 @@
 package dev.suil.ssh.internal.node.apply;
 
 import dev.suil.SuilException;
-import dev.suil.internal.plan.BuiltInHandlers;
-import dev.suil.internal.plan.Desired;
-import dev.suil.internal.plan.LateItem;
+import dev.suil.internal.declared.BuiltInHandlers;
+import dev.suil.internal.declared.Desired;
+import dev.suil.internal.declared.LateItem;
 import dev.suil.internal.plan.Planner;
 import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.state.prune.LedgerChange;

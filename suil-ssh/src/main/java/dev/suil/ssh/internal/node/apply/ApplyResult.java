@@ -1,6 +1,6 @@
 package dev.suil.ssh.internal.node.apply;
 
-import dev.suil.internal.plan.Desired;
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.plan.node.DeclaredNode;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.RunEvent.NodeResult;

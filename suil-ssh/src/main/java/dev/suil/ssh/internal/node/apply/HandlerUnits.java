@@ -1,8 +1,8 @@
 package dev.suil.ssh.internal.node.apply;
 
-import dev.suil.internal.plan.BuiltInHandlers;
-import dev.suil.internal.plan.Desired;
-import dev.suil.internal.plan.LateItem;
+import dev.suil.internal.declared.BuiltInHandlers;
+import dev.suil.internal.declared.Desired;
+import dev.suil.internal.declared.LateItem;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.service.OpenRcServiceResource;
 import dev.suil.internal.types.service.SystemdServiceResource;

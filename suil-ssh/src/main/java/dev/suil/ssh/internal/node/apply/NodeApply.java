@@ -1,8 +1,8 @@
 package dev.suil.ssh.internal.node.apply;
 
 import dev.suil.SuilException;
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.plan.AffectedModules;
-import dev.suil.internal.plan.Desired;
 import dev.suil.internal.plan.Planner;
 import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.plan.Remarks.Verdict;

@@ -1,6 +1,6 @@
 package dev.suil.ssh.internal.node.apply;
 
-import dev.suil.internal.plan.Desired;
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.state.prune.HostJournal;
 import dev.suil.internal.state.prune.LedgerChange;

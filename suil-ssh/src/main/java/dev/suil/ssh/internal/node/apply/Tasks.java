@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.node.apply;
 
-import dev.suil.internal.plan.BuiltInHandlers;
-import dev.suil.internal.plan.Desired;
+import dev.suil.internal.declared.BuiltInHandlers;
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.state.memory.StepItem;
 import dev.suil.internal.state.prune.HostJournal;
 import dev.suil.internal.state.undo.Undo;

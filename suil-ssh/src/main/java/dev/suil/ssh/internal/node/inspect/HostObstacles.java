@@ -1,10 +1,10 @@
 package dev.suil.ssh.internal.node.inspect;
 
+import dev.suil.internal.declared.Desired;
+import dev.suil.internal.declared.LateItem;
 import dev.suil.internal.module.config.ItemFields;
-import dev.suil.internal.plan.Desired;
-import dev.suil.internal.plan.LateItem;
-import dev.suil.internal.state.StateFolder;
 import dev.suil.internal.state.prune.Removing;
+import dev.suil.internal.statefolder.StateFolder;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Locks;

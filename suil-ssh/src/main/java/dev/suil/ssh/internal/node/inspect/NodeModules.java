@@ -1,16 +1,16 @@
 package dev.suil.ssh.internal.node.inspect;
 
 import dev.suil.Node;
-import dev.suil.internal.host.Declarer;
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.module.LoadedModule;
-import dev.suil.internal.plan.Desired;
+import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.plan.node.DeclaredNode;
-import dev.suil.internal.plan.prepared.PreparedResource;
 import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.secret.SecretException;
 import dev.suil.internal.secret.Secrets;
 import dev.suil.internal.state.memory.Probe;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.prepared.PreparedResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.NodeContext;

@@ -1,6 +1,6 @@
 package dev.suil.ssh.internal.node.inspect;
 
-import dev.suil.internal.plan.Desired;
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Fact;

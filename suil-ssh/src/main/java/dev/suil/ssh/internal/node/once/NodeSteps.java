@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.node.once;
 
 import dev.suil.Node;
-import dev.suil.internal.plan.Desired;
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.state.memory.HostSteps;
 import dev.suil.internal.state.memory.HostSteps.Mark;
 import dev.suil.internal.state.memory.StepItem;

@@ -3,7 +3,7 @@ package dev.suil.ssh.internal.node.once;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.SuilException;
-import dev.suil.internal.host.Declarer;
+import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.state.memory.HostSteps;
 import dev.suil.internal.state.memory.Probe;
 import dev.suil.internal.state.memory.StepItem;

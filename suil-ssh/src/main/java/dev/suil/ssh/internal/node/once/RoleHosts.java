@@ -2,7 +2,7 @@ package dev.suil.ssh.internal.node.once;
 
 import dev.suil.Directory;
 import dev.suil.Node;
-import dev.suil.internal.host.Declarer;
+import dev.suil.internal.module.declare.Declarer;
 import java.util.List;
 import java.util.function.Predicate;
 

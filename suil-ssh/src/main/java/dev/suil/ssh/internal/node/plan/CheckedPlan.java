@@ -1,6 +1,6 @@
 package dev.suil.ssh.internal.node.plan;
 
-import dev.suil.internal.plan.Desired;
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.plan.node.DeclaredNode;
 import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.state.prune.Bookkeeper;

@@ -2,8 +2,8 @@ package dev.suil.ssh.internal.node.plan;
 
 import dev.suil.Node;
 import dev.suil.data.Origin;
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.plan.AffectedModules;
-import dev.suil.internal.plan.Desired;
 import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.resolve.NodeCommand;
 import dev.suil.internal.resolve.ResolvedRun;

@@ -1,9 +1,9 @@
 package dev.suil.ssh.internal.node.plan;
 
 import dev.suil.Node;
-import dev.suil.internal.plan.Desired;
-import dev.suil.internal.plan.node.Foresight;
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.plan.node.NodePlanner;
+import dev.suil.internal.plan.node.RollbackPrechecks;
 import dev.suil.internal.plan.review.PlanDigests;
 import dev.suil.internal.plan.review.ScriptDigests;
 import dev.suil.internal.state.memory.Probe;
@@ -156,7 +156,7 @@ final class PlanReview {
      * are not due yet, and of items with {@code as}.
      */
     private static boolean isNew(String risk, NodePlan due) {
-        return Foresight.isAboutSize(risk)
+        return RollbackPrechecks.isAboutSize(risk)
                 || Stream.of(
                                 "UnitRemoval.risk",
                                 "FileRisks.emptied",

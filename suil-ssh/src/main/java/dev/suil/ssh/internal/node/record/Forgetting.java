@@ -2,7 +2,7 @@ package dev.suil.ssh.internal.node.record;
 
 import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.state.memory.HostMemory;
-import dev.suil.internal.state.prune.Holding;
+import dev.suil.internal.state.prune.LedgerEntry;
 import dev.suil.internal.state.prune.Leftover;
 import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.RunEvent;
@@ -29,7 +29,7 @@ final class Forgetting {
         NodePlanner planner = new NodePlanner(found.scope(), found.declared());
         Map<String, PlannedLeftover> named = new LinkedHashMap<>();
         for (Leftover leftover : planner.leftovers(session.reader()::answer)) {
-            Holding holding = leftover.holding();
+            LedgerEntry holding = leftover.holding();
             PlannedLeftover shown = new PlannedLeftover(
                     holding.applied().module(),
                     holding.name(),

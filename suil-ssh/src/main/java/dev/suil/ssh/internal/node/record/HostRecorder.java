@@ -1,10 +1,10 @@
 package dev.suil.ssh.internal.node.record;
 
 import dev.suil.Node;
+import dev.suil.internal.declared.Desired;
+import dev.suil.internal.declared.LateItem;
 import dev.suil.internal.json.RunJson;
 import dev.suil.internal.module.LoadedModule;
-import dev.suil.internal.plan.Desired;
-import dev.suil.internal.plan.LateItem;
 import dev.suil.internal.plan.OldArchiveFiles;
 import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.plan.node.Narrowed;
@@ -14,8 +14,8 @@ import dev.suil.internal.state.memory.HostMemory;
 import dev.suil.internal.state.memory.Probe;
 import dev.suil.internal.state.memory.ReceivedFacts;
 import dev.suil.internal.state.prune.ChangeStatus;
-import dev.suil.internal.state.prune.Holding;
 import dev.suil.internal.state.prune.Ledger;
+import dev.suil.internal.state.prune.LedgerEntry;
 import dev.suil.internal.state.prune.Leftovers;
 import dev.suil.internal.state.prune.RemovalOrder;
 import dev.suil.internal.state.prune.Removing;
@@ -213,7 +213,7 @@ public final class HostRecorder {
     private Ledger succeeded(ApplyResult applied, Journal journal) {
         Facts facts = session.reader().known();
         Leftovers leftovers = plan.planned().leftovers();
-        Map<Holding, String> skipped = leftovers.skipped(journal.done(), facts);
+        Map<LedgerEntry, String> skipped = leftovers.skipped(journal.done(), facts);
         skipped.forEach((holding, why) ->
                 session.notice(NoticeCode.NOT_PRUNED, Messages.text("HostRecorder.skipped", holding.name(), why)));
         OldArchiveFiles.rows(applied.desired(), facts, journal.done()::contains)

@@ -2,7 +2,7 @@ package dev.suil.ssh.internal.node.record;
 
 import dev.suil.Node;
 import dev.suil.OsFacts;
-import dev.suil.internal.plan.Desired;
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.state.memory.HostMemory;
 import dev.suil.internal.state.prune.ChangeStatus;

@@ -4,7 +4,7 @@ import dev.suil.Node;
 import dev.suil.internal.plan.AffectedModules;
 import dev.suil.internal.state.memory.StepItem;
 import dev.suil.internal.state.prune.ChangeStatus;
-import dev.suil.internal.state.prune.Holding;
+import dev.suil.internal.state.prune.LedgerEntry;
 import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.state.undo.Undo;
 import dev.suil.internal.support.text.Messages;
@@ -146,8 +146,8 @@ record Blame(Journal journal, HandlerUnits units, Node node, List<StepItem> irre
             // A package or a handler can start a service before its own turn.
             boolean reached = later.stream()
                     .anyMatch(other -> other.module().equals(entry.module()) && other.status() != ChangeStatus.PLANNED);
-            boolean isNew =
-                    entry.ledger().before().values().stream().anyMatch(was -> was.how() == Holding.Beginning.CREATED);
+            boolean isNew = entry.ledger().before().values().stream()
+                    .anyMatch(was -> was.how() == LedgerEntry.Beginning.CREATED);
             for (Claim claim : reached ? entry.footprint().claims() : List.<Claim>of()) {
                 Fact<String, SystemdUnit> unit = SystemdUnits.of(claim.name());
                 if (claim.backup() == Backup.Copy.UNIT

@@ -1,6 +1,6 @@
 package dev.suil.ssh.internal.node.recover;
 
-import dev.suil.internal.plan.Desired;
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.plan.node.DeclaredNode;
 import dev.suil.internal.state.prune.Removing;

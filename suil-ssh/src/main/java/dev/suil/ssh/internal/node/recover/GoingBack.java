@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.node.recover;
 
-import dev.suil.internal.plan.BuiltInHandlers;
-import dev.suil.internal.plan.Desired;
+import dev.suil.internal.declared.BuiltInHandlers;
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.state.memory.StepItem;
 import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.state.prune.LedgerChanges;

@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.node.recover;
 
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.plan.AffectedModules;
-import dev.suil.internal.plan.Desired;
 import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.service.UnitWatch;

@@ -2,7 +2,7 @@ package dev.suil.ssh.internal.transport.mina;
 
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
-import dev.suil.ssh.internal.transport.ClientLimit;
+import dev.suil.ssh.internal.transport.UnsupportedByClientException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 
@@ -46,7 +46,7 @@ public final class ConnectionLimiter {
             try {
                 return queued(attempt);
             } catch (TransportException e) {
-                reached = e.kind() != Kind.UNREACHABLE || e.getCause() instanceof ClientLimit;
+                reached = e.kind() != Kind.UNREACHABLE || e.getCause() instanceof UnsupportedByClientException;
                 failure = e;
             } finally {
                 end(reached);
@@ -72,7 +72,7 @@ public final class ConnectionLimiter {
             } catch (TransportException e) {
                 if (left == 0
                         || e.kind() != Kind.UNREACHABLE
-                        || e.getCause() instanceof ClientLimit
+                        || e.getCause() instanceof UnsupportedByClientException
                         || !login.wasDelayed()) {
                     throw e;
                 }

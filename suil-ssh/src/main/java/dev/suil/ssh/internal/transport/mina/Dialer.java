@@ -6,9 +6,9 @@ import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.transport.Banner;
-import dev.suil.ssh.internal.transport.ClientLimit;
 import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.ssh.internal.transport.SameHost;
+import dev.suil.ssh.internal.transport.UnsupportedByClientException;
 import dev.suil.ssh.internal.transport.config.SshAddress;
 import dev.suil.ssh.internal.transport.config.SshConfig;
 import dev.suil.ssh.internal.transport.config.SshConfigReader;
@@ -172,7 +172,7 @@ final class Dialer {
             try {
                 return connect(started, attempt, proxy.forward(config.host(), config.port()), null);
             } catch (TransportException e) {
-                throw e.kind() == Kind.UNREACHABLE && !(e.getCause() instanceof ClientLimit)
+                throw e.kind() == Kind.UNREACHABLE && !(e.getCause() instanceof UnsupportedByClientException)
                         ? proxy.explain(attempt.target, e)
                         : e;
             } catch (IOException e) {
@@ -190,7 +190,7 @@ final class Dialer {
                         new InetSocketAddress(address, config.port()),
                         binds ? SourceAddress.of(attempt.target, address) : null);
             } catch (TransportException e) {
-                if (e.kind() != Kind.UNREACHABLE || e.getCause() instanceof ClientLimit) {
+                if (e.kind() != Kind.UNREACHABLE || e.getCause() instanceof UnsupportedByClientException) {
                     throw e;
                 }
                 failure = e;

@@ -3,7 +3,7 @@ package dev.suil.ssh.internal.transport.mina;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
-import dev.suil.ssh.internal.transport.ClientLimit;
+import dev.suil.ssh.internal.transport.UnsupportedByClientException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
@@ -83,7 +83,7 @@ public final class Failures {
                 Messages.text("Failures.negotiationFailed", who, why),
                 algorithmsHint(attempt, why),
                 why.contains("Unable to negotiate")
-                        ? new ClientLimit(Messages.text("Failures.lacksAlgorithm"), false, trouble)
+                        ? new UnsupportedByClientException(Messages.text("Failures.lacksAlgorithm"), false, trouble)
                         : trouble);
     }
 
@@ -118,7 +118,7 @@ public final class Failures {
         return unreachable(
                 Messages.text("Failures.noAlgorithm", target.label(), option),
                 Messages.text("Failures.openSshHint"),
-                new ClientLimit(Messages.text("Failures.lacksAlgorithm"), false, null));
+                new UnsupportedByClientException(Messages.text("Failures.lacksAlgorithm"), false, null));
     }
 
     /** Explains why no authentication method was accepted, or why the session ended during authentication. */
@@ -138,7 +138,7 @@ public final class Failures {
                     Kind.AUTHENTICATION,
                     reason,
                     Messages.text("Failures.orOpenSsh", Messages.text("Failures.agentRefusesHint")),
-                    new ClientLimit(reason, false, cause));
+                    new UnsupportedByClientException(reason, false, cause));
         }
         List<String> tried = new ArrayList<>(attempt.keys.tried());
         if (passwordSet) {

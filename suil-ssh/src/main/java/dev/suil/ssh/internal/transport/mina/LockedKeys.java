@@ -5,7 +5,7 @@ import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
-import dev.suil.ssh.internal.transport.ClientLimit;
+import dev.suil.ssh.internal.transport.UnsupportedByClientException;
 import dev.suil.ssh.internal.transport.config.SshConfig;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -136,7 +136,8 @@ public final class LockedKeys {
                 Messages.text("LockedKeys.notConnected", target.label(), reason),
                 hint,
                 key.isPrivate()
-                        ? new ClientLimit(locked ? Messages.text("LockedKeys.asks", key.file()) : reason, locked, null)
+                        ? new UnsupportedByClientException(
+                                locked ? Messages.text("LockedKeys.asks", key.file()) : reason, locked, null)
                         : null);
     }
 }

@@ -6,11 +6,11 @@ import dev.suil.internal.workspace.Deployment.Credential;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
-import dev.suil.ssh.internal.transport.ClientLimit;
 import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.ssh.internal.transport.LoginRetries;
 import dev.suil.ssh.internal.transport.SameHost;
 import dev.suil.ssh.internal.transport.Transport;
+import dev.suil.ssh.internal.transport.UnsupportedByClientException;
 import dev.suil.ssh.internal.transport.config.SshAddress;
 import dev.suil.ssh.internal.transport.config.SshConfig;
 import dev.suil.ssh.internal.transport.config.SshConfigReader;
@@ -107,7 +107,7 @@ public final class OpenSshConnector implements Transport {
     }
 
     /** Whether ssh is installed, and can ask the user if it has to. */
-    boolean canOvercome(ClientLimit limit, Deployment deployment) throws TransportException {
+    boolean canOvercome(UnsupportedByClientException limit, Deployment deployment) throws TransportException {
         return (!limit.needsUser() || canAsk())
                 && configs.read(deployment, sshAddress(deployment)).fromClient();
     }

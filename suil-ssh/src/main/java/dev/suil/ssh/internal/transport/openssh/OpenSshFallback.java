@@ -4,14 +4,14 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.internal.transport.ClientLimit;
 import dev.suil.ssh.internal.transport.Transport;
+import dev.suil.ssh.internal.transport.UnsupportedByClientException;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/** Logs in with {@code ssh} if the built-in client has met a {@link ClientLimit}. One instance serves a whole run. */
+/** Logs in with {@code ssh} if the built-in client has met a {@link UnsupportedByClientException}. One instance serves a whole run. */
 public final class OpenSshFallback implements AutoCloseable {
 
     private final OpenSshConnector openSsh;
@@ -41,7 +41,8 @@ public final class OpenSshFallback implements AutoCloseable {
             try {
                 return call.with(builtIn);
             } catch (TransportException e) {
-                if (!(e.getCause() instanceof ClientLimit limit) || !openSsh.canOvercome(limit, deployment)) {
+                if (!(e.getCause() instanceof UnsupportedByClientException limit)
+                        || !openSsh.canOvercome(limit, deployment)) {
                     throw e;
                 }
                 switched.add(deployment);
@@ -57,7 +58,7 @@ public final class OpenSshFallback implements AutoCloseable {
     }
 
     /** Other nodes wait here, so that no question of ssh comes before the notice. */
-    private synchronized void report(Deployment deployment, ClientLimit limit) {
+    private synchronized void report(Deployment deployment, UnsupportedByClientException limit) {
         if (!reported) {
             reported = true;
             notice.accept(Messages.text("OpenSshFallback.notice", deployment.node(), limit.getMessage()));

@@ -1,0 +1,24 @@
+package dev.suil.internal.check.tests;
+
+import dev.suil.data.Origin;
+import java.util.List;
+
+/**
+ * The result of one test case.
+ *
+ * @param module the tested module
+ * @param name the case's name
+ * @param place where it is written
+ * @param plan what the module does, in the format of golden files
+ * @param failures the differences from the expected result; none if the case passed
+ */
+public record TestResult(String module, String name, Origin place, String plan, List<String> failures) {
+
+    public TestResult {
+        failures = List.copyOf(failures);
+    }
+
+    public boolean passed() {
+        return failures.isEmpty();
+    }
+}

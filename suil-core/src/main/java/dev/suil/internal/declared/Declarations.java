@@ -1,0 +1,66 @@
+package dev.suil.internal.declared;
+
+import dev.suil.internal.types.prepared.PreparedResource;
+import dev.suil.resource.DeclaredResource;
+import dev.suil.resource.Operation;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/**
+ * Everything that a module declares for one node.
+ *
+ * @param resources in order
+ * @param handlers the module's own handlers by name, in definition order; {@code reload X}, {@code restart X} and
+ *     {@code reboot} are built in
+ * @param goesBack for the handlers that say so, whether their failure makes suil go back
+ * @param handlerFields the fields of the handlers that a {@code module.yaml} defines
+ */
+public record Declarations(
+        List<DeclaredResource> resources,
+        Map<String, Operation> handlers,
+        Map<String, Boolean> goesBack,
+        Map<String, Map<String, Object>> handlerFields,
+        List<LateItem> late) {
+
+    public Declarations(
+            List<DeclaredResource> resources, Map<String, Operation> handlers, Map<String, Boolean> goesBack) {
+        this(resources, handlers, goesBack, Map.of(), List.of());
+    }
+
+    public Declarations(List<DeclaredResource> resources, Map<String, Operation> handlers) {
+        this(resources, handlers, Map.of());
+    }
+
+    public Declarations {
+        goesBack = Map.copyOf(goesBack);
+        handlerFields = Map.copyOf(handlerFields);
+        resources = List.copyOf(resources);
+        Map<String, Operation> all = new LinkedHashMap<>();
+        for (DeclaredResource declared : resources) {
+            if (declared.resource() instanceof PreparedResource prepared) {
+                all.putAll(prepared.handlers());
+            }
+        }
+        handlers.forEach(all::putIfAbsent);
+        handlers = Collections.unmodifiableMap(all);
+    }
+
+    /** Returns a copy with {@code change} applied to each {@link PreparedResource}. */
+    public Declarations withPrepared(UnaryOperator<PreparedResource> change) {
+        List<DeclaredResource> all = new ArrayList<>();
+        for (DeclaredResource declared : resources) {
+            if (declared.resource() instanceof PreparedResource before) {
+                PreparedResource now = change.apply(before);
+                all.add(declared.with(now));
+                now.followers().forEach(next -> all.add(new DeclaredResource(next, List.of(), declared.place())));
+            } else {
+                all.add(declared);
+            }
+        }
+        return new Declarations(all, handlers, goesBack, handlerFields, late);
+    }
+}

@@ -1,0 +1,81 @@
+package dev.suil.internal.declared;
+
+import dev.suil.internal.support.text.ReleasedText;
+import dev.suil.internal.types.base.DigestedIfSet;
+import dev.suil.internal.types.base.NotInOlderDigests;
+import dev.suil.resource.Bytes;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Digests records and their values. The result is the same in every process, which the text of a record is not. Hosts
+ * and saved plans store it.
+ *
+ * @param strings gives the part of each string that counts
+ * @param older whether records have only their components of 0.2.0
+ */
+public record ValueDigest(UnaryOperator<String> strings, boolean older) {
+    public static final ValueDigest EXACT = new ValueDigest(UnaryOperator.identity(), false);
+
+    /** For what a host stores. It stays the same if a script or a message of suil is edited. */
+    public static final ValueDigest STABLE = new ValueDigest(ReleasedText::stable, false);
+
+    /** What 0.2.0 stored in place of {@link #STABLE}. */
+    public static final ValueDigest OLDER = new ValueDigest(ReleasedText::older, true);
+
+    public String of(@Nullable Object value) {
+        String text;
+        if (value instanceof Bytes bytes) {
+            text = bytes.sha256();
+        } else if (value instanceof byte[] bytes) {
+            text = Bytes.of(bytes).sha256();
+        } else if (value instanceof Optional<?> optional) {
+            text = of(optional.orElse(null));
+        } else if (value instanceof Map<?, ?> map) {
+            text = of(map.entrySet());
+        } else if (value instanceof Map.Entry<?, ?> entry) {
+            text = of(entry.getKey()) + of(entry.getValue());
+        } else if (value instanceof Collection<?> all) {
+            Stream<String> parts = all.stream().map(this::of);
+            text = String.join(" ", (all instanceof Set ? parts.sorted() : parts).toList());
+        } else if (value instanceof Record record) {
+            text = of(components(record));
+        } else {
+            // The default text of an object ends with a number that differs in each process.
+            text = value instanceof String string ? strings.apply(string) : withoutIdentity(value);
+        }
+        return Bytes.of(text).sha256().substring(0, 32);
+    }
+
+    private static String withoutIdentity(@Nullable Object value) {
+        return String.valueOf(value).replaceFirst("(\\$\\$Lambda.*|@[0-9a-f]+)$", "");
+    }
+
+    private List<@Nullable Object> components(Record record) {
+        List<@Nullable Object> values = new ArrayList<>();
+        for (RecordComponent component : record.getClass().getRecordComponents()) {
+            if (older && component.isAnnotationPresent(NotInOlderDigests.class)) {
+                continue;
+            }
+            Method accessor = component.getAccessor();
+            try {
+                @Nullable Object value = accessor.trySetAccessible() ? accessor.invoke(record) : record.toString();
+                if (value != null || !component.isAnnotationPresent(DigestedIfSet.class)) {
+                    values.add(value);
+                }
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+        return values;
+    }
+}

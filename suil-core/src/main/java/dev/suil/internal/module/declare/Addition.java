@@ -1,0 +1,82 @@
+package dev.suil.internal.module.declare;
+
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.PathAttributes;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Need;
+import dev.suil.resource.Plan;
+import dev.suil.resource.Resource;
+import dev.suil.resource.ResourceId;
+import java.util.List;
+import java.util.Set;
+
+/** A further declaration of a thing, with an id of its own, such as {@code user ann (docker)}. */
+record Addition(Resource resource, ResourceId id) implements BuiltInResource {
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        return resource.reads();
+    }
+
+    @Override
+    public Plan plan(Facts facts, boolean force) {
+        return resource.plan(facts, force);
+    }
+
+    @Override
+    public List<Need> needs() {
+        return resource.needs();
+    }
+
+    @Override
+    public Footprint footprint() {
+        return resource.footprint();
+    }
+
+    @Override
+    public List<String> notifies() {
+        return resource.notifies();
+    }
+
+    @Override
+    public Resource among(Set<Fact<?, ?>> asked) {
+        return new Addition(resource.among(asked), id);
+    }
+
+    @Override
+    public Resource sparing(Set<String> paths) {
+        return new Addition(resource.sparing(paths), id);
+    }
+
+    @Override
+    public Resource skipping(List<PathAttributes> below) {
+        return new Addition(BuiltInResource.skipping(resource, below), id);
+    }
+
+    @Override
+    public Resource confidential() {
+        return new Addition(resource.confidential(), id);
+    }
+
+    @Override
+    public List<String> warnings(Facts facts) {
+        return resource instanceof BuiltInResource own ? own.warnings(facts) : List.of();
+    }
+
+    @Override
+    public List<String> declaredRisks() {
+        return resource.declaredRisks();
+    }
+
+    @Override
+    public Set<String> uses() {
+        return BuiltInResource.usesOf(adapted());
+    }
+
+    @Override
+    public Resource adapted() {
+        return BuiltInResource.innermost(resource);
+    }
+}

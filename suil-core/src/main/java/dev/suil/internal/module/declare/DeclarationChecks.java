@@ -1,0 +1,76 @@
+package dev.suil.internal.module.declare;
+
+import dev.suil.internal.declared.Desired;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.edit.EditResource;
+import dev.suil.internal.types.service.UnitFiles;
+import dev.suil.problem.Problem;
+import dev.suil.resource.DeclaredResource;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Checks the declarations from all of a node's modules together. */
+public final class DeclarationChecks {
+
+    private DeclarationChecks() {}
+
+    /** The problems found in all modules. These checks do not need to contact the node. */
+    public static List<Problem> problems(List<Desired> modules) {
+        return check(modules).problems();
+    }
+
+    /** @param modules what to plan: declarations of one thing are adapted to each other */
+    public record Checked(List<Desired> modules, List<Problem> problems) {}
+
+    /** Combines the declarations of all modules, and finds their {@link #problems}. */
+    public static Checked check(List<Desired> modules) {
+        return check(modules, new HashSet<>());
+    }
+
+    /** @param compatible lists of edits that hold together. A caller with many nodes passes the same set for all */
+    public static Checked check(List<Desired> modules, Set<List<EditResource>> compatible) {
+        Combination combination = new Combination(modules);
+        List<Problem> problems = new ArrayList<>(combination.problems());
+        Handlers handlers = new Handlers(modules);
+        problems.addAll(new Overlaps(modules).problems(compatible));
+        for (Desired module : modules) {
+            for (Desired.Item item : module.resources()) {
+                DeclaredResource declared = item.declared();
+
+                for (String notify : declared.notifies()) {
+                    if (handlers.find(module.module(), notify).isEmpty()
+                            && !notify.equals(UnitFiles.RELOAD_OF_APP.toString())) {
+                        problems.add(handlers.unknown(module.module(), notify, declared.place()));
+                    }
+                }
+            }
+        }
+        return new Checked(combination.modules(), problems);
+    }
+
+    /**
+     * Finds the edits of applied modules that another module would undo, whatever their names. A whole apply notices that
+     * when it checks its result, but a job does not check the node's own modules.
+     */
+    public static List<Problem> undoneEdits(List<Desired> modules) {
+        List<Problem> problems = new ArrayList<>();
+        for (Desired applied : modules.stream().filter(Desired::touched).toList()) {
+            for (Desired.Item item : applied.resources()) {
+                if (BuiltInResource.innermost(item.declared().resource()) instanceof EditResource edit) {
+                    modules.stream()
+                            .filter(module -> !module.touched())
+                            .flatMap(module -> module.resources().stream())
+                            .filter(other -> !other.id().equals(item.id())
+                                    && edit.disturbs(BuiltInResource.innermost(
+                                            other.declared().resource())))
+                            .forEach(other -> problems.add(Overlaps.undone(item.declared(), other.declared())
+                                    .withHint(Messages.text("DeclarationChecks.jobHint"))));
+                }
+            }
+        }
+        return problems;
+    }
+}

@@ -1,0 +1,161 @@
+package dev.suil.internal.module.declare;
+
+import dev.suil.data.Origin;
+import dev.suil.internal.declared.BuiltInHandlers;
+import dev.suil.internal.declared.Desired;
+import dev.suil.internal.support.problem.Suggest;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.service.OpenRcServiceResource;
+import dev.suil.internal.types.service.SystemdServiceResource;
+import dev.suil.internal.types.service.UnitFiles;
+import dev.suil.plan.HandlerRef;
+import dev.suil.plan.PlannedHandler;
+import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
+import dev.suil.resource.Operation;
+import dev.suil.resource.Resource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the handlers that resources notify. */
+public final class Handlers {
+
+    private final Map<String, Desired> modules = new LinkedHashMap<>();
+    private final Set<String> stopped = new HashSet<>();
+
+    public Handlers(List<Desired> desired) {
+        for (Desired module : desired) {
+            modules.put(module.module(), module);
+            for (Desired.Item item : module.resources()) {
+                Resource resource = BuiltInResource.innermost(item.applied());
+                if (resource instanceof SystemdServiceResource unit && Boolean.FALSE.equals(unit.running())
+                        || resource instanceof OpenRcServiceResource script && Boolean.FALSE.equals(script.running())) {
+                    stopped.add(resource.id().name());
+                }
+            }
+        }
+    }
+
+    /**
+     * The handler that {@code notify} refers to in {@code module}: its own, a built-in one, or {@code MODULE/HANDLER}.
+     */
+    public Optional<HandlerRef> find(String module, String notify) {
+        HandlerRef own = new HandlerRef(module, notify);
+        if (operation(own).isPresent()) {
+            return Optional.of(own);
+        }
+        return HandlerRef.parse(notify).filter(other -> operation(other).isPresent());
+    }
+
+    /** The operation of {@code handler}; empty if no module of the node has this handler. */
+    public Optional<Operation> operation(HandlerRef handler) {
+        return operation(handler, BuiltInHandlers::find);
+    }
+
+    /**
+     * True if the node still needs {@code handler}: its module defines it, or a resource notifies it. For example, a
+     * pending restart of a service is forgotten if no resource notifies it any more.
+     */
+    public boolean isDeclared(HandlerRef handler) {
+        @Nullable Desired module = modules.get(handler.module());
+        return module != null && module.handlers().containsKey(handler.name())
+                || modules.values().stream()
+                        .anyMatch(notifying -> notifying.resources().stream()
+                                .flatMap(item -> item.declared().notifies().stream())
+                                .anyMatch(notify -> find(notifying.module(), notify)
+                                        .filter(handler::equals)
+                                        .isPresent()));
+    }
+
+    /** The operation of {@code handler} if an earlier apply left it pending and no changed resource notifies it now. */
+    public Optional<Operation> pending(HandlerRef handler) {
+        return operation(handler, BuiltInHandlers::findPending)
+                .or(() -> Optional.of(handler).filter(UnitFiles.RELOAD::equals).map(reload -> UnitFiles.reload()));
+    }
+
+    private Optional<Operation> operation(HandlerRef handler, Function<String, Optional<Operation>> builtIn) {
+        @Nullable Desired module = modules.get(handler.module());
+        if (module == null) {
+            return Optional.empty();
+        }
+        Desired.@Nullable Handler own = module.handlers().get(handler.name());
+        if (own != null) {
+            return Optional.of(own.applied());
+        }
+        return isStopped(BuiltInHandlers.service(handler.name()))
+                ? BuiltInHandlers.findIfRunning(handler.name())
+                : builtIn.apply(handler.name());
+    }
+
+    /** Whether the data wants a service stopped, as on a standby. Its handlers must not start it. */
+    private boolean isStopped(@Nullable String service) {
+        return service != null && (stopped.contains(service) || stopped.contains(service + ".service"));
+    }
+
+    Problem unknown(String module, String notify, @Nullable Origin place) {
+        HandlerRef meant = HandlerRef.parse(notify).orElse(new HandlerRef(module, notify));
+        @Nullable Desired asked = modules.get(meant.module());
+        if (asked == null) {
+            return Problem.of(
+                            ProblemCode.MODULE_RESOURCE, place, Messages.text("Handlers.unknownModule", meant.module()))
+                    .withHint(Suggest.hint(meant.module(), modules.keySet()));
+        }
+        List<String> known = new ArrayList<>(asked.handlers().keySet());
+        known.addAll(List.of("reload SERVICE", "restart SERVICE", BuiltInHandlers.REBOOT, "MODULE/HANDLER"));
+        return Problem.of(
+                        ProblemCode.MODULE_RESOURCE,
+                        place,
+                        Messages.text("Handlers.unknownHandler", meant.module(), meant.name()))
+                .withHint(
+                        UnitFiles.namesReload(notify)
+                                ? Messages.text("UnitFiles.reloadHint")
+                                : Suggest.hint(meant.name(), known));
+    }
+
+    /**
+     * Sorts handlers. Module-defined handlers run in definition order. A reboot and its check come last.
+     *
+     * @param named in the order in which resources name them
+     */
+    public List<PlannedHandler> sorted(List<PlannedHandler> named) {
+        List<PlannedHandler> sorted = new ArrayList<>(named);
+        List<Integer> slots = new ArrayList<>();
+        List<PlannedHandler> defined = new ArrayList<>();
+        for (int i = 0; i < named.size(); i++) {
+            if (rank(named.get(i).handler()) >= 0) {
+                slots.add(i);
+                defined.add(named.get(i));
+            }
+        }
+        defined.sort(Comparator.comparingInt(planned -> rank(planned.handler())));
+        for (int i = 0; i < slots.size(); i++) {
+            sorted.set(slots.get(i), defined.get(i));
+        }
+        sorted.sort(Comparator.comparing(planned -> planned.handler().name().equals(BuiltInHandlers.REBOOT)));
+        sorted.sort(Comparator.comparing(planned -> Desired.isCheck(modules.values(), planned.handler())));
+        return sorted;
+    }
+
+    /** The position of the handler among all definitions; -1 for a built-in handler. */
+    private int rank(HandlerRef handler) {
+        int rank = 0;
+        for (Desired module : modules.values()) {
+            for (String name : module.handlers().keySet()) {
+                if (module.module().equals(handler.module()) && name.equals(handler.name())) {
+                    return rank;
+                }
+                rank++;
+            }
+        }
+        return -1;
+    }
+}

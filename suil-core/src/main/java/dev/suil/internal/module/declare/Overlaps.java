@@ -1,0 +1,196 @@
+package dev.suil.internal.module.declare;
+
+import dev.suil.internal.declared.Desired;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.command.CommandResource;
+import dev.suil.internal.types.edit.EditResource;
+import dev.suil.internal.types.file.DirectoryResource;
+import dev.suil.internal.types.file.FileResource;
+import dev.suil.internal.types.file.LinkResource;
+import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Claim;
+import dev.suil.resource.DeclaredResource;
+import dev.suil.resource.Removal;
+import dev.suil.resource.Resource;
+import dev.suil.resource.ResourceType.BadResource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Finds declarations of different things that undo each other, because one thing is a part of the other. */
+final class Overlaps {
+
+    private final List<DeclaredResource> all;
+    private final List<Problem> problems = new ArrayList<>();
+
+    /** The files, and the directories that are absent, by path. */
+    private final Map<String, DeclaredResource> leaves = new HashMap<>();
+
+    private final Map<String, DeclaredResource> filled = new HashMap<>();
+    private final Map<String, DeclaredResource> edited = new HashMap<>();
+
+    Overlaps(List<Desired> modules) {
+        all = modules.stream()
+                .flatMap(module -> module.resources().stream())
+                .map(Desired.Item::declared)
+                .toList();
+    }
+
+    /** @param compatible lists of edits that are known to hold together. It gets those of this node */
+    List<Problem> problems(Set<List<EditResource>> compatible) {
+        Map<String, List<DeclaredResource>> edits = new LinkedHashMap<>();
+        for (DeclaredResource declared : all) {
+            Resource resource = inner(declared);
+            if (resource instanceof FileResource file) {
+                leaves.merge(file.path(), declared, (first, next) -> file.wanted() == null ? first : next);
+            } else if (resource instanceof DirectoryResource folder && folder.absent()) {
+                leaves.put(folder.path(), declared);
+            } else if (resource instanceof EditResource edit && !declared.optional()) {
+                edits.computeIfAbsent(edit.file().path(), path -> new ArrayList<>())
+                        .add(declared);
+            }
+        }
+        for (DeclaredResource declared : all) {
+            try {
+                claims(declared);
+                below(declared);
+            } catch (BadResource e) {
+                problems.add(Problem.of(
+                        ProblemCode.MODULE_RESOURCE,
+                        declared.place(),
+                        declared.resource().id() + ": " + e.getMessage()));
+            }
+        }
+        edits.values().forEach(ofFile -> edits(ofFile, compatible));
+        return problems;
+    }
+
+    /** One claims a whole thing that the other claims too. */
+    private void claims(DeclaredResource declared) {
+        if (inner(declared) instanceof EditResource edit && isInContent(edit)) {
+            return;
+        }
+        for (Claim claim : declared.resource().footprint().claims()) {
+            if (claim.share() == Claim.Share.SHARED) {
+                continue;
+            }
+            String thing = claim.toString();
+            boolean whole = claim.share() == Claim.Share.WHOLE;
+            @Nullable DeclaredResource before = filled.getOrDefault(thing, whole ? edited.get(thing) : null);
+            (whole ? filled : edited).putIfAbsent(thing, declared);
+            if (before != null
+                    && !before.resource().id().equals(declared.resource().id())) {
+                problems.add(undone(declared, before).withHint(hint(claim)));
+            }
+        }
+    }
+
+    /** Whether the edit has nothing to do in the file as another declaration writes or removes it. */
+    private boolean isInContent(EditResource edit) {
+        @Nullable DeclaredResource whole = leaves.get(edit.file().path());
+        if (whole == null || !(inner(whole) instanceof FileResource file)) {
+            return false;
+        }
+        @Nullable Bytes content = file.content();
+        return file.absent() ? edit.edit().removes() : content != null && content.isInMemory() && edit.holdsIn(content);
+    }
+
+    private static String hint(Claim claim) {
+        return switch (claim.kind()) {
+            case Claim.PATH -> Messages.text("DeclarationChecks.pathConflictHint");
+            case Claim.ENTRIES -> Messages.text("DeclarationChecks.entriesConflictHint", claim.name());
+            default -> Messages.text("DeclarationChecks.claimConflictHint", claim);
+        };
+    }
+
+    /** One needs a path at or below the place where the other has a file, or nothing. */
+    private void below(DeclaredResource declared) {
+        for (String path :
+                leaves.isEmpty() || declared.optional() || declared.once() ? List.<String>of() : made(declared)) {
+            for (String at = path; at.length() > 1 && at.startsWith("/"); at = Check.parent(at)) {
+                @Nullable DeclaredResource leaf = leaves.get(at);
+                if (leaf != null && !leaf.optional() && (!at.equals(path) || excludes(inner(leaf), declared))) {
+                    problems.add(undone(declared, leaf).withHint(Messages.text("Overlaps.hint", at)));
+                    return;
+                }
+            }
+        }
+    }
+
+    /** The conflicts at one path that claims do not show, because one of them is shared. */
+    private static boolean excludes(Resource leaf, DeclaredResource declared) {
+        Resource other = inner(declared);
+        if (leaf instanceof FileResource file && !file.absent()) {
+            // A file without content has only attributes, which it shares with anything but a folder or a link.
+            return file.wanted() == null
+                    && !file.existing().follow()
+                    && (other instanceof DirectoryResource || other instanceof LinkResource);
+        }
+        return other instanceof CommandResource
+                || other instanceof FileResource file
+                        && file.wanted() == null
+                        && !leaf.id().equals(file.id());
+    }
+
+    private static List<String> made(DeclaredResource declared) {
+        Resource resource = inner(declared);
+        if (resource instanceof CommandResource command) {
+            return command.created().stream().toList();
+        } else if (resource instanceof EditResource edit) {
+            return edit.edit().removes() ? List.of() : List.of(edit.file().path());
+        }
+        return resource instanceof BuiltInResource
+                ? resource.footprint().claims().stream()
+                        .filter(claim ->
+                                claim.kind().equals(Claim.PATH) || claim.kind().equals(Claim.ENTRIES))
+                        .filter(claim -> !claim.removal().equals(Removal.NONE)
+                                && !claim.removal().equals(Removal.CLEARED))
+                        .map(Claim::name)
+                        .toList()
+                : List.of();
+    }
+
+    /** Only an edit that has work left after all of them is compared with each of the others. */
+    private void edits(List<DeclaredResource> ofFile, Set<List<EditResource>> compatible) {
+        List<EditResource> edits =
+                ofFile.stream().map(one -> (EditResource) inner(one)).toList();
+        if (edits.size() < 2 || compatible.contains(edits)) {
+            return;
+        }
+        Bytes content = EditResource.ownLines(edits);
+        for (int i = 0; i < edits.size(); i++) {
+            for (int other = edits.get(i).holdsIn(content) ? edits.size() : 0; other < edits.size(); other++) {
+                if (!edits.get(i).id().equals(edits.get(other).id())
+                        && edits.get(i).excludes(edits.get(other))) {
+                    problems.add(undone(ofFile.get(Math.max(i, other)), ofFile.get(Math.min(i, other)))
+                            .withHint(Messages.text("Overlaps.editsHint")));
+                    return;
+                }
+            }
+        }
+        compatible.add(edits);
+    }
+
+    private static Resource inner(DeclaredResource declared) {
+        return BuiltInResource.innermost(declared.resource());
+    }
+
+    static Problem undone(DeclaredResource declared, DeclaredResource before) {
+        return Problem.of(
+                        ProblemCode.MODULE_RESOURCE,
+                        declared.place(),
+                        Messages.text(
+                                "DeclarationChecks.undoEachOther",
+                                declared.resource().id(),
+                                before.resource().id()))
+                .withOther(before.place());
+    }
+}

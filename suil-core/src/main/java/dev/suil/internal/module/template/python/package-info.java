@@ -1,8 +1,0 @@
-/**
- * Values as Python sees them, with the filters, tests and methods of Jinja and Ansible. Nothing here parses or renders
- * a template. A value that cannot be used is an {@link IllegalArgumentException} whose message does not show the value.
- */
-@NullMarked
-package dev.suil.internal.module.template.python;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The folder in which a host keeps its state: its paths, and the shell functions that read and write it. */
-@NullMarked
-package dev.suil.internal.state;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,103 @@
+package dev.suil.internal.state.prune;
+
+import dev.suil.internal.types.removal.Removable;
+import dev.suil.resource.NodeContext;
+import dev.suil.resource.Removal;
+import java.util.List;
+
+/**
+ * One thing that suil applied to a host, as the host remembers it.
+ *
+ * @param key identifies the thing, such as {@code file /etc/motd}
+ * @param resource the id of the resource that claimed it
+ * @param name how plans show it
+ * @param notifies the handlers of that resource, as written
+ * @param found the note from before suil's first change, if it was {@link Beginning#CHANGED}; else how its absence showed
+ * @param left what suil left, in the words of the thing's own code
+ * @param others other workspaces that have declared it too
+ * @param doubt why it is only listed, whatever the run; empty for no reason
+ * @param leftover whether a whole run has seen that it is no longer declared
+ */
+public record LedgerEntry(
+        String key,
+        String resource,
+        String name,
+        Removal removal,
+        List<String> notifies,
+        Applied applied,
+        Beginning beginning,
+        String found,
+        String left,
+        List<String> others,
+        String doubt,
+        boolean leftover) {
+
+    /** An item that runs on one node of its role made it. */
+    static final String ONCE = "once";
+
+    /** The apply that was to change it did not record its end. */
+    static final String UNFINISHED = "unfinished";
+
+    /** It disappeared when a lookup searched fewer nodes. */
+    static final String LOOKUP = "lookup";
+
+    /** How the thing came to the host. */
+    public enum Beginning {
+        CREATED,
+        /** suil found it, and changed it. */
+        CHANGED,
+        /** suil found it as it was declared. */
+        FOUND,
+        UNKNOWN
+    }
+
+    Removable asLeftover(NodeContext host) {
+        return Removables.of(removal, host).asLeftover(beginning == Beginning.CREATED ? found : "", left);
+    }
+
+    LedgerEntry begun(Beginning how, String note) {
+        return new LedgerEntry(
+                key, resource, name, removal, notifies, applied, how, note, left, others, doubt, leftover);
+    }
+
+    LedgerEntry leaving(String now) {
+        return new LedgerEntry(
+                key, resource, name, removal, notifies, applied, beginning, found, now, others, doubt, leftover);
+    }
+
+    LedgerEntry doubted(String why) {
+        return new LedgerEntry(
+                key, resource, name, removal, notifies, applied, beginning, found, left, others, why, leftover);
+    }
+
+    /** A copy with {@code other} as its key and name, which notifies nothing. */
+    LedgerEntry named(String other) {
+        return new LedgerEntry(
+                other, other, other, removal, List.of(), applied, beginning, found, left, others, doubt, true);
+    }
+
+    LedgerEntry undeclared() {
+        return new LedgerEntry(
+                key, resource, name, removal, notifies, applied, beginning, found, left, others, doubt, true);
+    }
+
+    LedgerEntry sharedWith(List<String> workspaces) {
+        return new LedgerEntry(
+                key, resource, name, removal, notifies, applied, beginning, found, left, workspaces, doubt, leftover);
+    }
+
+    /** Whether {@code other} differs at most in its revisions. */
+    boolean isSame(LedgerEntry other) {
+        return key.equals(other.key)
+                && resource.equals(other.resource)
+                && removal.equals(other.removal)
+                && notifies.equals(other.notifies)
+                && applied.isSame(other.applied)
+                && beginning == other.beginning
+                && found.equals(other.found)
+                && left.equals(other.left)
+                && others.equals(other.others)
+                && doubt.equals(other.doubt)
+                && leftover == other.leftover;
+    }
+}

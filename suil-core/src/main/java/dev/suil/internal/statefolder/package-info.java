@@ -1,0 +1,5 @@
+/** The folder in which a host keeps its state: its paths, and the shell functions that read and write it. */
+@NullMarked
+package dev.suil.internal.statefolder;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,89 @@
+package dev.suil.internal.workspace.secrets;
+
+import dev.suil.SuilException;
+import dev.suil.data.Secret;
+import dev.suil.internal.secret.Age;
+import dev.suil.internal.secret.EncryptedValue;
+import dev.suil.internal.secret.Identities;
+import dev.suil.internal.secret.Recipients;
+import dev.suil.internal.yaml.SecretSpan;
+import dev.suil.problem.Problem;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Re-encrypts every secret in a workspace for new recipients. Secrets with the same ciphertext get the same new one.
+ * Each secret is written on one line; nothing else in a file changes. Nothing is written before {@link #write}.
+ */
+public final class Rekey {
+
+    private final List<SecretFile> files;
+    private final Map<Secret, byte[]> renewed;
+
+    private Rekey(List<SecretFile> files, Map<Secret, byte[]> renewed) {
+        this.files = files;
+        this.renewed = renewed;
+    }
+
+    /**
+     * Decrypts all secrets in {@code found} and encrypts them again.
+     *
+     * @throws SuilException if a file is invalid or a secret cannot be decrypted, with all problems
+     */
+    public static Rekey of(SecretFiles found, Identities identities, Recipients recipients) {
+        List<SecretFile> files = found.files().stream()
+                .filter(file -> !file.encrypted().isEmpty())
+                .toList();
+        List<Problem> problems = new ArrayList<>(found.problems());
+        problems.addAll(found.check(identities));
+        SuilException.throwIfAny(problems);
+        Set<Secret> secrets = new LinkedHashSet<>();
+        files.forEach(file -> file.encrypted().forEach(span -> secrets.add(span.secret())));
+        Map<Secret, byte[]> renewed = secrets.parallelStream()
+                .collect(Collectors.toMap(
+                        secret -> secret, secret -> Age.encrypt(identities.decrypt(ciphertext(secret)), recipients)));
+        return new Rekey(files, renewed);
+    }
+
+    /** The files that have secrets, sorted by name. */
+    public List<SecretFile> files() {
+        return files;
+    }
+
+    /** Whether a key in {@code identities} can decrypt the new secrets. */
+    public boolean opensWith(Identities identities) {
+        return renewed.isEmpty() || identities.opens(renewed.values().iterator().next());
+    }
+
+    /**
+     * Writes all files, or none. If this is interrupted, each file has either its old content or its new one.
+     *
+     * @throws IOException if one cannot be written, or if another process changed it; then none is written
+     */
+    public void write() throws IOException {
+        Replacements.put(
+                files,
+                files.stream()
+                        .map(file -> file.encode(file.with(span -> renewed(file, span))))
+                        .toList());
+    }
+
+    private String renewed(SecretFile file, SecretSpan span) {
+        byte[] ciphertext = span instanceof SecretSpan.Encrypted encrypted ? renewed.get(encrypted.secret()) : null;
+        return ciphertext == null ? file.text(span) : EncryptedValue.write(ciphertext);
+    }
+
+    static byte[] ciphertext(Secret secret) {
+        return ((Secret.Ciphertext) secret.parts().get(0)).bytes();
+    }
+
+    @Override
+    public String toString() {
+        return renewed.size() + " secrets in " + files.size() + " files";
+    }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.suil.internal.secret.files;
-
-import org.jspecify.annotations.NullMarked;

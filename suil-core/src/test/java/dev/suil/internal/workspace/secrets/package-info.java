@@ -1,0 +1,4 @@
+@NullMarked
+package dev.suil.internal.workspace.secrets;
+
+import org.jspecify.annotations.NullMarked;
