@@ -91,6 +91,20 @@ final class RealNodesUnitFilesTest {
     }
 
     @Test
+    void maskReplacesAnAliasButNotTheLinkOfALinkedUnit() {
+        shell("""
+                cp /lib/systemd/system/shop.service /srv/till.service; systemctl link /srv/till.service
+                ln -s /lib/systemd/system/shop.service /etc/systemd/system/store.service; systemctl daemon-reload""");
+
+        assertThat(apply(1, "{service: till, masked: yes}")).contains("cannot mask till.service", "/srv/till.service");
+        apply(0, "{service: till, masked: no, running: yes}");
+        assertThat(shell("readlink /etc/systemd/system/till.service")).isEqualTo("/srv/till.service");
+
+        apply(0, "{service: store, masked: yes}");
+        assertThat(shell("readlink /etc/systemd/system/store.service")).isEqualTo("/dev/null");
+    }
+
+    @Test
     void checkThatRunsBeforeItsRestartSaysSo() {
         String check =
                 "{wait_for: limit, timeout: 1, command: 'grep -q 4321 /proc/$(systemctl show -P MainPID shop)/limits'}";

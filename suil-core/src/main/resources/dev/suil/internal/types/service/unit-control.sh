@@ -126,6 +126,19 @@ suil_check_start() {
     suil_said
   fi
 }
+# The mask takes the place of a link of that name. It may replace an alias of a package's unit, such as one from a preset.
+# Any other link may be the only way to its unit, and unmasking would not bring it back.
+suil_prepare_mask() {
+  link=/etc/systemd/system/$unit
+  [ -L "$link" ] || return 0
+  case $(readlink -f "$link" || readlink "$link") in
+    /dev/null | /usr/lib/systemd/* | /lib/systemd/*) force=--force ;;
+    *)
+      echo "cannot mask $unit: the mask would destroy the link $link to $(readlink "$link"); use 'running: no' instead, or remove the link first" >&2
+      exit 1
+      ;;
+  esac
+}
 suil_unit() {
   known=$(systemctl show -p NeedDaemonReload,LoadState,UnitFileState,ActiveState,ControlGroup,TriggeredBy,Type,SourcePath -- "$unit") || :
   # suil has reloaded systemd for its own changes. These are for files that were changed by hand.
@@ -151,8 +164,8 @@ suil_unit() {
   # An init script can report success although it has not stopped its daemon, which then keeps the old settings.
   case $action:$known in restart:*SourcePath=*/init.d/*) suil_pause "$unit" || :; suil_end_orphans "$unit" ;; esac
   case $action:$known in reload*:*=active*) suil_before_reload ;; esac
-  # The mask replaces a link of that name, such as an alias from a preset. Even with --force, it replaces no file.
-  case $action in mask) force=--force ;; *) force='' ;; esac
+  force=''
+  [ "$action" != mask ] || suil_prepare_mask
   systemctl --no-ask-password ${force:+"$force"} "$action" -- "$unit" </dev/null || suil_said
   # A unit without a reload was restarted.
   [ -z "$server" ] || [ "$(suil_property CanReload "$unit")" != yes ] || "suil_${server}_reloaded"
