@@ -69,7 +69,7 @@ public record TimezoneResource(@Description(single = true) String zone) implemen
         return localtime.linkTarget().orElse("").contains("/zoneinfo/") ? shown(localtime) : "";
     }
 
-    /** Plans the return to a zone that the host had, and so knows. */
+    /** Restores the old zone without checking that it exists. */
     static Plan restored(String zone, Facts facts) {
         return new TimezoneResource(zone)
                 .plan(facts.with(Map.of(FilesSource.attributes(DATABASE + zone), FileState.link(zone))), false);

@@ -8,9 +8,9 @@ list_absent() {
   case $1 in *"$nl"*) return 1 ;; esac
   find_missing "$1"
   [ -n "$missing" ] || return 1
-  k=$((k + 1)) unflushed=yes saved_path=''
-  printf '%s\n' "$k $entry ${#missing} ${#1} $1." >>"$undo/$n.absent"
-  printf '%s\0' "$1" >>"$undo/$n.paths"
+  item_count=$((item_count + 1)) unflushed=yes saved_path=''
+  printf '%s\n' "$item_count $entry ${#missing} ${#1} $1." >>"$undo/$operation.absent"
+  printf '%s\0' "$1" >>"$undo/$operation.paths"
 }
 
 # Reads the next line of such a list that no power cut or full disk has damaged.
@@ -34,16 +34,16 @@ EOF
 
 # The paths that exist now are suil's. $1 is the status of the shortcut.
 absent_ended() {
-  [ -e "$undo/$n.absent" ] || return 0
+  [ -e "$undo/$operation.absent" ] || return 0
   created=$(
     if [ "$1" = 0 ]; then
       sed -n 's/^[0-9 ]*\(.*\)\.$/\1/p'
     else
       while next_absent; do
-        if suil_is "$path"; then printf '%s\n' "$path"; else true >"$undo/$n.$number.untouched"; fi
+        if suil_is "$path"; then printf '%s\n' "$path"; else true >"$undo/$operation.$number.untouched"; fi
       done
-    fi <"$undo/$n.absent"
+    fi <"$undo/$operation.absent"
   )
   [ -z "$created" ] || add_written "$created"
-  true >"$undo/$n.claimed"
+  true >"$undo/$operation.claimed"
 }

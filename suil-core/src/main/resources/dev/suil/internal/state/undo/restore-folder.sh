@@ -18,7 +18,7 @@ emptied() { tree "$1" emptied; }
 checked_out() { unpacked "$1" checked_out; }
 unpacked() {
   tree "$1" "${2:-unpacked}"
-  : >"$undo/$n.wrote"
+  : >"$undo/$operation.wrote"
   { [ -e "$item.new" ] || cat "$(files_list "$1")"; } >"$item.list"
 }
 copy_tree() {
@@ -53,7 +53,7 @@ folder_ended() {
 homes_ended() {
   set --
   lists=
-  for item in "$undo/$n".*.user; do
+  for item in "$undo/$operation".*.user; do
     item=${item%.user}
     [ -e "$item.new" ] || continue
     IFS= read -r path <"$item.path"
@@ -68,8 +68,8 @@ homes_ended() {
     {
       name = home = substr($0, length($1) + 3)
       while (sub("/[^/]*$", "", home)) if (home in list) print $1 "  ." substr(name, length(home) + 1) >list[home]
-    }' || rm -f "$undo/$n".*.written
-  suil_flush_files "$undo/$n".*.written
+    }' || rm -f "$undo/$operation".*.written
+  suil_flush_files "$undo/$operation".*.written
 }
 
 # Sets aside the files of others that an archive has replaced, and prints where they are.

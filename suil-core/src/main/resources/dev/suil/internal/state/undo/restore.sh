@@ -7,17 +7,17 @@
 # The calls that follow save what the entry $1 changes.
 entry() {
   entry=$1
-  echo "$1 $n" >>"$undo/entries"
+  echo "$1 $operation" >>"$undo/entries"
 }
 # Restoring does not take all of the entry back.
 stays() { echo "$entry" >>"$undo/stays"; }
 # The operation writes a secret, which is not set aside on a mere suspicion.
-secret() { : >"$undo/$n.secret"; }
+secret() { : >"$undo/$operation.secret"; }
 # The operation is a command that may be repeated, and has a trigger with the key $1. Once it starts, what it did for
 # its last trigger may be gone.
 trigger() {
   forget_trigger "$1"
-  echo "$1" >"$undo/$n.trigger"
+  echo "$1" >"$undo/$operation.trigger"
   # shellcheck disable=SC2034 # undo.sh reads it
   unflushed=yes
 }
@@ -31,15 +31,15 @@ is_selected() { case $1 in all | *" $2 "*) ;; *) return 1 ;; esac; }
 # before its content.
 in_order() {
   {
-    saved path | while IFS=. read -r op k; do
-      read -r of <"$undo/$op.$k.entry" || of=
-      if [ -e "$undo/$op.$k.new" ]; then echo "$op 0 -$k $op.$k $of"; else echo "$op 1 $k $op.$k $of"; fi
+    saved path | while IFS=. read -r op position; do
+      read -r of <"$undo/$op.$position.entry" || of=
+      if [ -e "$undo/$op.$position.new" ]; then echo "$op 0 -$position $op.$position $of"; else echo "$op 1 $position $op.$position $of"; fi
     done
     for op in $(saved absent); do
       while next_absent; do echo "$op 0 -$number $op.$number $of"; done <"$undo/$op.absent"
     done
-  } | while read -r op old k at of; do
-    ! is_selected "$1" "$of" || [ -e "$undo/$at.untouched" ] || echo "$op $old $k $at"
+  } | while read -r op old position at of; do
+    ! is_selected "$1" "$of" || [ -e "$undo/$at.untouched" ] || echo "$op $old $position $at"
   done | sort -k 1,1nr -k 2,2n -k 3,3n | cut -d ' ' -f 4
 } 2>/dev/null
 

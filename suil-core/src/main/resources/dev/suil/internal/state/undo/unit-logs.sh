@@ -25,7 +25,7 @@ logged() {
 allow_start() { ! has_systemd || suil_allow_start "$1"; }
 
 # Called before a handler that makes the unit $1 read its files.
-listen() { ! has_systemd || printf '%s\n' "$1" >>"$undo/$n.listens"; }
+listen() { ! has_systemd || printf '%s\n' "$1" >>"$undo/$operation.listens"; }
 
 # Prints the errors that the units on standard input logged during that handler. Many servers log everything with one
 # priority, so some words count too.
@@ -34,7 +34,7 @@ logged_errors() {
   while read -r unit; do set -- "$@" "_SYSTEMD_UNIT=$(suil_property Id "$unit" </dev/null)"; done
   journalctl -q --sync
   {
-    log_since "$undo/$n.listens" -p err "$@"
-    log_since "$undo/$n.listens" "$@" | grep -E '(^|[[ =])([Ee]rror[]:]|ERROR|[Ff]atal|FATAL|emerg]|crit])|level=error|[Ss]yntax error'
+    log_since "$undo/$operation.listens" -p err "$@"
+    log_since "$undo/$operation.listens" "$@" | grep -E '(^|[[ =])([Ee]rror[]:]|ERROR|[Ff]atal|FATAL|emerg]|crit])|level=error|[Ss]yntax error'
   } | awk '!seen[$0]++ && ++count <= 10 { print "logged error: " $0 }'
 }
