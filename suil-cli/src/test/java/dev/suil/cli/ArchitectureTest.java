@@ -37,6 +37,7 @@ final class ArchitectureTest {
             "json",
             "resolve",
             "statefolder",
+            "step",
             "types",
             "declared",
             "module",

@@ -3,6 +3,7 @@ package dev.suil.plan;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.data.Origin;
 import dev.suil.internal.plan.PlanJson;
+import dev.suil.internal.step.Step;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Operation;
@@ -38,7 +39,7 @@ public record PlannedResource(
         List<String> risks) {
 
     public PlannedResource {
-        changes = List.copyOf(changes);
+        changes = changes instanceof Step.Changes ? changes : List.copyOf(changes);
         operations = List.copyOf(operations);
         notifies = List.copyOf(notifies);
         risks = List.copyOf(risks);

@@ -1,10 +1,12 @@
 package dev.suil.internal.declared;
 
 import dev.suil.data.Origin;
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.CommandOutput;
-import dev.suil.plan.PlannedChange;
 import dev.suil.plan.PlannedResource;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -16,7 +18,6 @@ import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Removal;
 import dev.suil.resource.ResourceId;
 import java.util.List;
@@ -90,8 +91,8 @@ public record LateItem(
         }
 
         @Override
-        public Plan plan(Facts facts, boolean force) {
-            return Plan.nothing();
+        public Work work(Facts facts, boolean force) {
+            return Work.nothing();
         }
     }
 
@@ -115,24 +116,23 @@ public record LateItem(
     }
 
     /** What a plan shows in place of the changes of {@code resource}: its facts, and what is known of its fields. */
-    public List<PlannedChange> changes(DeclaredResource resource) {
-        Stream<Change> waiting = facts.stream()
+    public List<StepChange> changes(DeclaredResource resource) {
+        Stream<StepChange> waiting = facts.stream()
                 .filter(fact -> !fact.inName)
                 .map(NullFact::name)
                 .distinct()
-                .map(name -> new Change.Attribute("facts." + name, null, Messages.text("LateItem.known")));
+                .map(name -> StepChange.of("facts." + name, null, Message.of("LateItem.known")));
         ResourceId id = resource.resource().id();
-        Stream<Change> fields = preview.get().stream()
+        Stream<StepChange> fields = preview.get().stream()
                 .filter(one -> Objects.equals(one.place(), resource.place())
                         && (one.resource().id().name() + " ").startsWith(id.name() + " "))
                 .limit(1)
                 .flatMap(one -> new TreeMap<>(one.fields()).entrySet().stream())
                 .filter(field ->
                         !field.getValue().equals(id.name()) && !field.getKey().matches("template|source"))
-                .map(field -> change(field.getKey(), field.getValue()));
-        return Stream.concat(waiting, fields)
-                .map(change -> new PlannedChange(change, change.what().matches(".*password|secrets|stdin|environment")))
-                .toList();
+                .map(field -> StepChange.of(change(field.getKey(), field.getValue()))
+                        .withSecret(field.getKey().matches(".*password|secrets|stdin|environment")));
+        return Stream.concat(waiting, fields).toList();
     }
 
     private static Change change(String field, Object value) {

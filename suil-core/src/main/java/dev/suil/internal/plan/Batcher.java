@@ -1,15 +1,14 @@
 package dev.suil.internal.plan;
 
+import dev.suil.internal.step.Step;
 import dev.suil.internal.types.base.Effect;
 import dev.suil.internal.types.base.FolderScripts;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Batch;
 import dev.suil.resource.Operation;
-import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** Joins the operations of consecutive resources into one operation if possible. */
 final class Batcher {
@@ -17,15 +16,15 @@ final class Batcher {
     /** Beyond this many changes, the functions that each script repeats would fill the memory. */
     private static final int MANY = 2500;
 
-    private final List<PlannedResource> joined = new ArrayList<>();
-    private final List<PlannedResource> together = new ArrayList<>();
+    private final List<Step> joined = new ArrayList<>();
+    private final List<Step> together = new ArrayList<>();
     private Optional<Batch> batch = Optional.empty();
 
     /**
      * A batch never spans another resource that changes, because a later package may depend on that change. An optional
      * resource is never batched, since it may fail.
      */
-    void add(PlannedResource resource) {
+    void add(Step resource) {
         Optional<Batch> both = and(batch, resource);
         if (both.isEmpty()) {
             end();
@@ -37,10 +36,10 @@ final class Batcher {
     /** Returns the added resources in their order, with their operations batched. */
     List<PlannedResource> joined() {
         end();
-        return joined;
+        return joined.stream().map(Step::view).toList();
     }
 
-    private Optional<Batch> and(Optional<Batch> before, PlannedResource next) {
+    private Optional<Batch> and(Optional<Batch> before, Step next) {
         if (together.isEmpty()
                 || next.operations().size() != 1
                 || next.declared().optional()
@@ -61,15 +60,18 @@ final class Batcher {
         if (batch.isEmpty()) {
             together.forEach(one -> joined.add(joined.size() < MANY ? one : shortened(one)));
         } else {
-            PlannedResource first = together.get(0);
+            Step first = together.get(0);
             Operation last = first.operations().get(first.operations().size() - 1);
             joined.add(withLast(first, last.of(batch.get())));
-            together.stream().skip(1).map(other -> doneWith(other, first.id())).forEach(joined::add);
+            together.stream()
+                    .skip(1)
+                    .map(other -> other.withOperations(List.of(), first.id()))
+                    .forEach(joined::add);
         }
         together.clear();
     }
 
-    private static PlannedResource shortened(PlannedResource resource) {
+    private static Step shortened(Step resource) {
         if (resource.operations().size() != 1
                 || !(resource.operations().get(0).batch() instanceof Effect.Known known)
                 || !(known.effect() instanceof Effect.NewPath)) {
@@ -90,27 +92,9 @@ final class Batcher {
                                 whole.inputBytes())));
     }
 
-    private static PlannedResource withLast(PlannedResource resource, Operation last) {
+    private static Step withLast(Step resource, Operation last) {
         List<Operation> operations = new ArrayList<>(resource.operations());
         operations.set(operations.size() - 1, last);
-        return with(resource, operations, resource.with());
-    }
-
-    /** Returns a copy without operations, because the operations of {@code other} do its work. */
-    private static PlannedResource doneWith(PlannedResource resource, ResourceId other) {
-        return with(resource, List.of(), other);
-    }
-
-    private static PlannedResource with(
-            PlannedResource resource, List<Operation> operations, @Nullable ResourceId with) {
-        return new PlannedResource(
-                resource.declared(),
-                resource.changes(),
-                operations,
-                with,
-                resource.notifies(),
-                resource.undecided(),
-                resource.unsettles(),
-                resource.risks());
+        return resource.withOperations(operations, resource.with());
     }
 }

@@ -4,6 +4,10 @@ import dev.suil.SuilException;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.declared.LateItem;
 import dev.suil.internal.module.declare.DeclarationChecks;
+import dev.suil.internal.step.Step;
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AskedFacts;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -12,7 +16,6 @@ import dev.suil.internal.types.packages.AptTrials;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
-import dev.suil.plan.PlannedChange;
 import dev.suil.plan.PlannedHandler;
 import dev.suil.plan.PlannedResource;
 import dev.suil.plan.Titles;
@@ -22,7 +25,6 @@ import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Need;
-import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
@@ -224,15 +226,15 @@ public final class Planner {
     }
 
     /** An earlier change may give its fact a value, so the item is planned during the apply. It can change anything. */
-    private PlannedResource atItsTurn(Desired.Item item, LateItem late, int position) {
+    private Step atItsTurn(Desired.Item item, LateItem late, int position) {
         List<HandlerRef> notified = handlers.notify(item.id(), position);
         try {
-            foresee(item.applied().plan(open, false), false);
+            foresee(BuiltInResource.workOf(item.applied(), open, false), false);
         } catch (PlanException e) {
             // It may be correct with the value.
         }
         unforeseen = true;
-        return new PlannedResource(
+        return new Step(
                 item.declared(),
                 late.changes(item.declared()),
                 List.of(),
@@ -240,10 +242,10 @@ public final class Planner {
                 notified,
                 true,
                 asked,
-                item.declared().resource().declaredRisks());
+                BuiltInResource.risksOf(item.declared().resource()));
     }
 
-    private Optional<PlannedResource> resource(Desired.Item item, boolean force, int position) {
+    private Optional<Step> resource(Desired.Item item, boolean force, int position) {
         DeclaredResource shown = item.declared();
         ResourceId id = shown.resource().id();
         boolean secret = item.hasSecret();
@@ -253,22 +255,22 @@ public final class Planner {
                 secret || SecretChanges.createsSecretFile(privately, desired) ? privately.confidential() : privately;
         refuse(publicly.reads());
         boolean settled = shown.resource().reads().stream().allMatch(fact -> isKnown(fact, open));
-        Plan other = wanted.plan(open, force);
-        Optional<Plan> asItIs = settled ? Optional.of(other) : planAsItIs(wanted, force);
-        Plan plan = asItIs.orElse(other);
-        boolean undecided = isNothing(plan) != isNothing(other);
-        Facts facts = asItIs.isEmpty() || isNothing(plan) ? open : known;
-        plan = isNothing(plan) ? other : plan;
-        boolean isDue = !isNothing(plan);
+        Work other = BuiltInResource.workOf(wanted, open, force);
+        Optional<Work> asItIs = settled ? Optional.of(other) : planAsItIs(wanted, force);
+        Work plan = asItIs.orElse(other);
+        boolean undecided = plan.isNothing() != other.isNothing();
+        Facts facts = asItIs.isEmpty() || plan.isNothing() ? open : known;
+        plan = plan.isNothing() ? other : plan;
+        boolean isDue = !plan.isNothing();
         Map<Fact<?, ?>, Boolean> later =
                 conditions == null ? Map.of() : conditions.assuming(publicly, !isDue, unforeseen);
         if (!later.isEmpty()) {
-            Plan otherwise = wanted.plan(facts.with(later), force);
-            undecided |= isDue == isNothing(otherwise);
+            Work otherwise = BuiltInResource.workOf(wanted, facts.with(later), force);
+            undecided |= isDue == otherwise.isNothing();
             facts = isDue ? facts : facts.with(later);
             plan = isDue ? plan : otherwise;
         }
-        if (isNothing(plan)) {
+        if (plan.isNothing()) {
             return Optional.empty();
         } else if (isDue) {
             publicly.needs().forEach(need -> refuse(need.reads()));
@@ -277,8 +279,8 @@ public final class Planner {
             problems.add(SecretChanges.visible(shown));
             return Optional.empty();
         }
-        Plan visible = secret ? publicly.confidential().plan(facts, force) : plan;
-        List<PlannedChange> changes = SecretChanges.changes(plan, visible);
+        Work visible = secret ? BuiltInResource.workOf(publicly.confidential(), facts, force) : plan;
+        List<StepChange> changes = SecretChanges.changes(plan, visible);
         List<String> missing = isDue ? missing(publicly, privately) : List.of();
         otherPackages |= AptTrials.mayChangeRepositories(publicly, plan);
         if (!missing.isEmpty()) {
@@ -295,19 +297,18 @@ public final class Planner {
             conditions.planned(publicly, isDue);
         }
         List<HandlerRef> needs = handlers.notify(id, position);
-        List<String> risks = new ArrayList<>(plan.risks());
+        List<Message> risks = new ArrayList<>(plan.risks());
         risks.retainAll(visible.risks());
         // A built-in type adds its declared risks itself, if the facts confirm them.
         if (!plan.operations().isEmpty() && !(BuiltInResource.innermost(shown.resource()) instanceof BuiltInResource)) {
-            shown.resource().declaredRisks().stream()
+            BuiltInResource.risksOf(shown.resource()).stream()
                     .filter(risk -> !risks.contains(risk))
                     .forEach(risks::add);
         }
         if (isDue && changing.add(parts.get(position).module().module())) {
             risks.addAll(Remarks.risks(parts.get(position).module(), known));
         }
-        return Optional.of(
-                new PlannedResource(shown, changes, plan.operations(), null, needs, undecided, unsettles, risks));
+        return Optional.of(new Step(shown, changes, plan.operations(), null, needs, undecided, unsettles, risks));
     }
 
     /** Fails if a path was not read because another user can change a link in that path. Writing would fail too. */
@@ -322,16 +323,12 @@ public final class Planner {
     /**
      * Plans the resource, assuming that earlier operations do not change its facts. Empty if planning fails.
      */
-    private Optional<Plan> planAsItIs(Resource resource, boolean force) {
+    private Optional<Work> planAsItIs(Resource resource, boolean force) {
         try {
-            return Optional.of(resource.plan(known, force));
+            return Optional.of(BuiltInResource.workOf(resource, known, force));
         } catch (PlanException e) {
             return Optional.empty();
         }
-    }
-
-    private static boolean isNothing(Plan plan) {
-        return plan.changes().isEmpty() && plan.operations().isEmpty();
     }
 
     private static <K, V> boolean isKnown(Fact<K, V> fact, Facts facts) {
@@ -355,7 +352,7 @@ public final class Planner {
      * @param fails true if the operations would fail. Later resources then still see the declared state, so each
      *     mistake is reported once. They do not see uncertain changes
      */
-    private void foresee(Plan plan, boolean fails) {
+    private void foresee(Work plan, boolean fails) {
         Facts then = open.with(plan.predicted());
         Map<Fact<?, ?>, Object> sure = new HashMap<>(plan.predicted());
         sure.keySet().removeIf(fact -> !isKnown(fact, then));
@@ -365,7 +362,7 @@ public final class Planner {
         unforeseen |= plan.unforeseen() && !fails;
     }
 
-    private Set<Fact<?, ?>> unsettles(Plan plan) {
+    private Set<Fact<?, ?>> unsettles(Work plan) {
         if (plan.unforeseen()) {
             return asked;
         }

@@ -1,6 +1,7 @@
 package dev.suil.internal.plan;
 
 import dev.suil.internal.declared.Desired;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.types.remark.Assertion;
 import dev.suil.internal.types.remark.Remark;
 import dev.suil.internal.types.remark.Risk;
@@ -61,11 +62,11 @@ public final class Remarks {
         return reads;
     }
 
-    public static List<String> risks(Desired module, Facts facts) {
-        List<String> risks = new ArrayList<>();
+    public static List<Message> risks(Desired module, Facts facts) {
+        List<Message> risks = new ArrayList<>();
         for (Desired.Item item : module.resources()) {
             if (item.declared().resource() instanceof Risk risk) {
-                risks.addAll(risk.findings(facts));
+                risk.findings(facts).forEach(text -> risks.add(Message.from(text)));
             }
         }
         return risks;

@@ -2,17 +2,17 @@ package dev.suil.internal.plan;
 
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.declared.LateItem;
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.edit.EditResource;
 import dev.suil.internal.types.file.FileResource;
-import dev.suil.plan.PlannedChange;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Change;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Facts;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Resource;
 import java.util.Arrays;
 import java.util.List;
@@ -38,10 +38,10 @@ final class SecretChanges {
     }
 
     /** The changes of a plan. A change is public if the public rendering leads to the same change. */
-    static List<PlannedChange> changes(Plan plan, Plan open) {
-        return plan.changes().stream()
-                .map(change ->
-                        new PlannedChange(change, open.changes().stream().noneMatch(other -> same(change, other))))
+    static List<StepChange> changes(Work work, Work open) {
+        return work.changes().stream()
+                .map(change -> change.withSecret(
+                        open.changes().stream().noneMatch(other -> same(change.view(), other.view()))))
                 .toList();
     }
 

@@ -2,6 +2,7 @@ package dev.suil.internal.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.internal.step.Step;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.Effect;
 import dev.suil.internal.types.base.FileScripts;
@@ -102,7 +103,7 @@ final class BatcherTest {
 
     private static List<String> join(PlannedResource... resources) {
         Batcher batcher = new Batcher();
-        List.of(resources).forEach(batcher::add);
+        List.of(resources).forEach(resource -> batcher.add(Step.of(resource)));
         return batcher.joined().stream()
                 .map(resource -> resource.id().name() + ": "
                         + (resource.with() == null
@@ -122,7 +123,7 @@ final class BatcherTest {
         Batcher batcher = new Batcher();
 
         for (int i = 0; i < 2600; i++) {
-            batcher.add(planned("f" + i, write));
+            batcher.add(Step.of(planned("f" + i, write)));
         }
 
         assertThat(batcher.joined())

@@ -1,12 +1,13 @@
 package dev.suil.internal.module.declare;
 
+import dev.suil.internal.step.Work;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.List;
@@ -21,8 +22,8 @@ record Addition(Resource resource, ResourceId id) implements BuiltInResource {
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
-        return resource.plan(facts, force);
+    public Work work(Facts facts, boolean force) {
+        return BuiltInResource.workOf(resource, facts, force);
     }
 
     @Override
@@ -66,8 +67,8 @@ record Addition(Resource resource, ResourceId id) implements BuiltInResource {
     }
 
     @Override
-    public List<String> declaredRisks() {
-        return resource.declaredRisks();
+    public List<Message> risks() {
+        return BuiltInResource.risksOf(resource);
     }
 
     @Override

@@ -8,7 +8,7 @@ import dev.suil.internal.resolve.lookup.SuppliedFact;
 import dev.suil.internal.state.memory.HostMemory;
 import dev.suil.internal.state.memory.ReceivedFacts;
 import dev.suil.internal.state.prune.Removing;
-import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.support.text.Message;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedResource;
@@ -70,14 +70,14 @@ final class LookupChanges {
         return new NodePlan(parts, plan.forgotten(), plan.problems(), plan.warnings(), plan.leftovers(), plan.notes());
     }
 
-    private List<String> risks(String module) {
-        Set<String> risks = new LinkedHashSet<>();
+    private List<Message> risks(String module) {
+        Set<Message> risks = new LinkedHashSet<>();
         List<NodeLookup> lookups = node.lookups(module);
         for (NodeLookup lookup : lookups) {
             lookup.facts().stream()
                     .filter(fact -> received.isNew(lookup, fact))
                     .forEach(fact ->
-                            risks.add(Messages.text("LookupChanges.newValue", fact.node(), fact.path(), shown(fact))));
+                            risks.add(Message.of("LookupChanges.newValue", fact.node(), fact.path(), shown(fact))));
             Set<String> lost =
                     new TreeSet<>(memory.lookups().getOrDefault(lookup.path().toString(), Set.of()));
             lookups.stream()
@@ -85,7 +85,7 @@ final class LookupChanges {
                     .forEach(other -> other.nodes().forEach(lost::remove));
             lost.removeIf(other -> !ResolvedRun.of(scope.directory()).excludes(node, lookup.path(), other));
             if (!lost.isEmpty()) {
-                risks.add(Messages.text("LookupChanges.excluded", lookup.path(), String.join(", ", lost)));
+                risks.add(Message.of("LookupChanges.excluded", lookup.path(), String.join(", ", lost)));
             }
         }
         return List.copyOf(risks);

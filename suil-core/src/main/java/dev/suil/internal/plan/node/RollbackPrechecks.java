@@ -5,6 +5,7 @@ import dev.suil.internal.declared.Desired;
 import dev.suil.internal.state.memory.Probe;
 import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.state.undo.Undo;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.Wording;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -107,7 +108,7 @@ public final class RollbackPrechecks {
                 resource,
                 folders(resource)
                         .filter(folder -> facts.has(Undo.canCopy(folder)) && !facts.get(Undo.canCopy(folder)))
-                        .map(folder -> Messages.text("RollbackPrechecks.tooLarge", folder))
+                        .map(folder -> Message.of("RollbackPrechecks.tooLarge", folder))
                         .toList());
     }
 

@@ -23,6 +23,7 @@ import dev.suil.internal.state.memory.Probe;
 import dev.suil.internal.state.memory.StepItem;
 import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.state.prune.Revisions;
+import dev.suil.internal.step.Step;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.CommandCheck;
 import dev.suil.internal.types.base.FileKey;
@@ -168,7 +169,9 @@ public final class ShellPlanner {
         return new NodePlan(
                 PlanEdits.each(
                         plan,
-                        resource -> unknown.containsKey(resource.id()) ? PlanEdits.undecided(resource) : resource),
+                        resource -> unknown.containsKey(resource.id())
+                                ? Step.of(resource).asUndecided().view()
+                                : resource),
                 plan.forgotten(),
                 Stream.concat(result.narrowed().stream(), plan.problems().stream())
                         .toList(),

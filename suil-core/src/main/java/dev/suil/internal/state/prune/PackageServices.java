@@ -1,6 +1,6 @@
 package dev.suil.internal.state.prune;
 
-import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
@@ -59,11 +59,7 @@ record PackageServices(Removing pruned, Map<String, String> units, boolean resum
     Removing step() {
         String name = pruned.holding().name();
         return new Removing(
-                pruned.holding()
-                        .named(
-                                resume
-                                        ? Messages.text("PackageServices.staying", name)
-                                        : Messages.text("PackageServices.going", name)),
+                pruned.holding().named((resume ? "remaining services of " : "services of ") + name),
                 this,
                 pruned.past());
     }
@@ -99,7 +95,7 @@ record PackageServices(Removing pruned, Map<String, String> units, boolean resum
         return Verdict.remove(
                 resume || concerned.isEmpty()
                         ? parts.plan()
-                        : parts.plan().withRisk(Messages.text("UnitRemoval.risk", String.join(", ", concerned))));
+                        : parts.plan().withRisk(Message.of("UnitRemoval.risk", String.join(", ", concerned))));
     }
 
     private boolean isInstalled(String unit, Facts facts) {

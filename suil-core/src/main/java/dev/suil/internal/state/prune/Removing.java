@@ -1,16 +1,17 @@
 package dev.suil.internal.state.prune;
 
 import dev.suil.internal.declared.Desired;
-import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.step.Step;
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Verdict;
-import dev.suil.resource.Change;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
-import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
@@ -22,7 +23,7 @@ import java.util.Set;
 /** The resource that prunes one leftover. Its plan shows no content, because a leftover may hold a secret. */
 public record Removing(LedgerEntry holding, Removable thing, Past past) implements BuiltInResource {
 
-    public static final String TYPE = "leftover";
+    public static final String TYPE = Step.LEFTOVER;
 
     public static boolean is(Desired.Item item) {
         return item.applied() instanceof Removing;
@@ -62,19 +63,22 @@ public record Removing(LedgerEntry holding, Removable thing, Past past) implemen
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
-        Plan plan = verdict(facts).orElse(Verdict.DONE).plan();
+    public Work work(Facts facts, boolean force) {
+        Work plan = verdict(facts).orElse(Verdict.DONE).plan();
         if (plan.operations().isEmpty()) {
-            return Plan.nothing();
+            return Work.nothing();
         }
-        List<Change> changes = plan.changes().stream()
-                .map(change -> change instanceof Change.Content
-                        ? new Change.Attribute(
-                                change.what(), Messages.text("Removing.with"), Messages.text("Removing.without"))
+        List<StepChange> changes = plan.changes().stream()
+                .map(change -> change.content() != null
+                        ? StepChange.of(
+                                StepChange.Aspect.CONTENT,
+                                change.what(),
+                                Message.of("Removing.with"),
+                                Message.of("Removing.without"))
                         : change)
                 .toList();
-        Plan shown = new Plan(changes, plan.operations(), plan.predicted(), plan.unforeseen(), plan.risks());
-        return endsAccess() ? shown.withRisk(Messages.text("Removing.accessEnds", holding.name())) : shown;
+        Work shown = new Work(changes, plan.operations(), plan.predicted(), plan.unforeseen(), plan.risks());
+        return endsAccess() ? shown.withRisk(Message.of("Removing.accessEnds", holding.name())) : shown;
     }
 
     public boolean endsAccess() {

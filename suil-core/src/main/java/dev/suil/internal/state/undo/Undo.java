@@ -2,6 +2,8 @@ package dev.suil.internal.state.undo;
 
 import dev.suil.internal.host.HostPrograms;
 import dev.suil.internal.statefolder.StateFolder;
+import dev.suil.internal.step.Step;
+import dev.suil.internal.step.StepChange.Aspect;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -36,7 +38,6 @@ import org.jspecify.annotations.Nullable;
 public final class Undo {
 
     private static final String CAN_COPY = Bundled.script(Undo.class, "can-copy.sh");
-    private static final Set<String> ATTRIBUTES = Set.of("mode", "owner", "group");
 
     private Undo() {}
 
@@ -99,8 +100,8 @@ public final class Undo {
 
     /** Whether more changes than owner, group and mode. */
     public static boolean changesContent(PlannedResource change) {
-        return change.changes().stream()
-                .anyMatch(one -> !ATTRIBUTES.contains(one.change().what()));
+        return Step.of(change).changes().stream()
+                .anyMatch(one -> one.aspect() != Aspect.MODE && one.aspect() != Aspect.OWNER);
     }
 
     /** suil's own types list the files that they put into a folder, or only remove from it. */

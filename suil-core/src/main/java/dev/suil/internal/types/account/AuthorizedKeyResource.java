@@ -1,5 +1,7 @@
 package dev.suil.internal.types.account;
 
+import dev.suil.internal.step.Work;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.FileKey;
@@ -11,7 +13,6 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
@@ -147,17 +148,17 @@ public record AuthorizedKeyResource(
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
-        Plan plan = file.plan(this::edit, facts, force);
+    public Work work(Facts facts, boolean force) {
+        Work plan = file.plan(this::edit, facts, force);
         Fact<String, SshFiles.Content> second = SshFiles.of(file.user(), SECOND);
         if (!limitsSecond() || sparesSecond || !facts.has(second)) {
             return plan;
         } else if (facts.get(second).link()) {
             return plan.operations().isEmpty()
                     ? plan
-                    : plan.withRisk(Messages.text("AuthorizedKeyResource.secondIsLink", second.key()));
+                    : plan.withRisk(Message.of("AuthorizedKeyResource.secondIsLink", second.key()));
         }
-        Plan removal = second().plan(lines -> new KeysEdit(unwanted(lines), List.of(), false), facts, false);
+        Work removal = second().plan(lines -> new KeysEdit(unwanted(lines), List.of(), false), facts, false);
         return new Parts(facts, force).add("", plan).add(SECOND, removal).plan();
     }
 
@@ -258,10 +259,10 @@ public record AuthorizedKeyResource(
     }
 
     @Override
-    public List<String> declaredRisks() {
+    public List<Message> risks() {
         return absent
-                ? List.of(Messages.text("ResourceComparison.access"))
-                : exact ? List.of(Messages.text("AuthorizedKeyResource.othersGo")) : List.of();
+                ? List.of(Message.of("ResourceComparison.access"))
+                : exact ? List.of(Message.of("AuthorizedKeyResource.othersGo")) : List.of();
     }
 
     @Override

@@ -1,7 +1,7 @@
 package dev.suil.internal.types.account;
 
+import dev.suil.internal.step.StepChange;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.resource.Change;
 import dev.suil.resource.Operation;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.Sh;
@@ -15,10 +15,11 @@ final class DirectoryUser {
     private DirectoryUser() {}
 
     /** Fails if the user differs in more than the groups, or has fields that only the directory can set. */
-    static void check(UserResource user, List<Change> changes) {
+    static void check(UserResource user, List<StepChange> changes) {
         Set<String> fields = new TreeSet<>();
-        changes.forEach(change -> fields.add(change.what()));
-        fields.remove("groups");
+        changes.stream()
+                .filter(change -> !change.isOf("groups"))
+                .forEach(change -> fields.add(change.what().toString()));
         if (user.password() != null) {
             fields.add("password");
         }

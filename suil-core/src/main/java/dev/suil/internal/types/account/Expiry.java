@@ -1,14 +1,14 @@
 package dev.suil.internal.types.account;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.account.ShadowSource.Days;
 import dev.suil.internal.types.account.ShadowSource.Entry;
 import dev.suil.internal.types.account.ShadowSource.Password;
-import dev.suil.resource.Change;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Sh;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -41,12 +41,12 @@ public record Expiry(@Nullable Boolean locked, Map<Days, Long> days) {
         return isUnchanged() ? Set.of() : Set.of(ShadowSource.of(user));
     }
 
-    Plan plan(String user, Facts facts, boolean force) {
+    Work plan(String user, Facts facts, boolean force) {
         if (isUnchanged()) {
-            return Plan.nothing();
+            return Work.nothing();
         }
         Entry is = facts.get(ShadowSource.of(user));
-        List<Change> changes = new ArrayList<>(changes(is));
+        List<StepChange> changes = new ArrayList<>(changes(is));
         List<Operation> operations = new ArrayList<>();
         if (!changes.isEmpty() || force && !days.isEmpty()) {
             operations.add(Operation.of(Messages.text("Expiry.set", user), chage(user)));
@@ -55,7 +55,7 @@ public record Expiry(@Nullable Boolean locked, Map<Days, Long> days) {
         if (locked != null) {
             boolean differs = password == (locked ? Password.OPEN : Password.LOCKED);
             if (differs) {
-                changes.add(new Change.Attribute("password_lock", Boolean.toString(!locked), locked.toString()));
+                changes.add(StepChange.of("password_lock", Boolean.toString(!locked), locked.toString()));
                 password = locked ? Password.LOCKED : Password.OPEN;
             }
             if (differs || force) {
@@ -67,18 +67,17 @@ public record Expiry(@Nullable Boolean locked, Map<Days, Long> days) {
         Map<Days, Long> then = new HashMap<>(is.days());
         then.putAll(days);
         return operations.isEmpty()
-                ? Plan.nothing()
-                : new Plan(changes, operations, Map.of(ShadowSource.of(user), new Entry(password, then)));
+                ? Work.nothing()
+                : new Work(changes, operations, Map.of(ShadowSource.of(user), new Entry(password, then)));
     }
 
-    private List<Change> changes(Entry is) {
-        List<Change> changes = new ArrayList<>();
+    private List<StepChange> changes(Entry is) {
+        List<StepChange> changes = new ArrayList<>();
         for (Days field : Days.values()) {
             Long wanted = days.get(field);
             Long now = is.days().get(field);
             if (wanted != null && !wanted.equals(now)) {
-                changes.add(new Change.Attribute(
-                        field.key(), now == null ? null : shown(field, now), shown(field, wanted)));
+                changes.add(StepChange.of(field.key(), now == null ? null : shown(field, now), shown(field, wanted)));
             }
         }
         return changes;

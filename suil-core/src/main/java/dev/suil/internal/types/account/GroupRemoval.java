@@ -1,5 +1,6 @@
 package dev.suil.internal.types.account;
 
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.FileState;
@@ -11,7 +12,6 @@ import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
-import dev.suil.resource.Plan;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -55,10 +55,10 @@ public record GroupRemoval(String name) implements Removable {
         } else if (file.isPresent()) {
             return Verdict.keep(Messages.text("GroupRemoval.file", file.get()));
         }
-        Plan plan = new GroupResource(name, Optional.empty(), false, true).plan(facts, false);
+        Work plan = new GroupResource(name, Optional.empty(), false, true).work(facts, false);
         Map<Fact<?, ?>, Object> predicted = new HashMap<>(plan.predicted());
         uses.members().forEach(user -> predicted.putAll(UsersSource.known(user, facts, is -> is.withoutGroup(name))));
-        return Verdict.remove(new Plan(plan.changes(), plan.operations(), predicted));
+        return Verdict.remove(new Work(plan.changes(), plan.operations(), predicted));
     }
 
     /** Whether a member is still in the group after this run. */

@@ -1,5 +1,7 @@
 package dev.suil.internal.types.account;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.account.GroupsSource.Group;
 import dev.suil.internal.types.base.Accounts;
@@ -8,7 +10,6 @@ import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.FieldConflict;
 import dev.suil.internal.types.base.IdleFields;
 import dev.suil.internal.types.base.Needs;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Description;
 import dev.suil.resource.Fact;
@@ -16,7 +17,6 @@ import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
@@ -116,20 +116,20 @@ public record GroupResource(
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         Group is = facts.get(GroupsSource.of(name));
-        List<Change> changes = new ArrayList<>();
+        List<StepChange> changes = new ArrayList<>();
         if (is.exists() == absent) {
-            changes.add(new Change.Attribute("group", Check.presence(is.exists()), Check.presence(!absent)));
+            changes.add(StepChange.presence("group", !absent));
         }
         if (gid.isPresent() && !absent && !gid.get().equals(is.gid())) {
-            changes.add(new Change.Attribute(
+            changes.add(StepChange.of(
                     "gid",
                     is.gid() == null ? null : is.gid().toString(),
                     gid.get().toString()));
         }
         if (changes.isEmpty() && !force) {
-            return Plan.nothing();
+            return Work.nothing();
         }
         Group then = absent ? Group.ABSENT : new Group(true, gid.orElse(is.gid()));
         String summary = absent
@@ -138,7 +138,7 @@ public record GroupResource(
         Map<Fact<?, ?>, Object> predicted =
                 new HashMap<>(Accounts.predict(Accounts.Kind.GROUP, name, !absent, is.gid(), then.gid()));
         predicted.put(GroupsSource.of(name), then);
-        return new Plan(changes, List.of(Operation.of(summary, script())), predicted);
+        return new Work(changes, List.of(Operation.of(summary, script())), predicted);
     }
 
     /** The primary group of a user cannot be removed. */

@@ -1,5 +1,7 @@
 package dev.suil.internal.types.account;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
@@ -17,14 +19,12 @@ import dev.suil.internal.types.base.TextLines;
 import dev.suil.internal.types.edit.EditedFile;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Sh;
@@ -103,25 +103,25 @@ public record KeyFile(String user, String path) {
     }
 
     /** @param edit returns the change for the lines of the file, without comments */
-    Plan plan(Function<List<String>, KeysEdit> edit, Facts facts, boolean force) {
+    Work plan(Function<List<String>, KeysEdit> edit, Facts facts, boolean force) {
         return isInHome() ? planInHome(edit, facts, force) : planAtPath(edit, facts, force);
     }
 
-    private Plan planAtPath(Function<List<String>, KeysEdit> wanted, Facts facts, boolean force) {
+    private Work planAtPath(Function<List<String>, KeysEdit> wanted, Facts facts, boolean force) {
         FileState is = facts.get(FilesSource.content(path, null));
         Bytes content = is.content() == null ? Bytes.of("") : is.content();
         KeysEdit edit = wanted.apply(lines(content));
-        Plan plan = new EditedFile(path, true, null, false).plan(edit, facts, force);
-        List<Change> changes = new ArrayList<>(plan.changes());
-        if (changes.removeIf(Change.Content.class::isInstance)) {
+        Work plan = new EditedFile(path, true, null, false).plan(edit, facts, force);
+        List<StepChange> changes = new ArrayList<>(plan.changes());
+        if (changes.removeIf(change -> change.content() != null)) {
             changes.addAll(edit.changes(content));
         }
-        Parts parts = new Parts(facts, force).add("", new Plan(changes, plan.operations(), plan.predicted()));
+        Parts parts = new Parts(facts, force).add("", new Work(changes, plan.operations(), plan.predicted()));
         if (is.type() == Type.FILE && isOpen(is)) {
             FileState then = SAFE.predict(Type.FILE, is, "0644").withContent(edit.apply(content));
             Operation safe = Operation.of(
                     Messages.text("Operation.setAttributes", path), FileScripts.attributes(path, SAFE, SAFE));
-            parts.add("", new Plan(SAFE.changes(is), List.of(safe), FilesSource.predict(path, then)));
+            parts.add("", new Work(SAFE.changes(is), List.of(safe), FilesSource.predict(path, then)));
         }
         return parts.plan();
     }
@@ -140,27 +140,27 @@ public record KeyFile(String user, String path) {
         return is;
     }
 
-    private Plan planInHome(Function<List<String>, KeysEdit> wanted, Facts facts, boolean force) {
+    private Work planInHome(Function<List<String>, KeysEdit> wanted, Facts facts, boolean force) {
         SshFiles.Content is = readable(facts);
         KeysEdit edit = wanted.apply(lines(is.bytes()));
         UserAccount account = facts.get(UsersSource.of(user, false));
         if (edit.removes() && !account.exists()) {
-            return Plan.nothing();
+            return Work.nothing();
         }
-        List<Change> changes = edit.changes(is.bytes());
+        List<StepChange> changes = edit.changes(is.bytes());
         List<Operation> operations = new ArrayList<>();
         if (is.open() && (!edit.removes() || !changes.isEmpty())) {
-            changes.add(0, new Change.Attribute("who may write", "others", user));
+            changes.add(0, StepChange.of("who may write", "others", user));
             operations.add(Operation.of(Messages.text("KeyFile.restoreOwner", user), giveBack(account)));
         }
         if (changes.isEmpty() && !force) {
-            return Plan.nothing();
+            return Work.nothing();
         }
         operations.add(new Effect.Account()
                 .of(Operation.of(Messages.text("Operation.edit", shown()), script(account, edit))
                         .withInput(edit.input().toArray())
                         .as(user)));
-        return new Plan(
+        return new Work(
                 changes, operations, Map.of(inHome(), new SshFiles.Content(edit.apply(is.bytes()), false, false)));
     }
 

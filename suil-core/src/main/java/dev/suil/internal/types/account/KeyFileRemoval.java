@@ -1,5 +1,6 @@
 package dev.suil.internal.types.account;
 
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.FileScripts;
 import dev.suil.internal.types.base.FileState;
@@ -7,13 +8,11 @@ import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Verdict;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Removal;
 import java.util.List;
 import java.util.Optional;
@@ -43,8 +42,8 @@ public record KeyFileRemoval(String path) implements Removable {
                 || is.bytes().filter(bytes -> bytes.size() == 0).isEmpty()) {
             return Verdict.DONE;
         }
-        return Verdict.remove(new Plan(
-                List.of(new Change.Attribute("type", is.type().toString(), FileState.Type.ABSENT.toString())),
+        return Verdict.remove(new Work(
+                List.of(is.type().becoming(FileState.Type.ABSENT)),
                 List.of(Operation.of(Messages.text("Operation.remove", path), FileScripts.remove(path))),
                 FilesSource.predict(path, FileState.ABSENT)));
     }

@@ -1,10 +1,10 @@
 package dev.suil.internal.types.account;
 
+import dev.suil.internal.step.StepChange;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.FileEdit;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.Change;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,12 +37,12 @@ record KeysEdit(List<String> removed, List<String> added, boolean exact) impleme
     }
 
     /** The differences between {@code old} and the result, key by key. */
-    List<Change> changes(Bytes old) {
+    List<StepChange> changes(Bytes old) {
         List<String> before = TextLines.of(old).all();
         List<String> after = TextLines.of(apply(old)).all();
         List<String> more = new ArrayList<>(after);
         more.removeAll(before);
-        List<Change> changes = new ArrayList<>();
+        List<StepChange> changes = new ArrayList<>();
         for (String line : before) {
             if (!after.contains(line)) {
                 Optional<String> changed =
@@ -50,11 +50,11 @@ record KeysEdit(List<String> removed, List<String> added, boolean exact) impleme
                 changed.ifPresent(more::remove);
                 changes.add(
                         changed.isPresent()
-                                ? new Change.Attribute("key line", text(line), text(changed.get()))
-                                : new Change.Attribute("key", shown(line), null));
+                                ? StepChange.of("key line", text(line), text(changed.get()))
+                                : StepChange.of("key", shown(line), null));
             }
         }
-        more.forEach(line -> changes.add(new Change.Attribute("key", null, shown(line))));
+        more.forEach(line -> changes.add(StepChange.of("key", null, shown(line))));
         return changes;
     }
 

@@ -1,12 +1,12 @@
 package dev.suil.internal.types.account;
 
+import dev.suil.internal.step.Work;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
-import dev.suil.resource.Plan;
 import dev.suil.resource.ResourceId;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -64,7 +64,7 @@ public record KnownHostResource(KeyFile file, String host, List<SshKey> keys) im
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         return file.plan(this::edit, facts, force);
     }
 

@@ -1,18 +1,18 @@
 package dev.suil.internal.types.account;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Ident;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.SuilLogin;
 import dev.suil.internal.types.removal.Verdict;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Sh;
 import java.util.HashSet;
@@ -89,8 +89,8 @@ public record MembershipRemoval(String user, String group, boolean isOfService) 
                 && !past.declared().contains("group of " + Claim.user(user))) {
             return Verdict.keep(Messages.text("MembershipRemoval.primary", user));
         }
-        return Verdict.remove(new Plan(
-                List.of(new Change.Attribute("group", named, null)),
+        return Verdict.remove(new Work(
+                List.of(StepChange.of("group", named, null)),
                 List.of(Operation.of(
                         Messages.text("MembershipRemoval.remove", user, named),
                         Sh.words(List.of("gpasswd", "-d", user, named)) + "\n")),

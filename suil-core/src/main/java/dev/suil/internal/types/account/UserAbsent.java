@@ -1,5 +1,8 @@
 package dev.suil.internal.types.account;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.account.GroupsSource.Group;
 import dev.suil.internal.types.account.UserActivity.Activity;
@@ -9,14 +12,12 @@ import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.FieldConflict;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.resource.Backup;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
@@ -94,14 +95,14 @@ public record UserAbsent(String name, boolean removeHome, boolean endProcesses) 
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         UserAccount is = facts.get(UsersSource.of(name, false));
         Activity activity = facts.has(UserActivity.of(name)) ? facts.get(UserActivity.of(name)) : Activity.NONE;
         boolean jobs = activity.crontab() || activity.linger();
         if (is.directory()) {
             throw new PlanException(Messages.text("DirectoryUser.cannotRemove", name));
         } else if (!is.exists() && !jobs && !force) {
-            return Plan.nothing();
+            return Work.nothing();
         }
         Map<Fact<?, ?>, Object> predicted = new HashMap<>(UsersSource.known(name, facts, user -> UserAccount.ABSENT));
         predicted.putAll(Accounts.predict(Accounts.Kind.USER, name, false, is.uid(), null));
@@ -112,7 +113,7 @@ public record UserAbsent(String name, boolean removeHome, boolean endProcesses) 
                     Accounts.Kind.GROUP, name, false, is.group().id(), null));
         }
         predicted.put(UserActivity.of(name), Activity.NONE);
-        List<Change> changes = new ArrayList<>();
+        List<StepChange> changes = new ArrayList<>();
         removed(changes, "user", is.exists());
         removed(changes, "crontab", activity.crontab());
         removed(changes, "linger", activity.linger());
@@ -125,41 +126,41 @@ public record UserAbsent(String name, boolean removeHome, boolean endProcesses) 
                 endProcesses || !activity.sharing().isEmpty()
                         ? UserScripts.close(name, removeHome, endProcesses)
                         : UserScripts.remove(name, removeHome)));
-        List<String> risks = new ArrayList<>(is.exists() ? losses() : List.of());
+        List<Message> risks = new ArrayList<>(is.exists() ? losses() : List.of());
         risks.addAll(risks(activity));
-        return new Plan(changes, operations, predicted, false, risks);
+        return new Work(changes, operations, predicted, false, risks);
     }
 
-    private static void removed(List<Change> changes, String what, boolean exists) {
+    private static void removed(List<StepChange> changes, String what, boolean exists) {
         if (exists) {
-            changes.add(new Change.Attribute(what, Check.presence(true), Check.presence(false)));
+            changes.add(StepChange.presence(what, false));
         }
     }
 
-    private List<String> risks(Activity activity) {
-        List<String> risks = new ArrayList<>();
+    private List<Message> risks(Activity activity) {
+        List<Message> risks = new ArrayList<>();
         if (endProcesses && !activity.processes().isEmpty()) {
-            risks.add(Messages.text("UserAbsent.processes", name, String.join(", ", activity.processes())));
+            risks.add(Message.of("UserAbsent.processes", name, String.join(", ", activity.processes())));
         }
         if (endProcesses && !activity.units().isEmpty()) {
-            risks.add(Messages.text("UserAbsent.units", name, String.join(", ", activity.units())));
+            risks.add(Message.of("UserAbsent.units", name, String.join(", ", activity.units())));
         }
         if (!activity.sharing().isEmpty()) {
-            risks.add(Messages.text("UserAbsent.sharedId", name, String.join(", ", activity.sharing())));
+            risks.add(Message.of("UserAbsent.sharedId", name, String.join(", ", activity.sharing())));
         }
         if (activity.crontab()) {
-            risks.add(Messages.text("UserAbsent.crontab", name));
+            risks.add(Message.of("UserAbsent.crontab", name));
         }
         return risks;
     }
 
     @Override
-    public List<String> declaredRisks() {
-        return Stream.concat(losses().stream(), Stream.of(Messages.text("ResourceComparison.access")))
+    public List<Message> risks() {
+        return Stream.concat(losses().stream(), Stream.of(Message.of("ResourceComparison.access")))
                 .toList();
     }
 
-    private List<String> losses() {
-        return removeHome ? List.of(Messages.text("UserAbsent.homeLost", name)) : List.of();
+    private List<Message> losses() {
+        return removeHome ? List.of(Message.of("UserAbsent.homeLost", name)) : List.of();
     }
 }

@@ -145,7 +145,7 @@ public record UserFieldRemoval(String name, String field, String declared) imple
                                 field.equals(LOCK) ? Boolean.valueOf(then) : null,
                                 days().map(days -> Map.of(days, Long.valueOf(then)))
                                         .orElse(Map.of())))
-                .plan(facts, false));
+                .work(facts, false));
     }
 
     /** The defaults of Debian. */

@@ -1,5 +1,7 @@
 package dev.suil.internal.types.account;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.removal.Past;
@@ -7,13 +9,11 @@ import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.SuilLogin;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Sh;
 import java.util.List;
@@ -67,8 +67,8 @@ public record UserPasswordRemoval(String name) implements Removable {
         // With ! instead, an sshd without PAM would refuse the keys too.
         Operation remove = Operation.of(
                 Messages.text("UserPasswordRemoval.remove", name), "usermod -p '*' -- " + Sh.quote(name) + "\n");
-        return Verdict.remove(new Plan(
-                List.of(new Change.Attribute("password", Check.presence(true), Check.presence(false))),
+        return Verdict.remove(new Work(
+                List.of(StepChange.of("password", Check.presence(true), Check.presence(false))),
                 List.of(remove),
                 Map.of(
                         UsersSource.of(name, true),

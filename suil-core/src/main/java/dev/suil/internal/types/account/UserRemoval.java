@@ -1,6 +1,9 @@
 package dev.suil.internal.types.account;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.account.ShadowSource.Days;
 import dev.suil.internal.types.base.Check;
@@ -13,13 +16,11 @@ import dev.suil.internal.types.removal.SuilLogin;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Sh;
 import java.util.ArrayList;
@@ -146,16 +147,15 @@ public record UserRemoval(String name, boolean service) implements Removable {
                 lines, lines.stream().map(line -> "# " + MARK + ": " + line).toList(), false);
     }
 
-    private static Plan summarised(Plan plan) {
-        List<Change> changes = plan.operations().isEmpty()
+    private static Work summarised(Work plan) {
+        List<StepChange> changes = plan.operations().isEmpty()
                 ? List.of()
-                : List.of(new Change.Attribute(
-                        "other keys", Check.presence(true), Messages.text("UserRemoval.comments")));
-        return new Plan(changes, plan.operations(), plan.predicted());
+                : List.of(StepChange.of("other keys", Check.presence(true), Message.of("UserRemoval.comments")));
+        return new Work(changes, plan.operations(), plan.predicted());
     }
 
     /** @param needed whether it keeps its jobs. It then does not expire, because cron would refuse them */
-    private Plan closing(UserAccount is, boolean needed, Facts facts) {
+    private Work closing(UserAccount is, boolean needed, Facts facts) {
         List<String> jobs = needed ? List.of() : jobs();
         ShadowSource.Entry shadow = facts.get(ShadowSource.of(name));
         if (isClosed(is)
@@ -163,7 +163,7 @@ public record UserRemoval(String name, boolean service) implements Removable {
                 && is.groups().isEmpty()
                 && (needed || shadow.days().getOrDefault(Days.EXPIRES, -1L) == 1)
                 && jobs.stream().noneMatch(path -> facts.get(CommandChecks.exists(path)))) {
-            return Plan.nothing();
+            return Work.nothing();
         }
         Map<Fact<?, ?>, Object> predicted = new HashMap<>(UsersSource.known(
                 name,
@@ -176,13 +176,13 @@ public record UserRemoval(String name, boolean service) implements Removable {
         }
         predicted.put(ShadowSource.of(name), new ShadowSource.Entry(ShadowSource.Password.NONE, days));
         jobs.forEach(path -> predicted.put(CommandChecks.exists(path), false));
-        List<Change> changes = new ArrayList<>(List.of(new Change.Attribute("account", "open", CLOSED)));
+        List<StepChange> changes = new ArrayList<>(List.of(StepChange.of("account", "open", CLOSED)));
         if (!needed && crontabs().stream().anyMatch(path -> facts.get(CommandChecks.exists(path)))) {
-            changes.add(new Change.Attribute("crontab", Check.presence(true), Messages.text("UserRemoval.crontab")));
+            changes.add(StepChange.of("crontab", Check.presence(true), Message.of("UserRemoval.crontab")));
         }
         String script = "name=" + Sh.quote(name) + " mark=" + Sh.quote(MARK) + (needed ? " needed=yes\n" : "\n")
                 + OtherUsers.ENTER + UserActivity.FUNCTIONS + Bundled.script(UserRemoval.class, "user-lock.sh");
-        return new Plan(changes, List.of(Operation.of(Messages.text("UserRemoval.close", name), script)), predicted);
+        return new Work(changes, List.of(Operation.of(Messages.text("UserRemoval.close", name), script)), predicted);
     }
 
     @Override

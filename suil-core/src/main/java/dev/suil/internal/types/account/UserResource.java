@@ -1,5 +1,8 @@
 package dev.suil.internal.types.account;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Accounts;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -16,14 +19,12 @@ import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType.BadResource;
@@ -210,7 +211,7 @@ public record UserResource(
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         UserResource named = withGroupNames(facts);
         return UserRemoval.isClosed(facts.get(fact()))
                 ? named.reopening(facts, force)
@@ -234,29 +235,29 @@ public record UserResource(
     }
 
     /** Opens an account that pruning has closed. It is then like a new one, with its old ID and home. */
-    private Plan reopening(Facts facts, boolean force) {
+    private Work reopening(Facts facts, boolean force) {
         Map<Fact<?, ?>, Object> opened = new HashMap<>(UsersSource.known(
                 name,
                 facts,
                 is -> new UserAccount(true, is.uid(), is.group(), is.groups(), "", is.home(), null, null)));
         opened.putAll(facts.known(List.of(ShadowSource.of(name)), is -> ShadowSource.Entry.ABSENT));
-        Change change = new Change.Attribute("account", "closed", "open");
+        StepChange change = StepChange.of("account", "closed", "open");
         return new Parts(facts, force)
-                .add("", new Plan(List.of(change), List.of(UserRemoval.reopen(name, create.system())), opened))
+                .add("", new Work(List.of(change), List.of(UserRemoval.reopen(name, create.system())), opened))
                 .add("", plan(facts.with(opened), force, true))
                 .plan();
     }
 
-    private Plan plan(Facts facts, boolean force, boolean reopened) {
+    private Work plan(Facts facts, boolean force, boolean reopened) {
         UserAccount is = facts.get(fact());
         boolean isNew = !is.exists() || reopened;
-        List<Change> changes = changes(is);
+        List<StepChange> changes = changes(is);
         if (is.directory()) {
             DirectoryUser.check(this, changes);
             Operation setGroups = DirectoryUser.setGroups(name, withoutPrimary(is.groups(), is), groupsThen(is));
             return changes.isEmpty() && !force
-                    ? Plan.nothing()
-                    : new Plan(changes, List.of(setGroups), predict(is, facts));
+                    ? Work.nothing()
+                    : new Work(changes, List.of(setGroups), predict(is, facts));
         }
         List<Operation> operations = new ArrayList<>();
         if (!changes.isEmpty() || force) {
@@ -266,18 +267,18 @@ public record UserResource(
         }
         boolean otherPassword = password != null && !password.sha256().equals(is.passwordDigest());
         if (otherPassword) {
-            changes.add(new Change.Attribute("password", isNew ? null : "another", Messages.text("Change.asDeclared")));
+            changes.add(StepChange.of("password", isNew ? null : "another", Message.of("Change.asDeclared")));
         }
         Bytes toSet = password != null && (otherPassword || force) ? password : isNew ? create.password() : null;
         if (toSet != null) {
             operations.add(Operation.of(Messages.text("UserResource.setPassword", name), UserScripts.PASSWORD)
                     .withInput(UserScripts.passwordLine(name, toSet)));
         }
-        Plan expires = expiry.plan(name, facts, force);
+        Work expires = expiry.plan(name, facts, force);
         changes.addAll(expires.changes());
         operations.addAll(expires.operations());
         if (operations.isEmpty()) {
-            return Plan.nothing();
+            return Work.nothing();
         }
         Map<Fact<?, ?>, Object> predicted = predict(is, facts);
         predicted.putAll(expires.predicted());
@@ -289,7 +290,7 @@ public record UserResource(
                             && fact.key().toString().startsWith("~" + name + "/"))
                     .forEach(fact -> predicted.put(fact, SshFiles.Content.NONE));
         }
-        return new Plan(
+        return new Work(
                 changes,
                 is.exists() ? operations : List.of(new Effect.Account().of(joined(operations))),
                 predicted,
@@ -310,20 +311,20 @@ public record UserResource(
                 .orElse(all);
     }
 
-    private List<Change> changes(UserAccount is) {
-        List<Change> changes = new ArrayList<>();
+    private List<StepChange> changes(UserAccount is) {
+        List<StepChange> changes = new ArrayList<>();
         if (!is.exists()) {
-            changes.add(new Change.Attribute("user", Check.presence(false), Check.presence(true)));
+            changes.add(StepChange.presence("user", true));
         }
         compare(changes, "uid", is.uid(), uid);
         if (group != null && (is.group() == null || !is.group().is(group))) {
-            changes.add(new Change.Attribute(
+            changes.add(StepChange.of(
                     "group", is.group() == null ? null : is.group().shown(), group));
         }
         Set<String> wantedGroups = groupsThen(is);
         Set<String> others = withoutPrimary(is.groups(), is);
         if (!wantedGroups.equals(others)) {
-            changes.add(new Change.Attribute(
+            changes.add(StepChange.of(
                     "groups", is.exists() ? String.join(",", others) : null, String.join(",", wantedGroups)));
         }
         compare(changes, "comment", is.comment(), comment);
@@ -332,9 +333,9 @@ public record UserResource(
         return changes;
     }
 
-    private static void compare(List<Change> changes, String what, @Nullable Object is, @Nullable Object wanted) {
+    private static void compare(List<StepChange> changes, String what, @Nullable Object is, @Nullable Object wanted) {
         if (wanted != null && !wanted.equals(is)) {
-            changes.add(new Change.Attribute(what, is == null ? null : is.toString(), wanted.toString()));
+            changes.add(StepChange.of(what, is == null ? null : is.toString(), wanted.toString()));
         }
     }
 

@@ -1,9 +1,9 @@
 package dev.suil.internal.types.base;
 
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Sh;
 import java.io.ByteArrayOutputStream;
 import java.util.Base64;
@@ -19,10 +19,10 @@ public final class AllOrNothing {
     private AllOrNothing() {}
 
     /** Returns the plan with its operations joined into one. */
-    public static Plan of(String summary, Plan plan, List<String> files, String undo) {
+    public static Work of(String summary, Work plan, List<String> files, String undo) {
         return plan.operations().size() < 2
                 ? plan
-                : new Plan(
+                : new Work(
                         plan.changes(),
                         List.of(of(summary, plan.operations(), files, undo)),
                         plan.predicted(),

@@ -1,7 +1,8 @@
 package dev.suil.internal.types.base;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.StepChange.Aspect;
 import dev.suil.internal.support.text.Bundled;
-import dev.suil.resource.Change;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Mode;
 import dev.suil.resource.Sh;
@@ -91,17 +92,17 @@ public record Attributes(
      * The differences from {@code state}. The mode must be in octal digits. For a missing path, every attribute
      * differs.
      */
-    public List<Change> changes(FileState state) {
-        List<Change> changes = new ArrayList<>();
+    public List<StepChange> changes(FileState state) {
+        List<StepChange> changes = new ArrayList<>();
         boolean is = state.exists();
         if (mode != null && !(is && state.modeText().equals(mode))) {
-            changes.add(new Change.Attribute("mode", is ? state.modeText() : null, mode));
+            changes.add(StepChange.of(Aspect.MODE, "mode", is ? state.modeText() : null, mode));
         }
         if (owner != null && !(is && state.owner().is(owner))) {
-            changes.add(new Change.Attribute("owner", is ? state.owner().shown() : null, owner));
+            changes.add(StepChange.of(Aspect.OWNER, "owner", is ? state.owner().shown() : null, owner));
         }
         if (group != null && !(is && state.group().is(group))) {
-            changes.add(new Change.Attribute("group", is ? state.group().shown() : null, group));
+            changes.add(StepChange.of(Aspect.OWNER, "group", is ? state.group().shown() : null, group));
         }
         return changes;
     }

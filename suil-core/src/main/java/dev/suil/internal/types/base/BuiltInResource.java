@@ -1,10 +1,13 @@
 package dev.suil.internal.types.base;
 
+import dev.suil.internal.step.Work;
+import dev.suil.internal.support.text.Message;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Operation;
+import dev.suil.resource.Plan;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceType;
 import java.util.List;
@@ -17,6 +20,34 @@ public interface BuiltInResource extends Resource {
 
     @Override
     Footprint footprint();
+
+    /** Like {@link #plan}, which is a view of it. */
+    Work work(Facts facts, boolean force);
+
+    @Override
+    default Plan plan(Facts facts, boolean force) {
+        return work(facts, force).view();
+    }
+
+    static Work workOf(Resource resource, Facts facts, boolean force) {
+        return resource instanceof BuiltInResource own ? own.work(facts, force) : Work.of(resource.plan(facts, force));
+    }
+
+    /** Like {@link #declaredRisks}, which is a view of them. */
+    default List<Message> risks() {
+        return List.of();
+    }
+
+    @Override
+    default List<String> declaredRisks() {
+        return risks().stream().map(Message::toString).toList();
+    }
+
+    static List<Message> risksOf(Resource resource) {
+        return resource instanceof BuiltInResource own
+                ? own.risks()
+                : resource.declaredRisks().stream().map(Message::from).toList();
+    }
 
     /** What keeps it from being in force, although suil has done its part. Every run shows these. */
     default List<String> warnings(Facts facts) {

@@ -1,9 +1,10 @@
 package dev.suil.internal.types.base;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.StepChange.Aspect;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.CommandOutput.Output;
 import dev.suil.internal.types.base.FileState.Type;
-import dev.suil.resource.Change;
 import dev.suil.resource.Command;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -147,7 +148,7 @@ public record Fetched(String url, String checksum) implements FileContent {
     }
 
     @Override
-    public Optional<Change> change(String path, FileState is, Facts facts) {
+    public Optional<StepChange> change(String path, FileState is, Facts facts) {
         String sha256 = sha256(facts);
         boolean same = check(path)
                 .map(check -> facts.get(check).equals(SAME))
@@ -157,7 +158,7 @@ public record Fetched(String url, String checksum) implements FileContent {
         }
         String old = is.sha256() != null ? "sha256:" + is.sha256() : is.exists() ? "another" : null;
         String wanted = sha256 != null ? "sha256:" + sha256 : checksum.isEmpty() ? url : checksum;
-        return Optional.of(new Change.Attribute("content", old, wanted));
+        return Optional.of(StepChange.of(Aspect.CONTENT, "content", old, wanted));
     }
 
     /** The SHA-256 of the content; null if it is not known. */

@@ -1,6 +1,6 @@
 package dev.suil.internal.types.base;
 
-import dev.suil.resource.Change;
+import dev.suil.internal.step.StepChange;
 import dev.suil.resource.Command;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -44,7 +44,7 @@ public interface FileContent {
      *
      * @param is the state of the file at {@code path}, or absent
      */
-    Optional<Change> change(String path, FileState is, Facts facts);
+    Optional<StepChange> change(String path, FileState is, Facts facts);
 
     /**
      * The operation that writes the content.

@@ -1,6 +1,8 @@
 package dev.suil.internal.types.base;
 
-import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.StepChange.Aspect;
+import dev.suil.internal.support.text.Message;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.HostFile;
 import java.util.Locale;
@@ -51,7 +53,18 @@ public record FileState(
         /** The name shown to the user, such as {@code file}. */
         @Override
         public String toString() {
-            return this == UNKNOWN ? Messages.text("Change.unknown") : name().toLowerCase(Locale.ROOT);
+            return shown().toString();
+        }
+
+        private CharSequence shown() {
+            return this == UNKNOWN ? Message.of("Change.unknown") : name().toLowerCase(Locale.ROOT);
+        }
+
+        public StepChange becoming(Type wanted) {
+            Aspect aspect = wanted == ABSENT
+                    ? Aspect.REMOVAL
+                    : this == ABSENT || this == UNKNOWN ? Aspect.CREATION : Aspect.OTHER;
+            return StepChange.of(aspect, "type", shown(), wanted.shown());
         }
     }
 

@@ -1,10 +1,11 @@
 package dev.suil.internal.types.base;
 
-import dev.suil.resource.Change;
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
+import dev.suil.internal.support.text.Message;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Resource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,10 +17,10 @@ import java.util.Set;
 /** Plans a resource that consists of several others, one after the other. Use an instance only once. */
 public final class Parts {
 
-    private final List<Change> changes = new ArrayList<>();
+    private final List<StepChange> changes = new ArrayList<>();
     private final List<Operation> operations = new ArrayList<>();
     private final Map<Fact<?, ?>, Object> predicted = new HashMap<>();
-    private final List<String> risks = new ArrayList<>();
+    private final List<Message> risks = new ArrayList<>();
     private final boolean force;
     private Facts facts;
 
@@ -36,17 +37,12 @@ public final class Parts {
 
     /** Plans {@code part}. The names of its changes start with {@code label}. */
     public Parts add(String label, Resource part) {
-        return add(label, part.plan(facts, force));
+        return add(label, BuiltInResource.workOf(part, facts, force));
     }
 
-    public Parts add(String label, Plan plan) {
-        for (Change change : plan.changes()) {
-            String what = label.isEmpty() ? change.what() : label + " " + change.what();
-            changes.add(
-                    change instanceof Change.Content content
-                            ? new Change.Content(what, content.from(), content.to())
-                            : new Change.Attribute(
-                                    what, ((Change.Attribute) change).from(), ((Change.Attribute) change).to()));
+    public Parts add(String label, Work plan) {
+        for (StepChange change : plan.changes()) {
+            changes.add(label.isEmpty() ? change : change.named(Message.join(label, " ", change.what())));
         }
         operations.addAll(plan.operations());
         risks.addAll(plan.risks());
@@ -59,7 +55,7 @@ public final class Parts {
      * Adds an operation if there is a difference or the run is forced. Adds {@code change} only if there is a
      * difference.
      */
-    public Parts step(boolean differs, Change change, Operation operation, Map<? extends Fact<?, ?>, ?> then) {
+    public Parts step(boolean differs, StepChange change, Operation operation, Map<? extends Fact<?, ?>, ?> then) {
         if (differs) {
             changes.add(change);
         }
@@ -70,7 +66,7 @@ public final class Parts {
         return this;
     }
 
-    public Plan plan() {
-        return operations.isEmpty() ? Plan.nothing() : new Plan(changes, operations, predicted, false, risks);
+    public Work plan() {
+        return operations.isEmpty() ? Work.nothing() : new Work(changes, operations, predicted, false, risks);
     }
 }

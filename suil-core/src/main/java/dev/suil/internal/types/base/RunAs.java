@@ -1,11 +1,12 @@
 package dev.suil.internal.types.base;
 
+import dev.suil.internal.step.Work;
+import dev.suil.internal.support.text.Message;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
@@ -64,7 +65,7 @@ public record RunAs(Resource resource, String user) implements BuiltInResource {
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         Map<Fact<?, ?>, Object> answers = new HashMap<>();
         for (Fact<?, ?> fact : resource.reads()) {
             Fact<?, ?> asked = asked(fact);
@@ -72,13 +73,13 @@ public record RunAs(Resource resource, String user) implements BuiltInResource {
                 answers.put(fact, facts.get(asked));
             }
         }
-        Plan plan = resource.plan(answers.isEmpty() ? facts : facts.with(answers), force);
+        Work plan = BuiltInResource.workOf(resource, answers.isEmpty() ? facts : facts.with(answers), force);
         Map<Fact<?, ?>, Object> predicted = new HashMap<>();
         plan.predicted().forEach((fact, answer) -> predicted.put(asked(fact), answer));
         List<Operation> operations = plan.operations().stream()
                 .map(operation -> operation.user() == null && !needsRoot(operation) ? operation.as(user) : operation)
                 .toList();
-        return new Plan(plan.changes(), operations, predicted, plan.unforeseen(), plan.risks());
+        return new Work(plan.changes(), operations, predicted, plan.unforeseen(), plan.risks());
     }
 
     @Override
@@ -119,7 +120,7 @@ public record RunAs(Resource resource, String user) implements BuiltInResource {
     }
 
     @Override
-    public List<String> declaredRisks() {
-        return resource.declaredRisks();
+    public List<Message> risks() {
+        return BuiltInResource.risksOf(resource);
     }
 }

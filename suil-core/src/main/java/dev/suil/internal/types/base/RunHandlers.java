@@ -1,9 +1,9 @@
 package dev.suil.internal.types.base;
 
+import dev.suil.internal.step.Work;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
-import dev.suil.resource.Plan;
 import dev.suil.resource.ResourceId;
 import java.util.Set;
 
@@ -26,7 +26,7 @@ public record RunHandlers() implements BuiltInResource {
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
-        return Plan.nothing();
+    public Work work(Facts facts, boolean force) {
+        return Work.nothing();
     }
 }

@@ -1,5 +1,9 @@
 package dev.suil.internal.types.command;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.StepChange.Aspect;
+import dev.suil.internal.step.Work;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.CommandCheck;
@@ -10,7 +14,6 @@ import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.Trees;
 import dev.suil.internal.types.base.Triggers;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Command;
 import dev.suil.resource.Fact;
@@ -18,7 +21,6 @@ import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType;
 import dev.suil.resource.Sh;
@@ -206,7 +208,7 @@ public record CommandResource(
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         Map<Fact<?, ?>, Object> done = when.done(this::succeeds);
         boolean isDone = (done.isEmpty() && !when.isEmpty())
                 || done.entrySet().stream()
@@ -217,7 +219,7 @@ public record CommandResource(
         boolean mayRun = when.onlyIf() == null || facts.get(succeeds(when.onlyIf()));
         boolean due = mayRun && (triggered || !isDone);
         if (!due && !force) {
-            return Plan.nothing();
+            return Work.nothing();
         }
         Map<Fact<?, ?>, Object> predicted = new HashMap<>(FilesSource.unsettled(facts));
         predicted.putAll(Trees.unsettled(facts));
@@ -229,12 +231,13 @@ public record CommandResource(
             operation = operation.withTrigger(trigger);
         }
         boolean again = isDone && !recorded.equals(Triggers.Recorded.NONE);
-        Change change = new Change.Attribute(
+        StepChange change = StepChange.of(
+                Aspect.RUN,
                 "command",
-                again ? Messages.text("CommandResource.otherTriggers") : Messages.text("CommandResource.notDone"),
+                again ? Message.of("CommandResource.otherTriggers") : Message.of("CommandResource.notDone"),
                 "done");
-        Plan plan = new Plan(due ? List.of(change) : List.of(), List.of(operation), predicted, true);
-        return irreversible == null ? plan : plan.withRisk(declaredRisks().get(0));
+        Work plan = new Work(due ? List.of(change) : List.of(), List.of(operation), predicted, true);
+        return irreversible == null ? plan : plan.withRisk(risks().get(0));
     }
 
     private CommandCheck.Succeeds condition(Command command) {
@@ -284,7 +287,7 @@ public record CommandResource(
     }
 
     @Override
-    public List<String> declaredRisks() {
-        return irreversible != null ? List.of(Messages.text("CommandResource.irreversible", name)) : List.of();
+    public List<Message> risks() {
+        return irreversible != null ? List.of(Message.of("CommandResource.irreversible", name)) : List.of();
     }
 }

@@ -1,5 +1,8 @@
 package dev.suil.internal.types.command;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.StepChange.Aspect;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -7,14 +10,12 @@ import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.CommandCheck;
 import dev.suil.internal.types.base.CommandChecks;
 import dev.suil.internal.types.base.Needs;
-import dev.suil.resource.Change;
 import dev.suil.resource.Command;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType;
 import dev.suil.resource.Sh;
@@ -68,15 +69,15 @@ public record WaitForResource(ResourceId id, Command probe, long seconds, List<S
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         boolean is = facts.get(fact());
         if (is && !force) {
-            return Plan.nothing();
+            return Work.nothing();
         }
-        List<Change> changes = is ? List.of() : List.of(new Change.Attribute("ready", "no", "yes"));
+        List<StepChange> changes = is ? List.of() : List.of(StepChange.of(Aspect.RUN, "ready", "no", "yes"));
         Operation operation = Operation.of(Messages.text("WaitForResource.wait", id.name()), script())
                 .withTimeout(Duration.ofSeconds(seconds + 30));
-        return new Plan(changes, List.of(operation), Map.of(fact(), true), true);
+        return new Work(changes, List.of(operation), Map.of(fact(), true), true);
     }
 
     private Fact<CommandCheck, Boolean> fact() {

@@ -1,5 +1,8 @@
 package dev.suil.internal.types.compose;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.StepChange.Aspect;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -7,13 +10,11 @@ import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.compose.ComposeState.Applied;
 import dev.suil.internal.types.compose.ComposeState.Engine;
 import dev.suil.internal.types.file.FileResource;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Removal;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
@@ -53,26 +54,26 @@ public record ComposeAbsent(ComposeProject project) implements BuiltInResource {
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         return new Parts(facts, force)
                 .add("", withoutContainers(facts, force))
                 .add("compose.yaml", file())
                 .plan();
     }
 
-    Plan withoutContainers(Facts facts, boolean force) {
+    Work withoutContainers(Facts facts, boolean force) {
         ComposeState state = facts.get(project.state());
         boolean data = !state.data().isEmpty();
-        List<Change> changes = new ArrayList<>();
-        state.present().forEach(service -> changes.add(new Change.Attribute(service, "present", "absent")));
+        List<StepChange> changes = new ArrayList<>();
+        state.present().forEach(service -> changes.add(StepChange.of(Aspect.REMOVAL, service, "present", "absent")));
         if (!data && !state.secrets().isEmpty()) {
-            changes.add(new Change.Attribute("secrets", "present", "absent"));
+            changes.add(StepChange.of(Aspect.REMOVAL, "secrets", "present", "absent"));
         }
         if (changes.isEmpty() && !state.applied().settings().isEmpty()) {
-            changes.add(new Change.Attribute("containers", "present", "absent"));
+            changes.add(StepChange.of(Aspect.REMOVAL, "containers", "present", "absent"));
         }
         if (changes.isEmpty() && !force) {
-            return Plan.nothing();
+            return Work.nothing();
         }
         Operation remove = project.operation(
                 Messages.text("ComposeAbsent.remove", project.name()),
@@ -81,7 +82,7 @@ public record ComposeAbsent(ComposeProject project) implements BuiltInResource {
         Engine engine = new Engine(state.engine().name(), data, state.engine().runs());
         ComposeState then =
                 new ComposeState(engine, Applied.NOTHING, Map.of(), state.data(), data ? state.secrets() : List.of());
-        return new Plan(changes, List.of(remove), Map.of(project.state(), then));
+        return new Work(changes, List.of(remove), Map.of(project.state(), then));
     }
 
     private FileResource file() {

@@ -1,5 +1,7 @@
 package dev.suil.internal.types.compose;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
@@ -13,11 +15,9 @@ import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.service.SystemdServiceResource;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.Change;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -62,18 +62,18 @@ record ComposeBoot(ComposeProject project) {
     }
 
     /** @param changing whether the application changes. Until it does, it keeps the script of an earlier release */
-    Plan plan(Facts facts, boolean force, boolean changing) {
+    Work plan(Facts facts, boolean force, boolean changing) {
         boolean released = !force && hasReleasedScript(facts);
         String path = facts.has(place()) ? facts.get(place()).path() : project.control();
-        Plan plan = new Parts(facts, force)
-                .add("", released && !changing ? Plan.nothing() : control(path, facts, force))
+        Work plan = new Parts(facts, force)
+                .add("", released && !changing ? Work.nothing() : control(path, facts, force))
                 .add("", unit(path))
                 .add("", service())
                 .plan();
-        Change change = released && changing
-                ? new Change.Attribute("unit", "outdated", "current")
-                : new Change.Attribute("unit", null, project.unit());
-        return plan.changes().isEmpty() ? plan : new Plan(List.of(change), plan.operations(), plan.predicted());
+        StepChange change = released && changing
+                ? StepChange.of("unit", "outdated", "current")
+                : StepChange.of("unit", null, project.unit());
+        return plan.changes().isEmpty() ? plan : new Work(List.of(change), plan.operations(), plan.predicted());
     }
 
     List<String> warnings(Facts facts) {
@@ -97,20 +97,20 @@ record ComposeBoot(ComposeProject project) {
         return new Fact<>(ComposeControls.INSTANCE, project.name());
     }
 
-    private Plan control(String path, Facts facts, boolean force) {
+    private Work control(String path, Facts facts, boolean force) {
         if (path.equals(project.control())) {
-            return control(path).plan(facts, force);
+            return control(path).work(facts, force);
         }
         ComposeControls.Control wanted =
                 new ComposeControls.Control(Check.parent(path), script(path).sha256());
         if (wanted.equals(facts.get(place())) && !force) {
-            return Plan.nothing();
+            return Work.nothing();
         }
-        Plan write = control(path).plan(facts.with(FilesSource.predict(path, FileState.ABSENT)), force);
+        Work write = control(path).work(facts.with(FilesSource.predict(path, FileState.ABSENT)), force);
         // Saved plans hold the summary. Like all messages, it calls the state folder by its usual name.
         Operation moved = write.operations().get(0);
         Operation named = Operation.of(moved.summary().replace(path, project.control()), moved.script());
-        return new Plan(write.changes(), List.of(named.withInput(script(path))), Map.of(place(), wanted));
+        return new Work(write.changes(), List.of(named.withInput(script(path))), Map.of(place(), wanted));
     }
 
     private FileResource control(String path) {

@@ -1,10 +1,10 @@
 package dev.suil.internal.types.compose;
 
+import dev.suil.internal.step.StepChange;
 import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.compose.ComposeInputs.Found;
-import dev.suil.resource.Change;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import java.util.HashMap;
@@ -21,13 +21,13 @@ record ComposeEdits(String name, List<ComposePart> parts) {
         return new Fact<>(ComposeInputs.INSTANCE, new ComposeInputs.Key(name, onHost));
     }
 
-    List<Change> changes(Facts facts) {
+    List<StepChange> changes(Facts facts) {
         return changed(facts).stream()
                 .map(subject -> subject.split(" ", 2))
                 .map(word -> (word[1].equals(ComposePart.ALL) ? "" : word[1] + " ")
                         + (word[0].equals("build") ? "build" : "files"))
                 .distinct()
-                .<Change>map(what -> new Change.Attribute(what, "outdated", "current"))
+                .<StepChange>map(what -> StepChange.of(what, "outdated", "current"))
                 .toList();
     }
 

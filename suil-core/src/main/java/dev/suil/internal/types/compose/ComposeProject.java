@@ -1,5 +1,6 @@
 package dev.suil.internal.types.compose;
 
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
@@ -13,7 +14,6 @@ import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Removal;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -101,7 +101,7 @@ record ComposeProject(String name, String folder, String engine) {
     }
 
     /** The operations of a part whose details mean nothing to users. */
-    static Plan silently(Plan plan) {
-        return new Plan(List.of(), plan.operations(), plan.predicted());
+    static Work silently(Work plan) {
+        return new Work(List.of(), plan.operations(), plan.predicted());
     }
 }

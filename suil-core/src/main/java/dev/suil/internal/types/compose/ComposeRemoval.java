@@ -1,5 +1,7 @@
 package dev.suil.internal.types.compose;
 
+import dev.suil.internal.step.Work;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.removal.Past;
@@ -8,7 +10,6 @@ import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
-import dev.suil.resource.Plan;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -54,11 +55,11 @@ public final class ComposeRemoval implements Removable {
             return Verdict.keep(Messages.text("ComposeRemoval.found"));
         }
         List<String> data = facts.get(project.state()).data();
-        Plan plan = new ComposeAbsent(project).withoutContainers(facts, false);
+        Work plan = new ComposeAbsent(project).withoutContainers(facts, false);
         return new Verdict(
                 facts.get(project.state()).present().isEmpty()
                         ? plan
-                        : plan.withRisk(Messages.text("UnitRemoval.risk", project.unit())),
+                        : plan.withRisk(Message.of("UnitRemoval.risk", project.unit())),
                 data.isEmpty() ? null : Messages.text("ComposeRemoval.data", String.join(", ", data)));
     }
 

@@ -1,6 +1,9 @@
 package dev.suil.internal.types.compose;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -15,14 +18,12 @@ import dev.suil.internal.types.compose.ComposeState.Service;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.network.PlannedPorts;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
@@ -123,37 +124,37 @@ record ComposeResource(
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         ComposeState state = facts.get(project.state());
         Engine engine = state.engine();
         if (engine.own() && !project.engine().isEmpty() && !project.engine().equals(engine.name())) {
             throw new PlanException(Messages.text("ComposeResource.otherEngine", engine.name(), project.engine()));
         }
-        Plan files = new Parts(facts, force)
+        Work files = new Parts(facts, force)
                 .add("folder", project.directory())
                 .add("", composeFile())
                 .plan();
         boolean newFile = !files.changes().isEmpty();
-        List<Change> changes = differences(facts, newFile);
+        List<StepChange> changes = differences(facts, newFile);
         Parts parts = new Parts(facts, force);
         boolean changing = !changes.isEmpty() || !files.operations().isEmpty();
         if (changing) {
             Map<Fact<?, ?>, Object> then =
                     Map.of(project.state(), after(state), inputs().fact(), inputs().after(facts));
-            parts.add("", new Plan(List.of(), List.of(prepare()), Map.of()))
+            parts.add("", new Work(List.of(), List.of(prepare()), Map.of()))
                     .add("", files)
-                    .add("", new Plan(changes, List.of(up()), then));
+                    .add("", new Work(changes, List.of(up()), then));
         }
-        Plan plan = parts.add("", systemd ? boot().plan(facts, force, changing) : Plan.nothing())
+        Work plan = parts.add("", systemd ? boot().plan(facts, force, changing) : Work.nothing())
                 .plan();
         return plan.operations().isEmpty()
                 ? plan
-                : new Plan(plan.changes(), plan.operations(), plan.predicted(), true, risks(facts, plan, newFile));
+                : new Work(plan.changes(), plan.operations(), plan.predicted(), true, risks(facts, plan, newFile));
     }
 
-    private List<Change> differences(Facts facts, boolean newFile) {
+    private List<StepChange> differences(Facts facts, boolean newFile) {
         ComposeState state = facts.get(project.state());
-        List<Change> changes = new ArrayList<>();
+        List<StepChange> changes = new ArrayList<>();
         Set<String> names = new TreeSet<>(state.services().keySet());
         names.addAll(file.services().keySet());
         String unseen = state.engine().own() && !state.engine().runs() ? "stopped" : "missing";
@@ -162,15 +163,15 @@ record ComposeResource(
             String status = is == null ? unseen : is.status();
             boolean declared = file.services().containsKey(name);
             if (is != null && newFile && hasOtherImage(name, is)) {
-                changes.add(new Change.Attribute(
+                changes.add(StepChange.of(
                         name + " image", is.image(), file.services().get(name)));
             } else if (newFile && !status.equals("missing") && is != null && inputs().isIdle(name, facts)) {
-                changes.add(new Change.Attribute(name, "present", "absent"));
+                changes.add(StepChange.of(name, "present", "absent"));
             } else if (!declared && status.equals("undeclared")) {
-                changes.add(new Change.Attribute(name, "undeclared", "absent"));
+                changes.add(StepChange.of(name, "undeclared", "absent"));
             } else if (!status.matches("running|starting") && !status.equals(goal(name))) {
                 String shown = status.equals("ended") ? "stopped" : status.replace('-', ' ');
-                changes.add(new Change.Attribute(name, shown, goal(name)));
+                changes.add(StepChange.of(name, shown, goal(name)));
             }
         }
         Applied applied = state.applied();
@@ -179,7 +180,7 @@ record ComposeResource(
         }
         boolean current = applied.inForce() && applied.settings().equals(settings.line(project.folder()));
         if (!current && !newFile && changes.isEmpty()) {
-            changes.add(new Change.Attribute("containers", "outdated", "current"));
+            changes.add(StepChange.of("containers", "outdated", "current"));
         }
         return changes;
     }
@@ -198,9 +199,9 @@ record ComposeResource(
                 && !found.endsWith("/library/" + image.replaceFirst("^docker\\.io/", ""));
     }
 
-    private List<String> risks(Facts facts, Plan plan, boolean newFile) {
+    private List<Message> risks(Facts facts, Work plan, boolean newFile) {
         ComposeState state = facts.get(project.state());
-        List<String> risks = new ArrayList<>(plan.risks());
+        List<Message> risks = new ArrayList<>(plan.risks());
         Boolean irreversible = settings.irreversible();
         // Services can share a built image.
         Set<String> rebuilt = state.services().entrySet().stream()
@@ -210,17 +211,17 @@ record ComposeResource(
         state.services().forEach((name, is) -> {
             if ((hasOtherImage(name, is) || is.status().equals("other-image") || rebuilt.contains(is.image()))
                     && (irreversible == null ? is.writes() : irreversible)) {
-                risks.add(Messages.text("ComposeResource.irreversible", project.name(), name));
+                risks.add(Message.of("ComposeResource.irreversible", project.name(), name));
             }
             if (is.unnamed() && state.engine().name().equals("podman")) {
-                risks.add(Messages.text("ComposeResource.unnamedVolume", project.name(), name));
+                risks.add(Message.of("ComposeResource.unnamedVolume", project.name(), name));
             }
         });
         String before = state.applied().folder();
         if (!before.isEmpty()
                 && !before.equals(project.folder())
                 && !state.data().isEmpty()) {
-            risks.add(Messages.text("ComposeResource.otherFolder", project.name(), before));
+            risks.add(Message.of("ComposeResource.otherFolder", project.name(), before));
         }
         return risks;
     }
@@ -274,9 +275,9 @@ record ComposeResource(
     }
 
     @Override
-    public List<String> declaredRisks() {
+    public List<Message> risks() {
         return Boolean.TRUE.equals(settings.irreversible())
-                ? List.of(Messages.text("ComposeResource.noWayBack"))
+                ? List.of(Message.of("ComposeResource.noWayBack"))
                 : List.of();
     }
 }

@@ -1,6 +1,9 @@
 package dev.suil.internal.types.compose;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -10,14 +13,12 @@ import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
@@ -94,12 +95,12 @@ record ComposeSecrets(
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         Parts parts = new Parts(facts, force)
-                .add("", ComposeProject.silently(project.directory().plan(facts, false)))
+                .add("", ComposeProject.silently(project.directory().work(facts, false)))
                 .add("folder", directory());
-        values.forEach((name, value) -> parts.add(name, hidden(file(name, value).plan(facts, force))));
-        Plan plan = parts.plan();
+        values.forEach((name, value) -> parts.add(name, hidden(file(name, value).work(facts, force))));
+        Work plan = parts.plan();
         if (plan.operations().isEmpty()) {
             return plan;
         }
@@ -109,20 +110,20 @@ record ComposeSecrets(
                 Bundled.script(ComposeSecrets.class, "compose-secrets.sh"));
         ComposeState outdated = facts.get(project.state()).outdated();
         return new Parts(facts, force)
-                .add("", new Plan(List.of(), List.of(begin), Map.of(project.state(), outdated)))
+                .add("", new Work(List.of(), List.of(begin), Map.of(project.state(), outdated)))
                 .add("", plan)
                 .plan();
     }
 
     /** A value is a secret here even if the data has it in plain text. */
-    private static Plan hidden(Plan plan) {
-        List<Change> changes = plan.changes().stream()
-                .filter(change -> !(change instanceof Change.Attribute is && is.from() == null))
-                .map(change -> change.what().equals("content")
-                        ? new Change.Attribute("content", null, Messages.text("ComposeSecrets.hidden"))
+    private static Work hidden(Work plan) {
+        List<StepChange> changes = plan.changes().stream()
+                .filter(change -> change.content() != null || change.from() != null)
+                .map(change -> change.aspect() == StepChange.Aspect.CONTENT
+                        ? StepChange.of(StepChange.Aspect.CONTENT, "content", null, Message.of("ComposeSecrets.hidden"))
                         : change)
                 .toList();
-        return new Plan(changes, plan.operations(), plan.predicted());
+        return new Work(changes, plan.operations(), plan.predicted());
     }
 
     private DirectoryResource directory() {

@@ -1,15 +1,17 @@
 package dev.suil.internal.types.database;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.StepChange.Aspect;
+import dev.suil.internal.step.Work;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
 import dev.suil.internal.types.database.DatabaseEntries.Server;
-import dev.suil.resource.Change;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Need;
-import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType.BadResource;
@@ -34,8 +36,8 @@ final class DatabaseEdit {
     private final Fact<Question, Entry> fact;
     private final Entry before;
     private final boolean force;
-    private final List<Change> changes = new ArrayList<>();
-    private final List<String> risks = new ArrayList<>();
+    private final List<StepChange> changes = new ArrayList<>();
+    private final List<Message> risks = new ArrayList<>();
     private final StringBuilder sql = new StringBuilder();
     private Entry then;
 
@@ -88,8 +90,8 @@ final class DatabaseEdit {
     }
 
     /** The risk of taking a right away. */
-    static String accessEnds(String right, ResourceId user) {
-        return Messages.text("Removing.accessEnds", right + " of " + user);
+    static Message accessEnds(String right, ResourceId user) {
+        return Message.of("Removing.accessEnds", right + " of " + user);
     }
 
     /** Requires {@code thing}, the subject of {@code fact}, to exist. */
@@ -111,19 +113,19 @@ final class DatabaseEdit {
      *     user or database exists
      */
     void create(String statement) {
-        Change change = new Change.Attribute(what, presence(), Check.presence(true));
+        StepChange change = StepChange.of(Aspect.CREATION, what, presence(), Check.presence(true));
         step(!before.exists(), change, statement, before.exists() ? then : then.with("name", List.of(name)));
     }
 
     /** Opens a user that pruning has closed. */
     void reopen(String statement, UnaryOperator<Entry> change) {
-        step(true, new Change.Attribute(what, DatabaseThing.CLOSED, "open"), statement, change.apply(then));
+        step(true, StepChange.of(what, DatabaseThing.CLOSED, "open"), statement, change.apply(then));
     }
 
     /** Sets all values with the name {@code field}. */
     void set(String field, Collection<String> wanted, String statement) {
         Set<String> is = then.all(field);
-        Change change = new Change.Attribute(field, list(is), list(new TreeSet<>(wanted)));
+        StepChange change = StepChange.of(field, list(is), list(new TreeSet<>(wanted)));
         step(!is.equals(Set.copyOf(wanted)), change, statement, then.with(field, wanted));
     }
 
@@ -136,17 +138,17 @@ final class DatabaseEdit {
         String is = before.get("digest").isEmpty() ? null : "another";
         step(
                 true,
-                new Change.Attribute("password", is, Messages.text("Change.asDeclared")),
+                StepChange.of("password", is, Message.of("Change.asDeclared")),
                 statement,
                 DatabasePassword.stored(then, hash));
     }
 
     /** Notes what the statements do that cannot be taken back. */
-    void risk(String risk) {
+    void risk(Message risk) {
         risks.add(risk);
     }
 
-    private void step(boolean differs, Change change, String statement, Entry changed) {
+    private void step(boolean differs, StepChange change, String statement, Entry changed) {
         if (differs) {
             changes.add(change);
         }
@@ -157,14 +159,14 @@ final class DatabaseEdit {
     }
 
     /** The plan that removes the user or database if it exists. */
-    Plan remove(String statement) {
-        String is = Messages.text("DatabaseEdit.inServer", presence(), server());
-        step(mayExist(), new Change.Attribute(what, is, Check.presence(false)), statement, Entry.ABSENT);
+    Work remove(String statement) {
+        Message is = Message.of("DatabaseEdit.inServer", presence(), server());
+        step(mayExist(), StepChange.of(Aspect.REMOVAL, what, is, Check.presence(false)), statement, Entry.ABSENT);
         return plan("remove ", "", "");
     }
 
     /** The plan that removes a database. */
-    Plan remove(DatabaseRemoval removal) {
+    Work remove(DatabaseRemoval removal) {
         if (!removal.removeData() && !before.all("table").isEmpty()) {
             throw new PlanException(Messages.text("DatabaseEdit.notEmpty", before.get("table")));
         } else if (mayExist()) {
@@ -173,7 +175,7 @@ final class DatabaseEdit {
         return remove("DROP DATABASE IF EXISTS " + fact.key().server().identifier(name) + ";");
     }
 
-    Plan plan() {
+    Work plan() {
         return plan("", "");
     }
 
@@ -183,14 +185,14 @@ final class DatabaseEdit {
      * @param first SQL that runs before all statements
      * @param last SQL that runs after them
      */
-    Plan plan(String first, String last) {
+    Work plan(String first, String last) {
         return plan(before.exists() ? "change " : "add ", first, last);
     }
 
-    private Plan plan(String verb, String first, String last) {
+    private Work plan(String verb, String first, String last) {
         return sql.isEmpty()
-                ? Plan.nothing()
-                : new Plan(
+                ? Work.nothing()
+                : new Work(
                         changes,
                         List.of(fact.key().server().operation(verb + what + " " + name, first + sql + last)),
                         Map.of(fact, then),
@@ -202,11 +204,11 @@ final class DatabaseEdit {
         return before.exists() || before.server() == Server.UNKNOWN;
     }
 
-    private String server() {
+    private CharSequence server() {
         return fact.key().server().shown(before.get("server"));
     }
 
-    private String presence() {
-        return before.server() == Server.UNKNOWN ? Messages.text("Change.unknown") : Check.presence(before.exists());
+    private CharSequence presence() {
+        return before.server() == Server.UNKNOWN ? Message.of("Change.unknown") : Check.presence(before.exists());
     }
 }

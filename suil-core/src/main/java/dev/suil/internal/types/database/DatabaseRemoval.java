@@ -1,5 +1,6 @@
 package dev.suil.internal.types.database;
 
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Description;
 import dev.suil.resource.ResourceType.BadResource;
@@ -32,13 +33,13 @@ public record DatabaseRemoval(
         }
     }
 
-    List<String> risks(String name, String server) {
+    List<Message> risks(String name, CharSequence server) {
         if (!absent) {
             return List.of();
         }
         return List.of(
                 removeData
-                        ? Messages.text("DatabaseEdit.droppedWithData", name, server)
-                        : Messages.text("DatabaseEdit.dropped", name, server));
+                        ? Message.of("DatabaseEdit.droppedWithData", name, server)
+                        : Message.of("DatabaseEdit.dropped", name, server));
     }
 }

@@ -1,6 +1,7 @@
 package dev.suil.internal.types.database;
 
 import dev.suil.internal.support.text.Bundled;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.OtherUsers;
 import dev.suil.resource.Operation;
@@ -86,12 +87,12 @@ public record DatabaseServer(String product, String instance) {
     }
 
     /** The name in a plan. {@code reported} is the port or socket that the server reports; empty if not known. */
-    public String shown(String reported) {
+    public CharSequence shown(String reported) {
         if (reported.isEmpty() || !instance.isEmpty()) {
             return toString();
         }
         return isMariadb()
-                ? Messages.text("DatabaseServer.atSocket", this, reported)
+                ? Message.of("DatabaseServer.atSocket", this, reported)
                 : new DatabaseServer(product, reported).toString();
     }
 

@@ -1,18 +1,17 @@
 package dev.suil.internal.types.database;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
 import dev.suil.internal.types.database.DatabaseEntries.Server;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
-import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.Removal;
 import dev.suil.resource.ResourceId;
@@ -51,9 +50,9 @@ interface DatabaseThing extends Removable {
     }
 
     /** The plan that takes something away with {@code sql}. */
-    default Plan revoking(String what, String owner, String sql, Entry then) {
-        return new Plan(
-                List.of(new Change.Attribute(what, Check.presence(true), Check.presence(false))),
+    default Work revoking(String what, String owner, String sql, Entry then) {
+        return new Work(
+                List.of(StepChange.presence(what, false)),
                 List.of(fact().key().server().operation(Messages.text("DatabaseThing.revoke", what, owner), sql)),
                 Map.of(fact(), then));
     }

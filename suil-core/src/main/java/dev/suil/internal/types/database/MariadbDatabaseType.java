@@ -1,5 +1,7 @@
 package dev.suil.internal.types.database;
 
+import dev.suil.internal.step.Work;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Partial;
@@ -10,7 +12,6 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
-import dev.suil.resource.Plan;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType;
 import java.util.List;
@@ -89,7 +90,7 @@ public record MariadbDatabaseType(
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         DatabaseEdit edit = new DatabaseEdit("database", name, fact(), facts, force);
         String database = SERVER.identifier(name);
         if (removal.absent()) {
@@ -111,7 +112,7 @@ public record MariadbDatabaseType(
     }
 
     @Override
-    public List<String> declaredRisks() {
+    public List<Message> risks() {
         return removal.risks(name, SERVER.toString());
     }
 }

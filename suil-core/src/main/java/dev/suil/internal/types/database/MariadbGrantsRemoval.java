@@ -1,5 +1,6 @@
 package dev.suil.internal.types.database;
 
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
@@ -8,7 +9,6 @@ import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Removal;
 import dev.suil.resource.ResourceId;
 import java.util.List;
@@ -79,7 +79,7 @@ public record MariadbGrantsRemoval(MariadbUserRemoval of, String level, String d
         boolean same = held.stream().allMatch(word -> MariadbPrivileges.includes(then, word));
         String sql = MariadbPrivileges.change(level, of.quoted(), held, then);
         return new Verdict(
-                same ? Plan.nothing() : revoking(level, of.name(), sql, is.with(level, then)),
+                same ? Work.nothing() : revoking(level, of.name(), sql, is.with(level, then)),
                 then.isEmpty() ? null : Messages.text("DatabaseThing.otherRights"));
     }
 

@@ -1,5 +1,7 @@
 package dev.suil.internal.types.database;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
@@ -8,10 +10,8 @@ import dev.suil.internal.types.database.DatabaseEntries.Server;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.Change;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
-import dev.suil.resource.Plan;
 import dev.suil.resource.ResourceId;
 import java.util.List;
 import java.util.Map;
@@ -74,8 +74,8 @@ public record MariadbUserRemoval(String name) implements DatabaseThing {
                 .with("plugin", Set.of(MariadbUserType.NATIVE))
                 .with("also", Set.of());
         return new Verdict(
-                new Plan(
-                        List.of(new Change.Attribute("user", "open", CLOSED)),
+                new Work(
+                        List.of(StepChange.of("user", "open", CLOSED)),
                         List.of(DatabaseServer.MARIADB.operation(Messages.text("MariadbUserRemoval.close", name), sql)),
                         Map.of(fact(), then)),
                 stays);

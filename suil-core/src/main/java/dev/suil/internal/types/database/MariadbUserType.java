@@ -1,5 +1,7 @@
 package dev.suil.internal.types.database;
 
+import dev.suil.internal.step.Work;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.IdleFields;
@@ -13,7 +15,6 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Removal;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType;
@@ -165,7 +166,7 @@ public record MariadbUserType(
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         Entry is = facts.get(fact());
         DatabaseEdit edit = new DatabaseEdit("user", name, fact(), facts, force);
         if (absent) {
@@ -202,13 +203,13 @@ public record MariadbUserType(
             edit.password(hash, NO_LOG + "ALTER USER " + quoted() + " IDENTIFIED " + login + " '" + hash + "';");
             if (!method.isEmpty() && !method.equals(SOCKET)) {
                 edit.set("plugin", List.of(NATIVE), "");
-                edit.risk(Messages.text("MariadbUserType.otherLogin", name, method, NATIVE));
+                edit.risk(Message.of("MariadbUserType.otherLogin", name, method, NATIVE));
             }
         }
     }
 
     @Override
-    public List<String> declaredRisks() {
-        return absent ? List.of(Messages.text("ResourceComparison.access")) : List.of();
+    public List<Message> risks() {
+        return absent ? List.of(Message.of("ResourceComparison.access")) : List.of();
     }
 }

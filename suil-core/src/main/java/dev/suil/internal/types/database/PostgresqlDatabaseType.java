@@ -1,5 +1,8 @@
 package dev.suil.internal.types.database;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Partial;
@@ -7,14 +10,12 @@ import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
 import dev.suil.internal.types.system.Locales;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Description;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
-import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
@@ -140,7 +141,7 @@ public record PostgresqlDatabaseType(
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         Entry is = facts.get(fact(server(), name));
         DatabaseEdit edit = new DatabaseEdit("database", name, fact(server(), name), facts, force);
         String database = server().identifier(name);
@@ -152,7 +153,7 @@ public record PostgresqlDatabaseType(
         locale.ifPresent(wanted -> keep(edit, "locale", is, wanted));
         owner.ifPresent(role -> edit.set(
                 "owner", List.of(role), "ALTER DATABASE " + database + " OWNER TO " + server().identifier(role) + ";"));
-        Plan plan = edit.plan();
+        Work plan = edit.plan();
         Parts parts = new Parts(facts, force).add("", plan);
         extensions.ifPresent(all -> extensions(facts.with(plan.predicted()).get(fact(server(), name)), all, parts));
         return parts.plan();
@@ -191,7 +192,7 @@ public record PostgresqlDatabaseType(
                 .append(" CASCADE;\n"));
         parts.step(
                 differs,
-                new Change.Attribute("extensions", String.join(", ", is.all("extensions")), String.join(", ", then)),
+                StepChange.of("extensions", String.join(", ", is.all("extensions")), String.join(", ", then)),
                 server().operation(Messages.text("PostgresqlDatabaseType.addExtensions", name), sql.toString()),
                 Map.of(fact(server(), name), is.with("extensions", then)));
     }
@@ -201,7 +202,7 @@ public record PostgresqlDatabaseType(
     }
 
     @Override
-    public List<String> declaredRisks() {
+    public List<Message> risks() {
         return removal.risks(name, server().toString());
     }
 }

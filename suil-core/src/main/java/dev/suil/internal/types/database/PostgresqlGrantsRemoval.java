@@ -1,5 +1,6 @@
 package dev.suil.internal.types.database;
 
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
@@ -8,7 +9,6 @@ import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Removal;
 import java.util.HashSet;
 import java.util.List;
@@ -74,12 +74,12 @@ public record PostgresqlGrantsRemoval(PostgresqlRoleRemoval of, String database,
                 .with("missing", Set.of("some"))
                 .with("held", spared)
                 .with("holds", spared.isEmpty() ? Set.of() : Set.of("some"));
-        Plan plan = revoking(what(), of.role(), privileges().revokeExcept(spared), then);
+        Work plan = revoking(what(), of.role(), privileges().revokeExcept(spared), then);
         Map<Fact<?, ?>, Object> predicted = Map.of(fact(), then, privileges().held(), held.with("held", spared));
         return new Verdict(
                 spared.equals(held.all("held"))
-                        ? Plan.nothing()
-                        : new Plan(plan.changes(), plan.operations(), predicted),
+                        ? Work.nothing()
+                        : new Work(plan.changes(), plan.operations(), predicted),
                 spared.isEmpty() ? null : Messages.text("DatabaseThing.otherRights"));
     }
 

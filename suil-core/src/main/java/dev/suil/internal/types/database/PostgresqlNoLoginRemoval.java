@@ -1,16 +1,17 @@
 package dev.suil.internal.types.database;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Verdict;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,11 +65,11 @@ public record PostgresqlNoLoginRemoval(PostgresqlRoleRemoval of) implements Data
                 .operation(
                         Messages.text("PostgresqlNoLoginRemoval.allow", of.role()),
                         "ALTER ROLE " + of.server().identifier(of.role()) + " LOGIN;\n");
-        return Verdict.remove(new Plan(
-                        List.of(new Change.Attribute("login", "no", "yes")),
+        return Verdict.remove(new Work(
+                        List.of(StepChange.of("login", "no", "yes")),
                         List.of(allow),
                         Map.of(fact(), is.with(FIELD, then)))
-                .withRisk(Messages.text("PostgresqlNoLoginRemoval.risk", of.id())));
+                .withRisk(Message.of("PostgresqlNoLoginRemoval.risk", of.id())));
     }
 
     @Override

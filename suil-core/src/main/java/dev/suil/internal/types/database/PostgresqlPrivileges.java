@@ -1,11 +1,12 @@
 package dev.suil.internal.types.database;
 
+import dev.suil.internal.step.StepChange;
 import dev.suil.internal.support.text.Bundled;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
-import dev.suil.resource.Change;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.ResourceType.BadResource;
@@ -98,12 +99,11 @@ record PostgresqlPrivileges(DatabaseServer server, String role, String database,
     }
 
     /** The risk if other roles have their privileges from this one. */
-    Optional<String> risk(Facts facts) {
+    Optional<Message> risk(Facts facts) {
         Set<String> losers = facts.get(fact()).all("passed on");
         return losers.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        Messages.text("PostgresqlPrivileges.passedOn", String.join(", ", losers), database, role));
+                : Optional.of(Message.of("PostgresqlPrivileges.passedOn", String.join(", ", losers), database, role));
     }
 
     private String missing() {
@@ -124,7 +124,7 @@ record PostgresqlPrivileges(DatabaseServer server, String role, String database,
         boolean differs = isNew && !level.equals("none") || !is.get("missing").isEmpty();
         parts.step(
                 differs,
-                new Change.Attribute("privileges in " + database, exists ? "others" : null, level),
+                StepChange.of("privileges in " + database, exists ? "others" : null, level),
                 server.operation(
                         Messages.text("PostgresqlPrivileges.grant", role, database, level),
                         DatabaseServer.connect(database) + "BEGIN;\n" + missing()

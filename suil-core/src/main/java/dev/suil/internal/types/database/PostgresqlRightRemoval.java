@@ -1,5 +1,6 @@
 package dev.suil.internal.types.database;
 
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
@@ -8,7 +9,6 @@ import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
-import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.Removal;
 import dev.suil.resource.ResourceId;
@@ -106,7 +106,7 @@ public record PostgresqlRightRemoval(PostgresqlRoleRemoval of, String field, Str
         };
         Entry then =
                 field.equals(PASSWORD) ? is.with("digest", Set.of()).with("salt", Set.of()) : is.without(field, value);
-        Plan plan = revoking(what(), of.role(), sql + ";\n", then);
+        Work plan = revoking(what(), of.role(), sql + ";\n", then);
         return Verdict.remove(isLogin() ? plan.withRisk(DatabaseEdit.accessEnds(what(), of.id())) : plan);
     }
 

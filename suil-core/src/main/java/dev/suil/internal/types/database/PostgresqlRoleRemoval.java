@@ -1,16 +1,16 @@
 package dev.suil.internal.types.database;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
 import dev.suil.internal.types.database.DatabaseEntries.Server;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Verdict;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
-import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.Removal;
 import dev.suil.resource.ResourceId;
@@ -112,8 +112,8 @@ public record PostgresqlRoleRemoval(DatabaseServer server, String role) implemen
                 .with("salt", Set.of())
                 .with(CLOSED, Set.of("yes"));
         return new Verdict(
-                new Plan(
-                        List.of(new Change.Attribute("role", "open", CLOSED)),
+                new Work(
+                        List.of(StepChange.of("role", "open", CLOSED)),
                         List.of(server.operation(Messages.text("PostgresqlRoleRemoval.close", role), sql)),
                         Map.of(fact(), then)),
                 stays);

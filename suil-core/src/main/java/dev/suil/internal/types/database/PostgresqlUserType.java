@@ -1,5 +1,7 @@
 package dev.suil.internal.types.database;
 
+import dev.suil.internal.step.Work;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.IdleFields;
@@ -14,7 +16,6 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Removal;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType;
@@ -230,7 +231,7 @@ public record PostgresqlUserType(
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         Fact<Question, Entry> fact = fact(server(), name);
         Entry is = facts.get(fact);
         DatabaseEdit edit = new DatabaseEdit("role", name, fact, facts, force);
@@ -259,7 +260,7 @@ public record PostgresqlUserType(
                 .ifPresent(hash -> edit.password(hash, "ALTER ROLE " + role + " PASSWORD '" + hash + "';"));
         Parts parts = new Parts(facts, force).add("", edit.plan(BEGIN, "COMMIT;\n"));
         inDatabases().forEach(one -> one.plan(is.exists(), facts, parts));
-        Plan plan = parts.plan();
+        Work plan = parts.plan();
         for (PostgresqlPrivileges one : inDatabases()) {
             plan = one.risk(facts).map(plan::withRisk).orElse(plan);
             if (revoke && !facts.get(one.fact()).all("loses").isEmpty()) {
@@ -305,7 +306,7 @@ public record PostgresqlUserType(
     }
 
     @Override
-    public List<String> declaredRisks() {
-        return absent ? List.of(Messages.text("ResourceComparison.access")) : List.of();
+    public List<Message> risks() {
+        return absent ? List.of(Message.of("ResourceComparison.access")) : List.of();
     }
 }

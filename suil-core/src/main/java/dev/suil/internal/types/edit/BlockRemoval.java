@@ -61,7 +61,7 @@ record BlockRemoval(String path, BlockEdit absent) implements EditRemoval {
         boolean grants = lines.stream().anyMatch(line -> AccessFiles.isGrant(path, line));
         if (lines.stream().anyMatch(line -> AccessFiles.isLimit(path, line))) {
             String why = AccessFiles.whyKept(path);
-            return grants ? new Verdict(withoutGrants(lines).plan(facts, false), why) : Verdict.keep(why);
+            return grants ? new Verdict(withoutGrants(lines).work(facts, false), why) : Verdict.keep(why);
         } else if (Precious.mounts(path, String.join("\n", lines))) {
             return Verdict.keep(Messages.text("Precious.mount"));
         } else if (!grants && !past.created()) {
@@ -69,7 +69,7 @@ record BlockRemoval(String path, BlockEdit absent) implements EditRemoval {
         } else if (!grants && !past.left().isEmpty() && !past.left().equals(left("", facts))) {
             return Verdict.keep(Messages.text("FileRemoval.changed"));
         }
-        return Verdict.remove(new BlockResource(file(), absent).plan(facts, false));
+        return Verdict.remove(new BlockResource(file(), absent).work(facts, false));
     }
 
     private BlockResource withoutGrants(List<String> lines) {

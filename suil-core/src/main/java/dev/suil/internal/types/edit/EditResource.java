@@ -1,5 +1,6 @@
 package dev.suil.internal.types.edit;
 
+import dev.suil.internal.step.Work;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.FileEdit;
 import dev.suil.internal.types.base.FilesSource;
@@ -11,7 +12,6 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
-import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
@@ -87,7 +87,7 @@ public interface EditResource extends BuiltInResource, Partial {
     }
 
     @Override
-    default Plan plan(Facts facts, boolean force) {
+    default Work work(Facts facts, boolean force) {
         return file().plan(edit(), facts, force);
     }
 

@@ -1,5 +1,9 @@
 package dev.suil.internal.types.edit;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.StepChange.Aspect;
+import dev.suil.internal.step.Work;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.Check;
@@ -20,7 +24,6 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,17 +68,17 @@ public record EditedFile(
         return needs;
     }
 
-    public Plan plan(FileEdit edit, Facts facts, boolean force) {
+    public Work plan(FileEdit edit, Facts facts, boolean force) {
         FileState is = facts.get(FilesSource.content(path, null));
         Operation operation = operation(edit);
         if (is.type() == Type.UNKNOWN) {
-            Change change =
-                    new Change.Attribute(edit.type(), Messages.text("Change.unknown"), Check.presence(!edit.removes()));
-            return new Plan(List.of(change), List.of(operation), Map.of());
+            StepChange change =
+                    StepChange.of(edit.type(), Message.of("Change.unknown"), Check.presence(!edit.removes()));
+            return new Work(List.of(change), List.of(operation), Map.of());
         }
         Bytes old = content(is);
         if (!is.exists() && edit.removes()) {
-            return force ? new Plan(List.of(), List.of(operation), Map.of()) : Plan.nothing();
+            return force ? new Work(List.of(), List.of(operation), Map.of()) : Work.nothing();
         } else if (!is.exists() && !create) {
             boolean adds = !edit.apply(old).equals(old);
             throw new PlanException(
@@ -83,20 +86,20 @@ public record EditedFile(
         }
         Bytes then = edit.apply(old);
         if (is.exists() && then.equals(old)) {
-            return force ? new Plan(List.of(), List.of(operation), Map.of()) : Plan.nothing();
+            return force ? new Work(List.of(), List.of(operation), Map.of()) : Work.nothing();
         }
         if (!edit.apply(then).equals(then)) {
             throw new PlanException(FileEdit.AGAIN);
         }
         FileState after = (is.exists() ? is : owners.predict(Type.FILE, is, newMode())).withContent(then);
-        List<Change> changes = new ArrayList<>();
+        List<StepChange> changes = new ArrayList<>();
         if (!is.exists()) {
-            changes.add(new Change.Attribute("mode", null, after.modeText()));
+            changes.add(StepChange.of(Aspect.MODE, "mode", null, after.modeText()));
         }
-        changes.add(new Change.Content("content", is.exists() ? old.toArray() : null, then.toArray()));
+        changes.add(StepChange.of(new Change.Content("content", is.exists() ? old.toArray() : null, then.toArray())));
         Effect effect = new Effect.Edit(
                 path, is.exists() ? old : null, then, owners.or(newMode()), Validators.of(path, validate));
-        return new Plan(changes, List.of(effect.of(operation)), FilesSource.predict(path, after));
+        return new Work(changes, List.of(effect.of(operation)), FilesSource.predict(path, after));
     }
 
     private Bytes content(FileState is) {

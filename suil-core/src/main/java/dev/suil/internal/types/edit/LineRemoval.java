@@ -1,6 +1,7 @@
 package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.internal.types.file.AccessFiles;
 import dev.suil.internal.types.file.Originals;
@@ -12,7 +13,6 @@ import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
-import dev.suil.resource.Resource;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Optional;
@@ -131,7 +131,7 @@ record LineRemoval(
             return Verdict.keep(Messages.text("LineRemoval.several"));
         } else if (found == null || AccessFiles.isGrant(path, line) || how.equals("none")) {
             return Verdict.remove(resource(new LineEdit(line, null, LineEdit.Search.LAST, Anchor.END, true))
-                    .plan(facts, false));
+                    .work(facts, false));
         } else if (!matching(content).map(LineRemoval::text).equals(Optional.of(line))) {
             return Verdict.keep(Messages.text("FileRemoval.changed"));
         }
@@ -140,16 +140,16 @@ record LineRemoval(
                 .map(LineRemoval::text)
                 .map(old -> AccessFiles.limits(path, old) || AccessFiles.grants(path)
                         ? Verdict.keep(AccessFiles.whyKept(path))
-                        : Verdict.remove(restored(old).plan(facts, false)))
+                        : Verdict.remove(restored(old).work(facts, false)))
                 .orElse(Verdict.keep(Messages.text("FileRemoval.noOriginal")));
     }
 
-    private Resource restored(String old) {
+    private BuiltInResource restored(String old) {
         LineEdit.Search search = new LineEdit.Search(how.equals("plain"), first);
         return resource(new LineEdit(old, match, search, Anchor.END, false));
     }
 
-    private Resource resource(LineEdit edit) {
+    private BuiltInResource resource(LineEdit edit) {
         return new LineResource(file(), section == null ? edit : new SectionEdit(section, edit, addedSection));
     }
 

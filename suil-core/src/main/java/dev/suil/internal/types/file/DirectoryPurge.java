@@ -1,12 +1,13 @@
 package dev.suil.internal.types.file;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.FolderScripts;
 import dev.suil.internal.types.base.MountedBelow;
 import dev.suil.internal.types.base.OtherUsers;
 import dev.suil.internal.types.base.Trees;
-import dev.suil.resource.Change;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
@@ -31,11 +32,11 @@ public final class DirectoryPurge {
     }
 
     /** Adds the removal to a plan, and returns its risks. */
-    static List<String> plan(
+    static List<Message> plan(
             DirectoryResource directory,
             Facts facts,
             boolean force,
-            List<Change> changes,
+            List<StepChange> changes,
             List<Operation> operations,
             Map<Fact<?, ?>, Object> predicted) {
         Trees.Entries is = facts.get(all(directory.path()));
@@ -45,8 +46,9 @@ public final class DirectoryPurge {
         List<String> unwanted =
                 is.paths().stream().filter(path -> isUnwanted(path, kept)).toList();
         if (!unwanted.isEmpty() || !is.settled()) {
-            String others = unwanted.isEmpty() ? Messages.text("Change.unknown") : listed(directory.path(), unwanted);
-            changes.add(new Change.Attribute("others", others, Check.presence(false)));
+            CharSequence others =
+                    unwanted.isEmpty() ? Message.of("Change.unknown") : listed(directory.path(), unwanted);
+            changes.add(StepChange.of("others", others, Check.presence(false)));
         } else if (!force) {
             return List.of();
         }
@@ -57,7 +59,7 @@ public final class DirectoryPurge {
         predicted.put(all(directory.path()), new Trees.Entries(left, true));
         return unwanted.isEmpty()
                 ? List.of()
-                : List.of(Messages.text("DirectoryPurge.deleted", directory.path(), shown(directory.path(), unwanted)));
+                : List.of(Message.of("DirectoryPurge.deleted", directory.path(), shown(directory.path(), unwanted)));
     }
 
     private static boolean isUnwanted(String path, Set<String> kept) {
@@ -71,9 +73,9 @@ public final class DirectoryPurge {
     }
 
     /** The first few of {@code paths}, relative to {@code path}, for display. */
-    public static String shown(String path, Collection<String> paths) {
+    public static CharSequence shown(String path, Collection<String> paths) {
         String some = listed(path, paths.stream().limit(SHOWN).toList());
-        return paths.size() <= SHOWN ? some : Messages.text("Suggest.andMore", some, paths.size() - SHOWN);
+        return paths.size() <= SHOWN ? some : Message.of("Suggest.andMore", some, paths.size() - SHOWN);
     }
 
     /** Skips kept paths and preserves their parent folders. Removes everything else recursively. */

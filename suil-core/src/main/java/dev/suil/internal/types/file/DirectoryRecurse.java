@@ -1,5 +1,7 @@
 package dev.suil.internal.types.file;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.Check;
@@ -12,7 +14,6 @@ import dev.suil.internal.types.base.MountedBelow;
 import dev.suil.internal.types.base.OtherUsers;
 import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.internal.types.base.Trees;
-import dev.suil.resource.Change;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Mode;
@@ -95,7 +96,7 @@ final class DirectoryRecurse {
     void plan(
             Facts facts,
             boolean force,
-            List<Change> changes,
+            List<StepChange> changes,
             List<Operation> operations,
             Map<Fact<?, ?>, Object> predicted) {
         Set<String> differing = new TreeSet<>();
@@ -122,8 +123,9 @@ final class DirectoryRecurse {
             }
         }
         if (!differing.isEmpty() || !settled) {
-            String what = differing.isEmpty() ? Messages.text("Change.unknown") : DirectoryPurge.shown(path, differing);
-            changes.add(new Change.Attribute("in it", what, Messages.text("Change.asDeclared")));
+            CharSequence what =
+                    differing.isEmpty() ? Message.of("Change.unknown") : DirectoryPurge.shown(path, differing);
+            changes.add(StepChange.of("in it", what, Message.of("Change.asDeclared")));
         } else if (!force) {
             return;
         }
@@ -131,7 +133,7 @@ final class DirectoryRecurse {
     }
 
     /** The rights are not put back: a user's own setuid program would then run as the new owner. */
-    List<String> risks(Facts facts) {
+    List<Message> risks(Facts facts) {
         String names = settings.stream()
                 .flatMap(setting -> facts.get(others(path, setting.only)).privileged().stream()
                         .filter(program -> !setting.skips(program)))
@@ -139,7 +141,7 @@ final class DirectoryRecurse {
                 .sorted()
                 .map(program -> program.substring(path.length() + 1))
                 .collect(Collectors.joining(", "));
-        return names.isEmpty() ? List.of() : List.of(Messages.text("DirectoryRecurse.lostRights", path, names));
+        return names.isEmpty() ? List.of() : List.of(Message.of("DirectoryRecurse.lostRights", path, names));
     }
 
     private String script() {

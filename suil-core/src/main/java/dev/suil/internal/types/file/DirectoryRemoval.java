@@ -1,5 +1,6 @@
 package dev.suil.internal.types.file;
 
+import dev.suil.internal.step.StepChange;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.FileState;
@@ -54,16 +55,16 @@ public record DirectoryRemoval(String path) implements Removable {
             if (!content.isEmpty()) {
                 return Verdict.keep(Messages.text("DirectoryRemoval.notEmpty"));
             }
-            return Verdict.remove(new DirectoryResource(path, Attributes.ANY, true, false).plan(facts, false));
+            return Verdict.remove(new DirectoryResource(path, Attributes.ANY, true, false).work(facts, false));
         }
         PathNote found = PathNote.parse(past.found());
         FileState is = facts.get(FilesSource.attributes(path));
-        boolean otherOwner = found.attributes().changes(is).stream()
-                .anyMatch(change -> !change.what().equals("mode"));
+        boolean otherOwner =
+                found.attributes().changes(is).stream().anyMatch(change -> change.aspect() == StepChange.Aspect.OWNER);
         if (!content.isEmpty() && (otherOwner || found.widens(is))) {
             return Verdict.keep(Messages.text("DirectoryRemoval.ownerStays"));
         }
-        return Verdict.remove(DirectoryResource.of(path, found.attributes()).plan(facts, false));
+        return Verdict.remove(DirectoryResource.of(path, found.attributes()).work(facts, false));
     }
 
     @Override

@@ -1,5 +1,8 @@
 package dev.suil.internal.types.file;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -19,14 +22,12 @@ import dev.suil.internal.types.base.Partial;
 import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.internal.types.base.Trees;
 import dev.suil.resource.Backup;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
@@ -180,7 +181,7 @@ public record DirectoryResource(
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         FileState state = facts.get(FilesSource.attributes(path));
         switch (state.type()) {
             case FILE, LINK, SPECIAL -> throw new PlanException(Messages.text("ArchiveResource.notDirectory", path));
@@ -189,30 +190,28 @@ public record DirectoryResource(
         return absent ? planAbsent(state, facts, force) : planPresent(state, facts, force);
     }
 
-    private Plan planAbsent(FileState state, Facts facts, boolean force) {
+    private Work planAbsent(FileState state, Facts facts, boolean force) {
         if (!state.exists() && !force) {
-            return Plan.nothing();
+            return Work.nothing();
         }
         if (state.exists()) {
             refuse(facts);
         }
         Map<Fact<?, ?>, Object> predicted = new HashMap<>(FilesSource.predict(path, FileState.ABSENT));
         FilesSource.below(path, facts).forEach(fact -> predicted.put(fact, FileState.ABSENT));
-        return new Plan(
-                state.exists()
-                        ? List.of(new Change.Attribute("type", state.type().toString(), Type.ABSENT.toString()))
-                        : List.of(),
+        return new Work(
+                state.exists() ? List.of(state.type().becoming(Type.ABSENT)) : List.of(),
                 List.of(Operation.of(Messages.text("Operation.remove", path), removeScript())),
                 predicted,
                 false,
                 recurse && state.exists() ? lostContent(facts) : List.of());
     }
 
-    private List<String> lostContent(Facts facts) {
+    private List<Message> lostContent(Facts facts) {
         List<String> content = facts.has(children()) ? facts.get(children()).paths() : List.of();
         return content.isEmpty()
                 ? List.of()
-                : List.of(Messages.text("DirectoryResource.deleted", path, DirectoryPurge.shown(path, content)));
+                : List.of(Message.of("DirectoryResource.deleted", path, DirectoryPurge.shown(path, content)));
     }
 
     /** Fails early if the operation is already known to fail. */
@@ -235,12 +234,12 @@ public record DirectoryResource(
         }
     }
 
-    private Plan planPresent(FileState state, Facts facts, boolean force) {
-        List<Change> changes = new ArrayList<>();
+    private Work planPresent(FileState state, Facts facts, boolean force) {
+        List<StepChange> changes = new ArrayList<>();
         boolean there = state.type() == Type.DIRECTORY;
         FileState before = there ? state : FileState.ABSENT;
         if (!there) {
-            changes.add(new Change.Attribute("type", state.type().toString(), Type.DIRECTORY.toString()));
+            changes.add(state.type().becoming(Type.DIRECTORY));
         }
         Attributes wanted = attributes.on(before, Type.DIRECTORY, NEW_MODE);
         changes.addAll(wanted.changes(before));
@@ -254,7 +253,7 @@ public record DirectoryResource(
                     purge || recurse ? create : new Effect.NewPath(path, wanted.or(NEW_MODE), null, null).of(create));
         }
         Map<Fact<?, ?>, Object> predicted = new HashMap<>();
-        List<String> risks = new ArrayList<>();
+        List<Message> risks = new ArrayList<>();
         if (recurse) {
             DirectoryRecurse entries = new DirectoryRecurse(this, facts);
             entries.plan(facts, force, changes, operations, predicted);
@@ -264,13 +263,13 @@ public record DirectoryResource(
             risks.addAll(DirectoryPurge.plan(this, facts, force, changes, operations, predicted));
         }
         if (operations.isEmpty()) {
-            return Plan.nothing();
+            return Work.nothing();
         }
         if (!there) {
             predicted.putAll(above(path, facts));
         }
         predicted.putAll(FilesSource.predict(path, wanted.predict(Type.DIRECTORY, before, NEW_MODE)));
-        return new Plan(changes, operations, predicted, false, risks);
+        return new Work(changes, operations, predicted, false, risks);
     }
 
     /** Predicts the folders above {@code path} after the missing ones are created. */
@@ -313,8 +312,8 @@ public record DirectoryResource(
     }
 
     @Override
-    public List<String> declaredRisks() {
-        return (absent ? recurse : purge) ? List.of(Messages.text("ResourceComparison.empties")) : List.of();
+    public List<Message> risks() {
+        return (absent ? recurse : purge) ? List.of(Message.of("ResourceComparison.empties")) : List.of();
     }
 
     @Override

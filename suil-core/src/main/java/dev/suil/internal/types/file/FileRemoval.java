@@ -1,6 +1,9 @@
 package dev.suil.internal.types.file;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.Check;
@@ -14,13 +17,11 @@ import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.SuilLogin;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
@@ -185,27 +186,27 @@ public record FileRemoval(String path, Part part, String written, List<String> m
                 .ifPresent(unit -> before.add(Operation.of(
                         Messages.text("Operation.stop", unit),
                         "unit=" + Sh.quote(unit) + "\n" + Bundled.script(FileRemoval.class, "unit-file-stop.sh"))));
-        Plan plan = new Plan(
-                List.of(new Change.Attribute("type", FileState.Type.FILE.toString(), FileState.Type.ABSENT.toString())),
+        Work plan = new Work(
+                List.of(FileState.Type.FILE.becoming(FileState.Type.ABSENT)),
                 List.of(Operation.of(Messages.text("Operation.remove", path), FileScripts.remove(path))),
                 FilesSource.predict(path, FileState.ABSENT));
-        Plan whole = withUnits(plan, before);
+        Work whole = withUnits(plan, before);
         // A unit that was declared too has its own removal, which names this risk.
         return Verdict.remove(
                 unit().filter(unit -> !before.isEmpty() && !past.going().contains("unit " + unit))
-                        .map(unit -> whole.withRisk(Messages.text("UnitRemoval.risk", unit)))
+                        .map(unit -> whole.withRisk(Message.of("UnitRemoval.risk", unit)))
                         .orElse(whole));
     }
 
     /** Without a unit file, other services can be in another state. */
-    private Plan withUnits(Plan plan, List<Operation> before) {
+    private Work withUnits(Work plan, List<Operation> before) {
         if (!path.startsWith("/etc/systemd/system/") && !path.startsWith("/etc/containers/systemd/")) {
             return plan;
         }
         List<Operation> operations = new ArrayList<>(before);
         operations.addAll(plan.operations());
 
-        return new Plan(plan.changes(), operations, plan.predicted(), true);
+        return new Work(plan.changes(), operations, plan.predicted(), true);
     }
 
     private Verdict attributesRestored(PathNote found, FileState is, Facts facts) {
@@ -214,17 +215,17 @@ public record FileRemoval(String path, Part part, String written, List<String> m
             return Verdict.keep(Messages.text("FileRemoval.widens"));
         }
         FileResource file = new FileResource(path, null, found.attributes(), false, null, false);
-        return Verdict.remove(file.plan(facts.with(Map.of(FilesSource.attributes(path), is)), false));
+        return Verdict.remove(file.work(facts.with(Map.of(FilesSource.attributes(path), is)), false));
     }
 
     /** Puts the file or link back that suil found at {@code path}. */
     public static Verdict restored(String path, PathNote found, Facts facts) {
-        List<Change> changes = List.of(new Change.Attribute(
-                "content", Messages.text("FileRemoval.ofSuil"), Messages.text("FileRemoval.original")));
+        List<StepChange> changes =
+                List.of(StepChange.of("content", Message.of("FileRemoval.ofSuil"), Message.of("FileRemoval.original")));
         if (found.type() == FileState.Type.LINK) {
-            Plan link = new LinkResource(path, found.detail(), true)
-                    .plan(facts.with(Map.of(FilesSource.attributes(path), FileState.ABSENT)), false);
-            return Verdict.remove(new Plan(changes, link.operations(), link.predicted()));
+            Work link = new LinkResource(path, found.detail(), true)
+                    .work(facts.with(Map.of(FilesSource.attributes(path), FileState.ABSENT)), false);
+            return Verdict.remove(new Work(changes, link.operations(), link.predicted()));
         }
         String sum = facts.get(Originals.of(path)).sha256();
         if (found.type() != FileState.Type.FILE || sum == null || !sum.startsWith(found.detail())) {
@@ -236,7 +237,7 @@ public record FileRemoval(String path, Part part, String written, List<String> m
                 : found.attributes()
                         .predict(FileState.Type.FILE, FileState.ABSENT, "0600")
                         .withContent(content);
-        return Verdict.remove(new Plan(
+        return Verdict.remove(new Work(
                 changes, List.of(Originals.restore(path, found.attributes())), FilesSource.predict(path, then)));
     }
 
@@ -263,7 +264,7 @@ public record FileRemoval(String path, Part part, String written, List<String> m
                 ? Verdict.keep(stays)
                 : new Verdict(
                         FileResource.of(path, Bytes.of(rest.getBytes(StandardCharsets.ISO_8859_1)), Attributes.ANY)
-                                .plan(facts, false),
+                                .work(facts, false),
                         stays);
     }
 

@@ -1,5 +1,8 @@
 package dev.suil.internal.types.file;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -19,7 +22,6 @@ import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.internal.types.base.Validators;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Command;
 import dev.suil.resource.Fact;
@@ -27,7 +29,6 @@ import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
@@ -232,22 +233,20 @@ public record FileResource(
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         FileState state = facts.get(fact());
         return absent ? planAbsent(state, force) : planPresent(state, facts, force);
     }
 
-    private Plan planAbsent(FileState state, boolean force) {
+    private Work planAbsent(FileState state, boolean force) {
         if (state.type() == Type.DIRECTORY) {
             throw new PlanException(Messages.text("FileResource.cannotRemoveDirectory", path));
         }
         if (!state.exists() && !force) {
-            return Plan.nothing();
+            return Work.nothing();
         }
-        List<Change> changes = state.exists()
-                ? List.of(new Change.Attribute("type", state.type().toString(), Type.ABSENT.toString()))
-                : List.of();
-        return new Plan(
+        List<StepChange> changes = state.exists() ? List.of(state.type().becoming(Type.ABSENT)) : List.of();
+        return new Work(
                 changes,
                 List.of(Operation.of(Messages.text("Operation.remove", path), FileScripts.remove(path))),
                 FilesSource.predict(path, FileState.ABSENT),
@@ -255,7 +254,7 @@ public record FileResource(
                 FileRisks.ofLosing(path, state));
     }
 
-    private Plan planPresent(FileState state, Facts facts, boolean force) {
+    private Work planPresent(FileState state, Facts facts, boolean force) {
         FileContent content = existing.keep() && state.type() == Type.FILE ? null : wanted;
         refuse(state, content);
         FileState before = state.type() == Type.FILE ? state : FileState.ABSENT;
@@ -263,15 +262,15 @@ public record FileResource(
         Attributes resolved = attributes.on(before, Type.FILE, newMode);
         Attributes there = (before.mode() & 06000) == 0 && isScript() ? resolved : resolved.keepingRights(before);
         Attributes fresh = attributes.on(FileState.ABSENT, Type.FILE, newMode).or(newMode);
-        List<Change> changes = new ArrayList<>();
+        List<StepChange> changes = new ArrayList<>();
         if (!before.exists()) {
-            changes.add(new Change.Attribute("type", state.type().toString(), Type.FILE.toString()));
+            changes.add(state.type().becoming(Type.FILE));
         }
         changes.addAll((before.exists() ? there : fresh).changes(before));
-        Optional<Change> rewrite = content == null ? Optional.empty() : content.change(path, before, facts);
+        Optional<StepChange> rewrite = content == null ? Optional.empty() : content.change(path, before, facts);
         rewrite.ifPresent(changes::add);
         if (changes.isEmpty() && !force) {
-            return Plan.nothing();
+            return Work.nothing();
         }
         String at = at(state);
         Operation operation = content != null && (rewrite.isPresent() || force)
@@ -293,12 +292,12 @@ public record FileResource(
         if (content != null) {
             predicted.putAll(content.predict(path));
         }
-        List<String> risks = new ArrayList<>(FileRisks.ofMode(at, before, then));
+        List<Message> risks = new ArrayList<>(FileRisks.ofMode(at, before, then));
         if (rewrite.isPresent()) {
             risks.addAll(FileRisks.ofLosing(at, before));
             risks.addAll(FileRisks.ofEmptying(at, before, content()));
         }
-        return new Plan(changes, List.of(operation), predicted, false, risks);
+        return new Work(changes, List.of(operation), predicted, false, risks);
     }
 
     /** The kernel ignores the capabilities of a script. */

@@ -1,6 +1,6 @@
 package dev.suil.internal.types.file;
 
-import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.resource.Bytes;
 import java.util.ArrayList;
@@ -16,28 +16,28 @@ final class FileRisks {
     private FileRisks() {}
 
     /** The risks of overwriting or removing {@code before}. */
-    static List<String> ofLosing(String path, FileState before) {
+    static List<Message> ofLosing(String path, FileState before) {
         return before.isFile() && before.size() > KEPT << 20
-                ? List.of(Messages.text("FileRisks.noCopy", path, KEPT))
+                ? List.of(Message.of("FileRisks.noCopy", path, KEPT))
                 : List.of();
     }
 
     /** The risk of writing nothing over {@code before}, as an emptied template does. */
-    static List<String> ofEmptying(String path, FileState before, @Nullable Bytes content) {
+    static List<Message> ofEmptying(String path, FileState before, @Nullable Bytes content) {
         return before.isFile() && before.size() > 0 && content != null && content.size() == 0
-                ? List.of(Messages.text("FileRisks.emptied", path))
+                ? List.of(Message.of("FileRisks.emptied", path))
                 : List.of();
     }
 
     /** The risks of giving a file the mode of {@code after}. */
-    static List<String> ofMode(String path, FileState before, FileState after) {
+    static List<Message> ofMode(String path, FileState before, FileState after) {
         int lost = before.mode() & ~after.mode();
-        List<String> risks = new ArrayList<>();
+        List<Message> risks = new ArrayList<>();
         if ((lost & 04000) != 0) {
-            risks.add(Messages.text("FileRisks.lostBit", path, "setuid", before.modeText()));
+            risks.add(Message.of("FileRisks.lostBit", path, "setuid", before.modeText()));
         }
         if ((lost & 02000) != 0) {
-            risks.add(Messages.text("FileRisks.lostBit", path, "setgid", before.modeText()));
+            risks.add(Message.of("FileRisks.lostBit", path, "setgid", before.modeText()));
         }
         return risks;
     }

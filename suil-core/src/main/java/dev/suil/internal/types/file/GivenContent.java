@@ -1,5 +1,8 @@
 package dev.suil.internal.types.file;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.StepChange.Aspect;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.TextFiles;
 import dev.suil.internal.types.base.Attributes;
@@ -11,7 +14,6 @@ import dev.suil.internal.types.base.FileScripts;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.JoinedFiles;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.Change;
 import dev.suil.resource.Command;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
@@ -53,17 +55,18 @@ public record GivenContent(
     }
 
     @Override
-    public Optional<Change> change(String path, FileState is, Facts facts) {
+    public Optional<StepChange> change(String path, FileState is, Facts facts) {
         Bytes old = is.content();
         if (bytes.sha256().equals(is.sha256())) {
             return Optional.empty();
         } else if (old == null && is.sha256() != null && is.size() > 0) {
-            return Optional.of(new Change.Attribute(
+            return Optional.of(StepChange.of(
+                    Aspect.CONTENT,
                     "content",
-                    Messages.text("GivenContent.notRead", is.size()),
-                    Messages.text("GivenContent.size", bytes.length(), bytes.sha256())));
+                    Message.of("GivenContent.notRead", is.size()),
+                    Message.of("GivenContent.size", bytes.length(), bytes.sha256())));
         }
-        return Optional.of(Change.Content.of("content", old == null ? null : old.toArray(), bytes));
+        return Optional.of(StepChange.content(old == null ? null : old.toArray(), bytes));
     }
 
     @Override

@@ -55,7 +55,7 @@ public record LinkRemoval(String path) implements Removable {
             return Verdict.keep(AccessFiles.whyKept(path));
         }
         return found == null
-                ? Verdict.remove(new LinkResource(path, null, false).plan(facts, false))
+                ? Verdict.remove(new LinkResource(path, null, false).work(facts, false))
                 : FileRemoval.restored(path, found, facts);
     }
 

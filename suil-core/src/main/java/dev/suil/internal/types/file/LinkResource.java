@@ -1,5 +1,7 @@
 package dev.suil.internal.types.file;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
@@ -14,14 +16,12 @@ import dev.suil.internal.types.base.Locks;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.Partial;
 import dev.suil.internal.types.base.PathAttributes;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
@@ -98,29 +98,29 @@ public record LinkResource(String path, @Nullable String target, boolean force, 
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         FileState state = facts.get(FilesSource.attributes(path));
         refuse(state);
         Type wanted = target == null ? Type.ABSENT : Type.LINK;
-        List<Change> changes = new ArrayList<>();
+        List<StepChange> changes = new ArrayList<>();
         if (state.type() != wanted) {
-            changes.add(new Change.Attribute("type", state.type().toString(), wanted.toString()));
+            changes.add(state.type().becoming(wanted));
         }
         if (target != null && !target.equals(state.target())) {
-            changes.add(new Change.Attribute("target", state.target(), target));
+            changes.add(StepChange.of("target", state.target(), target));
         }
         if (target != null) {
             changes.addAll(attributes.changes(state.type() == Type.LINK ? state : FileState.ABSENT));
         }
         if (changes.isEmpty() && !force) {
-            return Plan.nothing();
+            return Work.nothing();
         }
         return target == null
-                ? new Plan(
+                ? new Work(
                         changes,
                         List.of(Operation.of(Messages.text("Operation.remove", path), removeScript())),
                         FilesSource.predict(path, FileState.ABSENT))
-                : new Plan(
+                : new Work(
                         changes,
                         List.of(new Effect.NewPath(path, attributes, null, target)
                                 .of(Operation.of(

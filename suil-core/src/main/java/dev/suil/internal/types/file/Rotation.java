@@ -1,11 +1,11 @@
 package dev.suil.internal.types.file;
 
+import dev.suil.internal.step.Work;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Removal;
 import dev.suil.resource.ResourceId;
 import java.util.Map;
@@ -30,8 +30,8 @@ record Rotation(String path) implements BuiltInResource {
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
-        return Plan.nothing();
+    public Work work(Facts facts, boolean force) {
+        return Work.nothing();
     }
 
     @Override

@@ -1,18 +1,19 @@
 package dev.suil.internal.types.network;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.network.Certificates.Certificate;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.Sh;
 import java.util.List;
@@ -53,22 +54,22 @@ public record CertificateCheck(String path, long days) implements BuiltInResourc
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         Certificate is = facts.get(fact());
         boolean valid = is.days() >= days;
         if (valid && !force) {
-            return Plan.nothing();
+            return Work.nothing();
         }
         String expires = is.expires().isEmpty() ? null : is.expires();
         String script = valid
                 ? ":\n"
                 : "echo " + Sh.quote(Messages.text("CertificateCheck.requiredValidity", days) + found(is))
                         + " >&2\nexit 1\n";
-        return new Plan(
+        return new Work(
                 valid
                         ? List.of()
-                        : List.of(new Change.Attribute(
-                                "expires", expires, Messages.text("CertificateCheck.validLongEnough", days))),
+                        : List.of(StepChange.of(
+                                "expires", expires, Message.of("CertificateCheck.validLongEnough", days))),
                 List.of(Operation.of(Messages.text("CertificateCheck.check", path), script)),
                 Map.of(fact(), new Certificate("later", days, is.names(), is.hasKey())));
     }

@@ -1,12 +1,13 @@
 package dev.suil.internal.types.network;
 
+import dev.suil.internal.step.Work;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Trees;
 import dev.suil.internal.types.network.FirewallPorts.Ports;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Resource;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -80,13 +81,13 @@ record DeclaredRules(Map<String, String> rules) {
      * Adds a risk if, once all items are applied, fewer senders can use a listening port than {@code before}, or
      * everyone can use a published port that was limited.
      */
-    Plan withClosing(Plan plan, Collection<String> before, Facts facts) {
+    Work withClosing(Work plan, Collection<String> before, Facts facts) {
         Ports ports = facts.get(FirewallPorts.ALL);
         Collection<String> after = after(facts);
         Set<String> published = single(ports.published());
         Set<String> all = single(ports.listening());
         all.addAll(published);
-        List<String> closing = new ArrayList<>();
+        List<CharSequence> closing = new ArrayList<>();
         List<String> opening = new ArrayList<>();
         for (String port : all) {
             Reach now = reach(before, port);
@@ -99,15 +100,15 @@ record DeclaredRules(Map<String, String> rules) {
                     || published.contains(port)
                             && then == Reach.SOME
                             && !names(ports.rules().values(), port)) {
-                closing.add(then == Reach.NOBODY ? port : Messages.text("DeclaredRules.limited", port));
+                closing.add(then == Reach.NOBODY ? port : Message.of("DeclaredRules.limited", port));
             }
         }
-        Plan closed = closing.isEmpty()
+        Work closed = closing.isEmpty()
                 ? plan
-                : plan.withRisk(Messages.text("DeclaredRules.closes", String.join(", ", closing)));
+                : plan.withRisk(Message.of("DeclaredRules.closes", Message.join(", ", closing)));
         return opening.isEmpty()
                 ? closed
-                : closed.withRisk(Messages.text("DeclaredRules.opens", String.join(", ", opening)));
+                : closed.withRisk(Message.of("DeclaredRules.opens", String.join(", ", opening)));
     }
 
     /** The ports of containers that the items do not decide about. */

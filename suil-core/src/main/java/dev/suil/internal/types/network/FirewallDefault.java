@@ -1,5 +1,7 @@
 package dev.suil.internal.types.network;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AllOrNothing;
@@ -17,14 +19,12 @@ import dev.suil.internal.types.service.SystemdScripts;
 import dev.suil.internal.types.service.SystemdServiceResource;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
@@ -173,7 +173,7 @@ public record FirewallDefault(@Nullable String policy, DeclaredRules items) impl
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         Parts parts = new Parts(facts, force);
         if (policy == null) {
             return parts.add("", service())
@@ -185,29 +185,29 @@ public record FirewallDefault(@Nullable String policy, DeclaredRules items) impl
         }
         parts.add("", makeFolder(facts))
                 .add("rules", table())
-                .add("", withoutDetails(loader().plan(facts, force)))
+                .add("", withoutDetails(loader().work(facts, force)))
                 .add("service", unit())
                 .add("", make(dropInFolder(), facts))
                 .add("nftables", dropIn())
                 .add("", service());
-        if (!dropIn().plan(facts, force).operations().isEmpty()) {
+        if (!dropIn().work(facts, force).operations().isEmpty()) {
             Operation read = Operation.of(Messages.text("FirewallDefault.enable"), READ_UNITS);
-            parts.add("", new Plan(List.of(), List.of(read), Map.of()));
+            parts.add("", new Work(List.of(), List.of(read), Map.of()));
         }
         boolean loaded = facts.get(LOADED);
         Ports ports = facts.get(FirewallPorts.ALL);
         Map<String, String> purged = DeclaredRules.purged(facts);
         if (!purged.isEmpty()) {
-            Change unload = new Change.Attribute("items", String.join(", ", purged.keySet()), null);
+            StepChange unload = StepChange.of("items", String.join(", ", purged.keySet()), null);
             Map<String, String> rest = new TreeMap<>(ports.rules());
             rest.keySet().removeAll(purged.keySet());
-            parts.add("", new Plan(List.of(unload), List.of(), Map.of(FirewallPorts.ALL, ports.with(rest))));
+            parts.add("", new Work(List.of(unload), List.of(), Map.of(FirewallPorts.ALL, ports.with(rest))));
         }
         if (!loaded || !purged.isEmpty() || !parts.plan().operations().isEmpty()) {
             parts.add("", load(loaded));
         }
         String enabled = "/etc/systemd/system/sysinit.target.wants/" + UNIT;
-        Plan plan = AllOrNothing.of(
+        Work plan = AllOrNothing.of(
                 Messages.text("FirewallDefault.enable"),
                 parts.plan(),
                 List.of(TABLE, LOADER, UNIT_FILE, DROP_IN_FILE, enabled),
@@ -220,9 +220,9 @@ public record FirewallDefault(@Nullable String policy, DeclaredRules items) impl
         return policy == null || !facts.has(FirewallPorts.ALL) ? List.of() : items.warnings(facts);
     }
 
-    private static Plan withoutDetails(Plan loader) {
-        List<Change> changes = List.of(new Change.Attribute("loader", null, LOADER));
-        return loader.changes().isEmpty() ? loader : new Plan(changes, loader.operations(), loader.predicted());
+    private static Work withoutDetails(Work loader) {
+        List<StepChange> changes = List.of(StepChange.of("loader", null, LOADER));
+        return loader.changes().isEmpty() ? loader : new Work(changes, loader.operations(), loader.predicted());
     }
 
     static DirectoryResource folder() {
@@ -230,19 +230,19 @@ public record FirewallDefault(@Nullable String policy, DeclaredRules items) impl
     }
 
     /** Creates the folder if it is missing, without reporting a separate change. */
-    static Plan makeFolder(Facts facts) {
+    static Work makeFolder(Facts facts) {
         return make(folder(), facts);
     }
 
-    private static Plan make(DirectoryResource directory, Facts facts) {
-        Plan folder = directory.plan(facts, false);
-        return new Plan(List.of(), folder.operations(), folder.predicted());
+    private static Work make(DirectoryResource directory, Facts facts) {
+        Work folder = directory.work(facts, false);
+        return new Work(List.of(), folder.operations(), folder.predicted());
     }
 
     /** Loads all rules in one transaction. If one of them is invalid, the kernel keeps the old rules. */
-    static Plan load(boolean wasLoaded) {
-        return new Plan(
-                wasLoaded ? List.of() : List.of(new Change.Attribute("loaded", "false", "true")),
+    static Work load(boolean wasLoaded) {
+        return new Work(
+                wasLoaded ? List.of() : List.of(StepChange.of("loaded", "false", "true")),
                 List.of(Operation.of(
                         Messages.text("FirewallDefault.load"),
                         "nft -c -f " + TABLE + "\n" + SystemdScripts.again("reload-or-restart", UNIT))),

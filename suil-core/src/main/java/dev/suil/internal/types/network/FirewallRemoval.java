@@ -63,7 +63,7 @@ public record FirewallRemoval(String name) implements Removable {
         }
         return isDefault() || on && name.equals("ssh") && !past.declared().contains("firewall default")
                 ? Verdict.keep(Messages.text("FileRemoval.limits"))
-                : Verdict.remove(absent().plan(facts, false));
+                : Verdict.remove(absent().work(facts, false));
     }
 
     @Override

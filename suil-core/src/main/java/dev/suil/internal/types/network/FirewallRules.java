@@ -1,5 +1,8 @@
 package dev.suil.internal.types.network;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AllOrNothing;
 import dev.suil.internal.types.base.Attributes;
@@ -8,13 +11,11 @@ import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
@@ -92,22 +93,22 @@ public record FirewallRules(String name, @Nullable Bytes rules, boolean limited,
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
-        Plan folder = rules == null ? Plan.nothing() : FirewallDefault.makeFolder(facts);
-        Plan file = file().plan(facts, force);
+    public Work work(Facts facts, boolean force) {
+        Work folder = rules == null ? Work.nothing() : FirewallDefault.makeFolder(facts);
+        Work file = file().work(facts, force);
         if (file.operations().isEmpty()) {
-            return Plan.nothing();
+            return Work.nothing();
         }
         boolean on = facts.get(FilesSource.attributes(FirewallDefault.TABLE)).exists();
         Parts parts = new Parts(facts, force).add("", folder);
-        List<Change> changes = file.changes().stream()
+        List<StepChange> changes = file.changes().stream()
                 .map(change -> on || enforced ? change : withoutEffect(change))
                 .toList();
-        parts.add("", new Plan(changes, file.operations(), file.predicted()));
+        parts.add("", new Work(changes, file.operations(), file.predicted()));
         if (on) {
             parts.add("", FirewallDefault.load(true));
         }
-        Plan plan = AllOrNothing.of(
+        Work plan = AllOrNothing.of(
                 rules == null
                         ? Messages.text("FirewallRules.remove", name)
                         : Messages.text("FirewallRules.write", name),
@@ -121,10 +122,8 @@ public record FirewallRules(String name, @Nullable Bytes rules, boolean limited,
         return others.and(this).withClosing(plan, List.of(before), facts);
     }
 
-    private static Change withoutEffect(Change change) {
-        return change instanceof Change.Content content
-                ? new Change.Content(Messages.text("FirewallRules.inactiveContent"), content.from(), content.to())
-                : change;
+    private static StepChange withoutEffect(StepChange change) {
+        return change.content() != null ? change.named(Message.of("FirewallRules.inactiveContent")) : change;
     }
 
     FileResource file() {

@@ -1,5 +1,8 @@
 package dev.suil.internal.types.network;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AllOrNothing;
 import dev.suil.internal.types.base.Attributes;
@@ -17,14 +20,12 @@ import dev.suil.internal.types.network.Certificates.Certificate;
 import dev.suil.internal.types.network.Certificates.Maker;
 import dev.suil.internal.types.network.Certificates.Making;
 import dev.suil.internal.types.network.Certificates.OtherKey;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.Sh;
@@ -91,7 +92,7 @@ public record SelfSignedCertificate(
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         Certificate is = facts.get(fact());
         FileState file = facts.get(FilesSource.attributes(path));
         FileState keyFile = facts.get(FilesSource.attributes(key));
@@ -100,9 +101,9 @@ public record SelfSignedCertificate(
         } else if (keyFile.exists() && keyFile.type() != Type.FILE && keyFile.type() != Type.UNKNOWN) {
             throw new PlanException(Messages.text("SelfSignedCertificate.keyNotRegularFile", key, keyFile.type()));
         }
-        List<Change> changes = changes(is, keyFile.exists());
+        List<StepChange> changes = changes(is, keyFile.exists());
         // Only checks the attributes of an existing key. A missing key is handled above.
-        Plan others = new FileResource(key, null, attributes, false, null, true).plan(facts, false);
+        Work others = new FileResource(key, null, attributes, false, null, true).work(facts, false);
         Optional<String> refusal = refusal(is);
         if (refusal.isPresent() && !changes.isEmpty()) {
             throw new PlanException(refusal.get());
@@ -118,7 +119,7 @@ public record SelfSignedCertificate(
         List<Operation> operations = new ArrayList<>(keepsKey ? others.operations() : List.of());
         operations.add(Operation.of("make", script(keepsKey)));
         Making making = new Making(keepsKey ? Maker.SUIL_FOR_FOUND_KEY : Maker.SUIL, "", OtherKey.NONE);
-        return new Plan(
+        return new Work(
                 changes,
                 List.of(AllOrNothing.of(
                         Messages.text("SelfSignedCertificate.create", path),
@@ -150,30 +151,30 @@ public record SelfSignedCertificate(
                 : Optional.empty();
     }
 
-    private List<String> risks(Certificate is, FileState file, boolean replacesKey) {
-        List<String> risks = new ArrayList<>();
+    private List<Message> risks(Certificate is, FileState file, boolean replacesKey) {
+        List<Message> risks = new ArrayList<>();
         if (replacesKey) {
-            risks.add(Messages.text("SelfSignedCertificate.newKey", key));
+            risks.add(Message.of("SelfSignedCertificate.newKey", key));
         }
         if (is.expires().isEmpty() ? file.size() > 0 : is.making().maker() == Maker.OTHER) {
-            risks.add(Messages.text("SelfSignedCertificate.foreign", path));
+            risks.add(Message.of("SelfSignedCertificate.foreign", path));
         }
         return risks;
     }
 
-    private List<Change> changes(Certificate is, boolean hasKeyFile) {
-        List<Change> changes = new ArrayList<>();
+    private List<StepChange> changes(Certificate is, boolean hasKeyFile) {
+        List<StepChange> changes = new ArrayList<>();
         boolean exists = !is.expires().isEmpty();
         if (is.days() < days) {
-            String then = Messages.text("SelfSignedCertificate.validFor", validDays);
-            changes.add(new Change.Attribute("expires", exists ? is.expires() : null, then));
+            Message then = Message.of("SelfSignedCertificate.validFor", validDays);
+            changes.add(StepChange.of("expires", exists ? is.expires() : null, then));
         }
         if (!is.names().equals(Set.copyOf(names))) {
-            changes.add(new Change.Attribute("names", exists ? shown(is.names()) : null, shown(names)));
+            changes.add(StepChange.of("names", exists ? shown(is.names()) : null, shown(names)));
         }
         if (!is.hasKey() || !hasKeyFile) {
-            changes.add(new Change.Attribute(
-                    "key", hasKeyFile ? "another" : null, Messages.text("SelfSignedCertificate.matchingKey")));
+            changes.add(StepChange.of(
+                    "key", hasKeyFile ? "another" : null, Message.of("SelfSignedCertificate.matchingKey")));
         }
         return changes;
     }

@@ -1,6 +1,6 @@
 package dev.suil.internal.types.nixos;
 
-import dev.suil.resource.Change;
+import dev.suil.internal.step.StepChange;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -33,17 +33,17 @@ public record BuiltSystem(String path, List<String> boot, SwitchInhibitors inhib
     }
 
     /** The packages whose versions differ from those in the closure {@code old}, by name. */
-    public List<Change> packages(Collection<String> old) {
+    public List<StepChange> packages(Collection<String> old) {
         Map<String, Set<String>> before = versions(old);
         Map<String, Set<String>> after = versions(closure.keySet());
         Set<String> names = new TreeSet<>(before.keySet());
         names.addAll(after.keySet());
-        List<Change> changes = new ArrayList<>();
+        List<StepChange> changes = new ArrayList<>();
         for (String name : names) {
             Set<String> from = before.getOrDefault(name, Set.of());
             Set<String> to = after.getOrDefault(name, Set.of());
             if (!from.equals(to)) {
-                changes.add(new Change.Attribute(name, without(from, to), without(to, from)));
+                changes.add(StepChange.of(name, without(from, to), without(to, from)));
             }
         }
         return changes;

@@ -4,6 +4,8 @@ import dev.suil.SuilException;
 import dev.suil.data.Mapping;
 import dev.suil.data.Scalar;
 import dev.suil.data.Value;
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -13,13 +15,11 @@ import dev.suil.internal.types.prepared.PreparedResource;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Backup;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
@@ -141,24 +141,24 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         Systems host = facts.get(host());
         obstacle(host).ifPresent(reason -> {
             throw new PlanException(reason);
         });
         boolean runs = host.running().equals(system.path());
-        List<Change> changes = new ArrayList<>();
+        List<StepChange> changes = new ArrayList<>();
         if (!host.profile().equals(system.path())) {
             changes.add(change("generation", host.profile(), system.path()));
         } else if (!runs && !host.willActivate() && canSwitch(host)) {
             changes.add(change("running", host.running(), system.path()));
         } else if (!force) {
-            return Plan.nothing();
+            return Work.nothing();
         }
         if (!runs && !system.equals(BuiltSystem.UNKNOWN)) {
             changes.addAll(system.packages(host.closure()));
         }
-        return new Plan(changes, List.of(selection()), Map.of(host(), host.selected(system.path())));
+        return new Work(changes, List.of(selection()), Map.of(host(), host.selected(system.path())));
     }
 
     /**
@@ -211,8 +211,8 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
         return fields.reboot().orElse(true) && isPrepared() ? List.of(new Kernel(system, goal)) : List.of();
     }
 
-    private static Change change(String what, String from, String to) {
-        return new Change.Attribute(what, BuiltSystem.shown(from), BuiltSystem.shown(to));
+    private static StepChange change(String what, String from, String to) {
+        return StepChange.of(what, BuiltSystem.shown(from), BuiltSystem.shown(to));
     }
 
     /** Ensures that the host runs what only a reboot replaces. The operation only makes the reboot pending. */
@@ -240,22 +240,22 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
 
         /** Ignores {@code force}: only a difference is a reason to reboot. */
         @Override
-        public Plan plan(Facts facts, boolean force) {
+        public Work work(Facts facts, boolean force) {
             Systems host = facts.get(NixosHosts.of(system));
             if (host.willReboot()
                     || !host.profile().equals(system.path())
                     || differences(host).isEmpty()) {
-                return Plan.nothing();
+                return Work.nothing();
             }
-            return new Plan(
+            return new Work(
                     differences(host),
                     List.of(Operation.of(Messages.text("NixosResource.requestReboot"), ":")),
                     Map.of());
         }
 
         /** The reasons to reboot. A switch inhibitor is none with {@code goal: boot}, which asks for no switch. */
-        public List<Change> differences(Systems host) {
-            List<Change> changes = new ArrayList<>();
+        public List<StepChange> differences(Systems host) {
+            List<StepChange> changes = new ArrayList<>();
             IntStream.range(0, NixosHosts.BOOT_PARTS.size())
                     .filter(i -> !host.booted().get(i).equals(system.boot().get(i)))
                     .mapToObj(i -> change(

@@ -3,8 +3,8 @@ package dev.suil.internal.types.nixos;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import dev.suil.internal.support.text.Messages;
-import dev.suil.resource.Change;
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.support.text.Message;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,12 +37,12 @@ public record SwitchInhibitors(Map<String, String> values) {
     }
 
     /** The changes that prevent a switch from the system with the inhibitors {@code running} to this one. */
-    List<Change> conflicts(SwitchInhibitors running) {
-        List<Change> changes = new ArrayList<>();
+    List<StepChange> conflicts(SwitchInhibitors running) {
+        List<StepChange> changes = new ArrayList<>();
         new TreeMap<>(values).forEach((name, value) -> {
             String old = running.values.getOrDefault(name, value);
             if (!old.equals(value)) {
-                changes.add(new Change.Attribute(Messages.text("SwitchInhibitors.change", name), old, value));
+                changes.add(StepChange.of(Message.of("SwitchInhibitors.change", name), old, value));
             }
         });
         return changes;

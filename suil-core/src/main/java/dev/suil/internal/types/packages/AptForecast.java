@@ -1,5 +1,8 @@
 package dev.suil.internal.types.packages;
 
+import dev.suil.internal.step.Step;
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.packages.AptTrials.Outcome;
 import dev.suil.plan.NodePlan;
@@ -42,9 +45,8 @@ public final class AptForecast {
         boolean exact = plan.problems().isEmpty();
         for (PlannedResource planned : plan.resources()) {
             Resource resource = BuiltInResource.innermost(planned.declared().resource());
-            Set<String> changed = planned.changes().stream()
-                    .map(change -> change.change().what())
-                    .collect(Collectors.toSet());
+            Set<Message> changed =
+                    Step.of(planned).changes().stream().map(StepChange::what).collect(Collectors.toSet());
             exact &= !changed.contains(PackageResource.INTERRUPTED.what());
             List<AptTrials.Key> items = items(planned);
             for (AptTrials.Key item : items) {
@@ -54,14 +56,16 @@ public final class AptForecast {
                         List.copyOf(earlier.values()),
                         exact));
                 item.words().stream()
-                        .filter(word -> changed.contains(name(word)))
+                        .filter(word -> changed.contains(Message.from(name(word))))
                         .forEach(word -> earlier.put(name(word), word));
             }
             if (resource instanceof PackageResource packages) {
                 exact &= packages.options().hold().orElse(true)
                         && packages.options().defaultRelease().isEmpty();
                 if (packages.wanted() instanceof PackageState.Absent) {
-                    packages.names().stream().filter(changed::contains).forEach(name -> earlier.put(name, name + "-"));
+                    packages.names().stream()
+                            .filter(name -> changed.contains(Message.from(name)))
+                            .forEach(name -> earlier.put(name, name + "-"));
                 }
             } else {
                 exact &= !(resource instanceof UpgradeResource)

@@ -1,5 +1,6 @@
 package dev.suil.internal.types.packages;
 
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AnswerReader;
@@ -9,7 +10,6 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Need;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Resource;
 import dev.suil.resource.Sh;
 import java.util.ArrayList;
@@ -130,7 +130,7 @@ public final class AptTrials implements FactSource<AptTrials.Key, AptTrials.Outc
     }
 
     /** Whether the repositories may offer other packages after {@code plan}. Services and most packages add none. */
-    public static boolean mayChangeRepositories(Resource resource, Plan plan) {
+    public static boolean mayChangeRepositories(Resource resource, Work plan) {
         if (resource instanceof PackageResource packages) {
             return packages.options().url().isPresent()
                     || packages.names().stream().anyMatch(SOURCE_PACKAGE.asPredicate());

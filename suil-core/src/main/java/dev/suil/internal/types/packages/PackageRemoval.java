@@ -1,19 +1,20 @@
 package dev.suil.internal.types.packages;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Precious;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Verdict;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.NodeContext;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Sh;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -104,16 +105,16 @@ public record PackageRemoval(PackageManager manager, String name) implements Rem
         Set<String> removed = new LinkedHashSet<>(List.of(name));
         removed.addAll(others.needing());
         removed.addAll(unwanted(others.brought(), past));
-        Plan plan = removal(List.copyOf(removed), is, facts);
+        Work plan = removal(List.copyOf(removed), is, facts);
         List<String> lost = others.lost().stream().filter(removed::contains).toList();
         if (!lost.isEmpty()) {
-            plan = plan.withRisk(Messages.text("PackageRemoval.lost", String.join(", ", lost)));
+            plan = plan.withRisk(Message.of("PackageRemoval.lost", String.join(", ", lost)));
         }
         List<String> displaced = Stream.of(past.left().split(" ", -1))
                 .filter(other -> !other.isEmpty() && !past.declared().contains("package " + other))
                 .toList();
         if (!displaced.isEmpty()) {
-            plan = plan.withRisk(Messages.text("PackageRemoval.displaced", String.join(", ", displaced)));
+            plan = plan.withRisk(Message.of("PackageRemoval.displaced", String.join(", ", displaced)));
         }
         return Verdict.remove(plan);
     }
@@ -143,31 +144,31 @@ public record PackageRemoval(PackageManager manager, String name) implements Rem
         return GUARDS.matcher(name).matches() || Precious.isMountPackage(name);
     }
 
-    private Plan released(Facts facts) {
-        return new Plan(
-                List.of(new Change.Attribute(name, "held", Messages.text("PackageResource.notHeld"))),
+    private Work released(Facts facts) {
+        return new Work(
+                List.of(StepChange.of(name, "held", Message.of("PackageResource.notHeld"))),
                 List.of(Operation.of(
                         Messages.text("PackageTransaction.release", name), manager.mark("unhold", List.of(name)))),
                 PackageManager.known(Map.of(name, is -> new PackageStatus(true, is.version(), null, null)), facts));
     }
 
-    private Plan removal(List<String> removed, PackageStatus is, Facts facts) {
-        List<Change> changes = new ArrayList<>(List.of(new Change.Attribute(name, is.version(), "absent")));
+    private Work removal(List<String> removed, PackageStatus is, Facts facts) {
+        List<StepChange> changes = new ArrayList<>(List.of(StepChange.of(name, is.version(), "absent")));
         if (removed.size() > 1) {
-            changes.add(new Change.Attribute(
-                    Messages.text("PackageRemoval.with"),
+            changes.add(StepChange.of(
+                    Message.of("PackageRemoval.with"),
                     String.join(", ", removed.subList(1, removed.size())),
                     "absent"));
         }
         Map<String, UnaryOperator<PackageStatus>> then = new HashMap<>();
         removed.forEach(other -> then.put(other, was -> new PackageStatus(false, null, null, was.candidate())));
         String script = (is.held() ? manager.mark("unhold", List.of(name)) : "") + script(removed);
-        return new Plan(
+        return new Work(
                 changes,
                 List.of(Operation.of(Messages.text("Operation.remove", name), script)),
                 PackageManager.known(then, facts),
                 true,
-                List.of(Messages.text("PackageRemoval.risk", String.join(", ", removed))));
+                List.of(Message.of("PackageRemoval.risk", String.join(", ", removed))));
     }
 
     private String script(List<String> removed) {

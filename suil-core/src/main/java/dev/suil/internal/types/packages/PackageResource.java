@@ -1,5 +1,9 @@
 package dev.suil.internal.types.packages;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.StepChange.Aspect;
+import dev.suil.internal.step.Work;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Fetched;
@@ -9,14 +13,12 @@ import dev.suil.internal.types.database.DatabaseEntries;
 import dev.suil.internal.types.packages.PackageTransaction.Kind;
 import dev.suil.internal.types.service.SystemdUnits;
 import dev.suil.resource.Backup;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
@@ -46,7 +48,7 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
         implements BuiltInResource {
 
     /** The change reported when the package manager must first finish interrupted work. */
-    static final Change INTERRUPTED = new Change.Attribute("dpkg", "interrupted", "configured");
+    static final StepChange INTERRUPTED = StepChange.of("dpkg", "interrupted", "configured");
 
     private static final String ABSENT = "absent";
     private static final String INSTALLED = "installed";
@@ -162,8 +164,8 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
-        List<Change> changes = new ArrayList<>();
+    public Work work(Facts facts, boolean force) {
+        List<StepChange> changes = new ArrayList<>();
         Map<Kind, List<String>> work = new TreeMap<>();
         Map<String, UnaryOperator<PackageStatus>> then = new HashMap<>();
         for (String name : names) {
@@ -179,38 +181,38 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
                                 : Messages.text("PackageResource.unholdHint")));
             }
             if (differs) {
-                changes.add(new Change.Attribute(name, shown(is), shownWanted(name, is, facts)));
+                Aspect aspect = isAbsent() ? Aspect.REMOVAL : is.installed() ? Aspect.OTHER : Aspect.CREATION;
+                changes.add(StepChange.of(aspect, name, shown(is), shownWanted(name, is, facts)));
             }
             if (differs && isAbsent()) {
-                removedToo(
-                        manager.dependents(name, facts), Messages.text("PackageResource.needs", name), changes, then);
+                removedToo(manager.dependents(name, facts), Message.of("PackageResource.needs", name), changes, then);
             }
             // A virtual package cannot be reinstalled under its own name.
             if (differs || force && !is.held() && (is.installed() || is.provider() == null)) {
                 add(kind(), name, work);
                 then.put(name, this::predict);
             } else if (is.automatic()) {
-                changes.add(new Change.Attribute(
-                        name, Messages.text("PackageResource.automatic"), Messages.text("PackageResource.manual")));
+                changes.add(StepChange.of(
+                        name, Message.of("PackageResource.automatic"), Message.of("PackageResource.manual")));
                 add(Kind.KEEP, name, work);
                 then.put(name, this::marked);
             }
             boolean hold = options.hold().orElse(is.held());
             if (hold != is.held() && (differs || is.installed())) {
-                changes.add(new Change.Attribute(
+                changes.add(StepChange.of(
                         name,
-                        hold ? Messages.text("PackageResource.notHeld") : "held",
-                        hold ? "held" : Messages.text("PackageResource.notHeld")));
+                        hold ? Message.of("PackageResource.notHeld") : "held",
+                        hold ? "held" : Message.of("PackageResource.notHeld")));
                 add(hold ? Kind.HOLD : Kind.RELEASE, name, work);
                 then.putIfAbsent(name, this::marked);
             }
         }
         if (work.isEmpty()) {
-            return Plan.nothing();
+            return Work.nothing();
         }
         boolean unforeseen = work.containsKey(kind());
         if (unforeseen && options.autoremove() && !changes.isEmpty()) {
-            removedToo(manager.removedWith(names, facts), Messages.text("PackageResource.unneeded"), changes, then);
+            removedToo(manager.removedWith(names, facts), Message.of("PackageResource.unneeded"), changes, then);
         }
         Map<Fact<?, ?>, Object> predicted = new HashMap<>(PackageManager.known(then, facts));
         predicted.putAll(PackageUpgrades.without(then.keySet(), facts));
@@ -226,12 +228,12 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
             predicted.putAll(unsettled(facts));
             predicted.putAll(DatabaseEntries.unsettled(facts));
         }
-        return new Plan(changes, operations, predicted, unforeseen, risks(then.keySet(), facts));
+        return new Work(changes, operations, predicted, unforeseen, risks(then.keySet(), facts));
     }
 
     /** @param changed the packages that change, including those that are removed with the declared ones */
-    private List<String> risks(Set<String> changed, Facts facts) {
-        List<String> risks = new ArrayList<>();
+    private List<Message> risks(Set<String> changed, Facts facts) {
+        List<Message> risks = new ArrayList<>();
         Set<String> others = new TreeSet<>(changed);
         names.forEach(others::remove);
         Set<String> purged = new TreeSet<>(others);
@@ -240,29 +242,29 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
             PackageStatus is = facts.get(fact(name));
             if (!isAbsent() && !is.replaces().isEmpty()) {
                 List.of(is.replaces().split(", ", -1)).forEach(displaced::remove);
-                risks.add(Messages.text("PackageResource.replaces", name, is.replaces()));
+                risks.add(Message.of("PackageResource.replaces", name, is.replaces()));
             } else if (!isAsWanted(is)) {
                 purged.add(name);
             }
         }
         if (!displaced.isEmpty()) {
-            risks.add(Messages.text("PackageResource.displaces", String.join(", ", displaced)));
+            risks.add(Message.of("PackageResource.displaces", String.join(", ", displaced)));
         }
         if (!others.isEmpty()) {
-            risks.add(Messages.text("PackageResource.removedToo", String.join(", ", others)));
+            risks.add(Message.of("PackageResource.removedToo", String.join(", ", others)));
         }
         risks.addAll(purging(purged));
         return risks;
     }
 
     @Override
-    public List<String> declaredRisks() {
+    public List<Message> risks() {
         return purging(names);
     }
 
-    private List<String> purging(Collection<String> purged) {
+    private List<Message> purging(Collection<String> purged) {
         return isAbsent() && options.purge() && !purged.isEmpty()
-                ? List.of(Messages.text("PackageResource.purged", String.join(", ", purged)))
+                ? List.of(Message.of("PackageResource.purged", String.join(", ", purged)))
                 : List.of();
     }
 
@@ -280,11 +282,10 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
 
     /** Adds packages that are removed although they are not in {@code names}. */
     private void removedToo(
-            Set<String> others, String why, List<Change> changes, Map<String, UnaryOperator<PackageStatus>> then) {
+            Set<String> others, Message why, List<StepChange> changes, Map<String, UnaryOperator<PackageStatus>> then) {
         for (String other : new TreeSet<>(others)) {
             if (!names.contains(other) && then.putIfAbsent(other, this::predict) == null) {
-                changes.add(new Change.Attribute(
-                        other, INSTALLED, Messages.text("PackageResource.removedBecause", gone(), why)));
+                changes.add(StepChange.of(other, INSTALLED, Message.of("PackageResource.removedBecause", gone(), why)));
             }
         }
     }
@@ -343,23 +344,26 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
         return new PackageStatus(true, version, is.provider(), is.candidate(), held);
     }
 
-    private String shown(PackageStatus is) {
+    private CharSequence shown(PackageStatus is) {
         if (!is.installed()) {
             return is.version() != null
-                    ? Messages.text("PackageResource.halfInstalled", is.version())
-                    : options.purge() && is.configured() ? Messages.text("PackageResource.configurationOnly") : ABSENT;
+                    ? Message.of("PackageResource.halfInstalled", is.version())
+                    : options.purge() && is.configured() ? Message.of("PackageResource.configurationOnly") : ABSENT;
         }
         return is.version() == null ? INSTALLED : is.version();
     }
 
-    private String shownWanted(String name, PackageStatus is, Facts facts) {
+    private CharSequence shownWanted(String name, PackageStatus is, Facts facts) {
         if (isAbsent()) {
             return gone();
         }
         String version = wanted instanceof PackageState.Version exact ? exact.version() : is.candidate();
-        return (version == null ? INSTALLED : version)
-                + (options.url().isEmpty() && manager.isUnlisted(name, facts)
-                        ? Messages.text("PackageResource.ifIndexHasIt")
+        return Message.join(
+                version == null
+                        ? INSTALLED
+                        : version.equals(PackageStatus.NEWEST) ? Message.of("PackageStatus.newest") : version,
+                options.url().isEmpty() && manager.isUnlisted(name, facts)
+                        ? Message.of("PackageResource.ifIndexHasIt")
                         : "");
     }
 

@@ -1,6 +1,5 @@
 package dev.suil.internal.types.packages;
 
-import dev.suil.internal.support.text.Messages;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +28,7 @@ public record PackageStatus(
         String replaces) {
 
     /** A {@code candidate} whose version is unknown until the repositories are queried. */
-    public static final String NEWEST = Messages.text("PackageStatus.newest");
+    public static final String NEWEST = "the newest version";
 
     /** A package that replaces no other. */
     public PackageStatus(

@@ -1,5 +1,7 @@
 package dev.suil.internal.types.packages;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
@@ -12,14 +14,12 @@ import dev.suil.internal.types.base.FileState.Type;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.file.FileRemoval;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.Sh;
 import java.util.HashMap;
@@ -67,11 +67,11 @@ public record RepositoryKey(String path, Fetched from) implements BuiltInResourc
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         FileState is = facts.get(FilesSource.attributes(path));
         boolean same = facts.get(isFrom()) && is.type() == Type.FILE;
         if (same && !force) {
-            return Plan.nothing();
+            return Work.nothing();
         }
         Operation fetch = Operation.of(
                 Messages.text("Operation.fetch", from.url()),
@@ -85,8 +85,8 @@ public record RepositoryKey(String path, Fetched from) implements BuiltInResourc
         Map<Fact<?, ?>, Object> predicted =
                 new HashMap<>(FilesSource.predict(path, ATTRIBUTES.predict(Type.FILE, is, "0644")));
         predicted.put(isFrom(), true);
-        return new Plan(
-                same ? List.of() : List.of(new Change.Attribute("from", is.exists() ? "another" : null, from.url())),
+        return new Work(
+                same ? List.of() : List.of(StepChange.of("from", is.exists() ? "another" : null, from.url())),
                 List.of(fetch),
                 predicted);
     }

@@ -1,5 +1,6 @@
 package dev.suil.internal.types.packages;
 
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AllOrNothing;
 import dev.suil.internal.types.base.Attributes;
@@ -12,7 +13,6 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
@@ -63,16 +63,16 @@ public record RepositoryResource(String name, @Nullable Resource key, FileResour
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         Parts parts = new Parts(facts, force);
         if (key != null && !sources.absent()) {
-            parts.add("key", folder(key).plan(facts, false)).add("key", key);
+            parts.add("key", folder(key).work(facts, false)).add("key", key);
         }
         parts.add("sources", sources);
         if (key != null && sources.absent()) {
             parts.add("key", key);
         }
-        Plan plan = AllOrNothing.of(
+        Work plan = AllOrNothing.of(
                 sources.absent()
                         ? Messages.text("RepositoryResource.remove", name)
                         : Messages.text("RepositoryResource.setUp", name),
@@ -87,7 +87,7 @@ public record RepositoryResource(String name, @Nullable Resource key, FileResour
         predicted.putAll(AptVersions.unsettled(facts));
         predicted.putAll(AptPackages.unsettled(facts));
         predicted.putAll(PackageUpgrades.unsettled(facts));
-        return new Plan(plan.changes(), plan.operations(), predicted);
+        return new Work(plan.changes(), plan.operations(), predicted);
     }
 
     private static DirectoryResource folder(Resource key) {

@@ -1,16 +1,18 @@
 package dev.suil.internal.types.packages;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.StepChange.Aspect;
+import dev.suil.internal.step.Work;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FileState.Type;
 import dev.suil.internal.types.base.FilesSource;
-import dev.suil.resource.Change;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.ResourceId;
 import java.util.List;
 import java.util.Map;
@@ -47,14 +49,17 @@ record RestartResource() implements BuiltInResource {
 
     /** Even a forced run does not reboot a host unnecessarily. */
     @Override
-    public Plan plan(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         FileState asked = facts.get(FilesSource.attributes(ASKED));
         if (!asked.exists() || facts.get(FilesSource.attributes(PENDING)).type() == Type.FILE) {
-            return Plan.nothing();
+            return Work.nothing();
         }
-        return new Plan(
-                List.of(new Change.Attribute(
-                        "restart", asked.type() == Type.UNKNOWN ? Messages.text("Change.unknown") : "needed", "done")),
+        return new Work(
+                List.of(StepChange.of(
+                        Aspect.RUN,
+                        "restart",
+                        asked.type() == Type.UNKNOWN ? Message.of("Change.unknown") : "needed",
+                        "done")),
                 List.of(Operation.of(
                         Messages.text("RestartResource.listPackages"), "cat " + ASKED + ".pkgs 2>/dev/null || :\n")),
                 FilesSource.predict(ASKED, FileState.ABSENT));

@@ -1,17 +1,18 @@
 package dev.suil.internal.types.packages;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.resource.Backup;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Removal;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
@@ -63,23 +64,23 @@ record UpgradeResource(PackageManager manager, IndexFields index, boolean autore
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         PackageUpgrades upgrades = facts.get(fact());
-        List<Change> changes = new ArrayList<>();
+        List<StepChange> changes = new ArrayList<>();
         Map<String, UnaryOperator<PackageStatus>> then = new HashMap<>();
         if (!upgrades.known()) {
-            changes.add(new Change.Attribute("packages", "installed", Messages.text("UpgradeResource.newest")));
+            changes.add(StepChange.of("packages", "installed", Message.of("UpgradeResource.newest")));
         }
         upgrades.steps().forEach((name, step) -> {
             String to = step.to();
-            changes.add(new Change.Attribute(
+            changes.add(StepChange.of(
                     name,
                     step.from() == null ? "absent" : step.from(),
-                    to == null ? Messages.text("UpgradeResource.unneeded") : to));
+                    to == null ? Message.of("UpgradeResource.unneeded") : to));
             then.put(name, is -> new PackageStatus(to != null, to, is.provider(), to));
         });
         if (changes.isEmpty() && !force) {
-            return Plan.nothing();
+            return Work.nothing();
         }
         List<Operation> operations = new ArrayList<>();
         Map<Fact<?, ?>, Object> predicted = new HashMap<>(PackageManager.known(then, facts));
@@ -90,6 +91,6 @@ record UpgradeResource(PackageManager manager, IndexFields index, boolean autore
         operations.add(Operation.of(Messages.text("UpgradeResource.upgrade"), manager.upgrade(this)));
         predicted.putAll(PackageResource.unsettled(facts));
         predicted.put(fact(), PackageUpgrades.NONE);
-        return new Plan(changes, operations, predicted, true);
+        return new Work(changes, operations, predicted, true);
     }
 }

@@ -1,11 +1,11 @@
 package dev.suil.internal.types.remark;
 
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.ReleasedText;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
-import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.ResourceId;
 import java.util.List;
@@ -67,11 +67,11 @@ public record Assertion(String name, Holds holds, @Nullable Question question, S
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         if (holds == Holds.NEVER) {
             throw new PlanException(String.join("; ", reasons(List.of())));
         }
-        return Plan.nothing();
+        return Work.nothing();
     }
 
     @Override

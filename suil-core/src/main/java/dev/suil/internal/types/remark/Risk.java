@@ -1,9 +1,9 @@
 package dev.suil.internal.types.remark;
 
-import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.step.Work;
+import dev.suil.internal.support.text.Message;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
-import dev.suil.resource.Plan;
 import dev.suil.resource.ResourceId;
 import java.util.List;
 import java.util.Set;
@@ -29,8 +29,8 @@ public record Risk(String text, @Nullable Question question) implements Remark {
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
-        return Plan.nothing();
+    public Work work(Facts facts, boolean force) {
+        return Work.nothing();
     }
 
     @Override
@@ -43,7 +43,7 @@ public record Risk(String text, @Nullable Question question) implements Remark {
     }
 
     @Override
-    public List<String> declaredRisks() {
-        return question == null ? List.of(Messages.text("ResourceComparison.declaredRisk")) : List.of();
+    public List<Message> risks() {
+        return question == null ? List.of(Message.of("ResourceComparison.declaredRisk")) : List.of();
     }
 }

@@ -1,16 +1,16 @@
 package dev.suil.internal.types.removal;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Command;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Sh;
@@ -134,8 +134,8 @@ public record ScriptedThing(
         if (!past.created()) {
             return Verdict.DONE;
         }
-        return Verdict.remove(new Plan(
-                List.of(new Change.Attribute("exists", "true", "false")),
+        return Verdict.remove(new Work(
+                List.of(StepChange.of("exists", "true", "false")),
                 List.of(Operation.of(Messages.text("Operation.remove", name()), call("remove"))),
                 Map.of(exists(), new ExistsAnswers.Reply(1, "")),
                 true));

@@ -1,6 +1,6 @@
 package dev.suil.internal.types.removal;
 
-import dev.suil.resource.Plan;
+import dev.suil.internal.step.Work;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,18 +8,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param stays why the thing, or a part of it, is still there after the plan; null if it is then no longer a leftover
  */
-public record Verdict(Plan plan, @Nullable String stays) {
+public record Verdict(Work plan, @Nullable String stays) {
 
     /** Nothing of suil's is left. */
-    public static final Verdict DONE = remove(Plan.nothing());
+    public static final Verdict DONE = remove(Work.nothing());
 
-    public static Verdict remove(Plan plan) {
+    public static Verdict remove(Work plan) {
         return new Verdict(plan, null);
     }
 
     /** @param why such as {@code it holds data} */
     public static Verdict keep(String why) {
-        return new Verdict(Plan.nothing(), why);
+        return new Verdict(Work.nothing(), why);
     }
 
     public boolean changes() {

@@ -1,19 +1,20 @@
 package dev.suil.internal.types.selinux;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.selinux.SelinuxStates.Question;
 import dev.suil.internal.types.selinux.SelinuxStates.State;
 import dev.suil.resource.Backup;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Removal;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.Sh;
@@ -82,36 +83,36 @@ record SelinuxSetting(SelinuxKey key, String value) implements BuiltInResource {
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         return plan(facts.get(fact()), fact(), force);
     }
 
     /** @param fact the fact that has told the state */
-    Plan plan(State is, Fact<Question, State> fact, boolean force) {
-        List<Change> changes = changes(is);
+    Work plan(State is, Fact<Question, State> fact, boolean force) {
+        List<StepChange> changes = changes(is);
         if (!is.enabled() || changes.isEmpty() && !force) {
-            return Plan.nothing();
+            return Work.nothing();
         }
         List<String> call = new ArrayList<>(key.words());
         call.add(value);
         String summary = value.isEmpty()
                 ? Messages.text("SelinuxSetting.remove", key.kind(), id().name())
                 : Messages.text("SelinuxSetting.set", key.kind(), id().name(), value);
-        return new Plan(
+        return new Work(
                 changes,
                 List.of(Operation.of(summary, functions() + "suil_set " + Sh.words(call) + "\n")),
                 Map.of(fact, new State(true, true, true, value, value, isBoolean() ? value : "")));
     }
 
-    private List<Change> changes(State is) {
+    private List<StepChange> changes(State is) {
         String stored = value.isEmpty() ? is.local() : is.stored();
         if (isBoolean() && !is.now().equals(value)) {
-            return List.of(new Change.Attribute("value", shown(is.now()), value));
+            return List.of(StepChange.of("value", shown(is.now()), value));
         } else if (!stored.equals(value)) {
-            String from = isBoolean() && stored.isEmpty() ? Messages.text("SelinuxSetting.ofPolicy") : shown(stored);
-            return List.of(new Change.Attribute(isBoolean() ? "at boot" : "type", from, shown(value)));
+            CharSequence from = isBoolean() && stored.isEmpty() ? Message.of("SelinuxSetting.ofPolicy") : shown(stored);
+            return List.of(StepChange.of(isBoolean() ? "at boot" : "type", from, shown(value)));
         } else if (!isBoolean() && !value.isEmpty() && !is.now().isEmpty()) {
-            return List.of(new Change.Attribute("label of " + key.top(), is.now(), value));
+            return List.of(StepChange.of("label of " + key.top(), is.now(), value));
         }
         return List.of();
     }

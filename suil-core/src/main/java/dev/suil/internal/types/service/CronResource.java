@@ -1,5 +1,6 @@
 package dev.suil.internal.types.service;
 
+import dev.suil.internal.step.Work;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.PathAttributes;
@@ -9,7 +10,6 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.nio.charset.StandardCharsets;
@@ -83,7 +83,7 @@ public record CronResource(FileResource file) implements BuiltInResource {
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
-        return file.plan(facts, force);
+    public Work work(Facts facts, boolean force) {
+        return file.work(facts, force);
     }
 }

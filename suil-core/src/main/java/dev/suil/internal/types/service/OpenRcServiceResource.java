@@ -1,18 +1,19 @@
 package dev.suil.internal.types.service;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.StepChange.Aspect;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.Partial;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType.BadResource;
 import dev.suil.resource.Sh;
@@ -57,13 +58,13 @@ public record OpenRcServiceResource(
     }
 
     /** A desired property of the service, and the operation that sets it. */
-    private record Step(String what, boolean wanted, boolean is, Operation operation) {
+    private record Step(Aspect aspect, String what, boolean wanted, boolean is, Operation operation) {
         boolean differs() {
             return wanted != is;
         }
 
-        Change change() {
-            return new Change.Attribute(what, Boolean.toString(is), Boolean.toString(wanted));
+        StepChange change() {
+            return StepChange.of(aspect, what, Boolean.toString(is), Boolean.toString(wanted));
         }
     }
 
@@ -79,26 +80,26 @@ public record OpenRcServiceResource(
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         OpenRcService is = facts.get(OpenRcServices.of(service));
         List<Step> steps = new ArrayList<>();
         // This comes first because it may fail, in which case the service is not enabled either.
         if (running != null) {
-            steps.add(new Step("running", running, is.running(), start(running)));
+            steps.add(new Step(Aspect.ACTIVITY, "running", running, is.running(), start(running)));
         }
         if (enabled != null) {
-            steps.add(new Step("enabled", enabled, is.enabled(), enable(enabled)));
+            steps.add(new Step(Aspect.OTHER, "enabled", enabled, is.enabled(), enable(enabled)));
         }
         List<Operation> operations = steps.stream()
                 .filter(step -> force || step.differs())
                 .map(Step::operation)
                 .toList();
         if (operations.isEmpty()) {
-            return Plan.nothing();
+            return Work.nothing();
         }
-        List<Change> changes =
+        List<StepChange> changes =
                 steps.stream().filter(Step::differs).map(Step::change).toList();
-        return new Plan(changes, operations, Map.of(OpenRcServices.of(service), after(is)), true);
+        return new Work(changes, operations, Map.of(OpenRcServices.of(service), after(is)), true);
     }
 
     private OpenRcService after(OpenRcService is) {

@@ -1,19 +1,19 @@
 package dev.suil.internal.types.service;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AllOrNothing;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.Partial;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
@@ -133,7 +133,7 @@ public record SystemdServiceResource(
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         SystemdUnit before = facts.get(SystemdUnits.of(unit));
         boolean startsOrEnables = Boolean.TRUE.equals(running) && !before.running() || Boolean.TRUE.equals(enabled);
         if (masked == null && before.masked() && startsOrEnables) {
@@ -165,9 +165,9 @@ public record SystemdServiceResource(
             steps.step("masked", true, !steps.unit.masked(), "mask", is -> with(is, "masked", "masked"));
         }
         if (steps.operations.isEmpty()) {
-            return Plan.nothing();
+            return Work.nothing();
         }
-        Plan plan = new Plan(steps.changes, steps.operations, Map.of(SystemdUnits.of(unit), steps.unit), true);
+        Work plan = new Work(steps.changes, steps.operations, Map.of(SystemdUnits.of(unit), steps.unit), true);
         return masked != null && !masked && before.masked()
                 ? AllOrNothing.of(
                         Messages.text("SystemdServiceResource.unmask", unit),
@@ -193,7 +193,7 @@ public record SystemdServiceResource(
 
     /** Collects the operations, and the state of the unit after them. */
     private final class Steps {
-        private final List<Change> changes = new ArrayList<>();
+        private final List<StepChange> changes = new ArrayList<>();
         private final List<Operation> operations = new ArrayList<>();
         private final boolean force;
         private SystemdUnit unit;
@@ -205,7 +205,11 @@ public record SystemdServiceResource(
 
         void step(String what, boolean wanted, boolean differs, String verb, UnaryOperator<SystemdUnit> after) {
             if (differs) {
-                changes.add(new Change.Attribute(what, Boolean.toString(!wanted), Boolean.toString(wanted)));
+                changes.add(StepChange.of(
+                        verb.matches("start|stop") ? StepChange.Aspect.ACTIVITY : StepChange.Aspect.OTHER,
+                        what,
+                        Boolean.toString(!wanted),
+                        Boolean.toString(wanted)));
                 unit = after.apply(unit);
             }
             if (differs || force) {

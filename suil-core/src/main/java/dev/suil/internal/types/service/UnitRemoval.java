@@ -1,6 +1,9 @@
 package dev.suil.internal.types.service;
 
+import dev.suil.internal.step.Work;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.HostFacts;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Precious;
@@ -11,9 +14,7 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.NodeContext;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Removal;
-import dev.suil.resource.Resource;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -91,12 +92,12 @@ public record UnitRemoval(String unit, String declared, boolean openRc) implemen
         }
         @Nullable Boolean running = restored(found, 0);
         @Nullable Boolean enabled = restored(found, 1);
-        Resource service = openRc
+        BuiltInResource service = openRc
                 ? new OpenRcServiceResource(unit, running, enabled)
                 : new SystemdServiceResource(unit, running, enabled, restored(found, 2));
-        Plan plan = service.plan(facts, false);
+        Work plan = service.work(facts, false);
         boolean stops = Boolean.FALSE.equals(running) && note(facts).orElse("").startsWith("y");
-        return Verdict.remove(stops ? plan.withRisk(Messages.text("UnitRemoval.risk", unit)) : plan);
+        return Verdict.remove(stops ? plan.withRisk(Message.of("UnitRemoval.risk", unit)) : plan);
     }
 
     private @Nullable Boolean restored(String found, int property) {

@@ -1,6 +1,9 @@
 package dev.suil.internal.types.source;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -18,14 +21,12 @@ import dev.suil.internal.types.file.DirectoryPurge;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.file.GivenContent;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
@@ -164,7 +165,7 @@ public record ArchiveResource(
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         FileState folder = facts.get(FilesSource.attributes(path));
         switch (folder.type()) {
             case FILE, LINK, SPECIAL -> throw new PlanException(Messages.text("ArchiveResource.notDirectory", path));
@@ -172,19 +173,19 @@ public record ArchiveResource(
         }
         FileState there = folder.exists() ? facts.get(stamp()) : FileState.ABSENT;
         FileState is = there.type() == Type.FILE ? there : FileState.ABSENT;
-        String wanted = version(facts);
+        CharSequence wanted = version(facts);
         Bytes text = Bytes.of(wanted + "\n" + unpacking.choices());
-        List<Change> changes = new ArrayList<>();
+        List<StepChange> changes = new ArrayList<>();
         if (!text.sha256().equals(is.sha256())) {
-            changes.add(new Change.Attribute("archive", unpacked(is), wanted));
+            changes.add(StepChange.of("archive", unpacked(is), wanted));
         }
         changes.addAll(ofFiles().changes(is));
         if (removesOld() && is.exists() && (!facts.get(old()).known() || !changes.isEmpty())) {
             // Only unpacking shows which files the archive has.
-            changes.add(oldFilesGo(Messages.text("Change.unknown")));
+            changes.add(oldFilesGo(Message.of("Change.unknown")));
         }
         if (changes.isEmpty() && !force) {
-            return removesOld() ? withoutOldFiles(facts) : Plan.nothing();
+            return removesOld() ? withoutOldFiles(facts) : Work.nothing();
         }
         Operation operation = Operation.of(
                 Messages.text(
@@ -194,28 +195,28 @@ public record ArchiveResource(
         if (removesOld() && is.exists()) {
             operations.add(OldFiles.removal(path, declared()));
         }
-        return new Plan(changes, operations, predict(folder, text, facts));
+        return new Work(changes, operations, predict(folder, text, facts));
     }
 
-    private Plan withoutOldFiles(Facts facts) {
+    private Work withoutOldFiles(Facts facts) {
         List<String> old = oldFiles(facts);
         if (old.isEmpty()) {
-            return Plan.nothing();
+            return Work.nothing();
         }
         Map<Fact<?, ?>, Object> predicted = new HashMap<>(Trees.unsettled(path, facts));
         predicted.put(old(), OldFiles.Found.NONE);
-        return new Plan(
+        return new Work(
                 List.of(oldFilesGo(DirectoryPurge.listed(path, old))),
                 List.of(OldFiles.removal(path, declared())),
                 predicted);
     }
 
-    private static Change oldFilesGo(String files) {
-        return new Change.Attribute("old files", files, "absent");
+    private static StepChange oldFilesGo(CharSequence files) {
+        return StepChange.of("old files", files, "absent");
     }
 
     /** The string that identifies this archive in the first line of the stamp file. */
-    private String version(Facts facts) {
+    private CharSequence version(Facts facts) {
         String compared = compared();
         if (compared == null) {
             return checksum.isEmpty() ? Objects.requireNonNull(url) : checksum;
@@ -226,7 +227,7 @@ public record ArchiveResource(
             case DIRECTORY, SPECIAL -> throw new PlanException(Messages.text("ArchiveResource.notFile", compared));
             default -> {}
         }
-        return archive.sha256() == null ? Messages.text("Change.unknown") : "sha256:" + archive.sha256();
+        return archive.sha256() == null ? Message.of("Change.unknown") : "sha256:" + archive.sha256();
     }
 
     private Map<Fact<?, ?>, Object> predict(FileState folder, Bytes text, Facts facts) {

@@ -1,6 +1,9 @@
 package dev.suil.internal.types.source;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
@@ -15,14 +18,12 @@ import dev.suil.internal.types.base.Trees;
 import dev.suil.internal.types.file.DirectoryPurge;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.source.GitTrees.Tree;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
@@ -122,51 +123,51 @@ public record GitResource(
     }
 
     @Override
-    public Plan plan(Facts facts, boolean forced) {
+    public Work work(Facts facts, boolean forced) {
         Tree is = facts.get(fact());
-        List<Change> changes = url.isEmpty() ? absence(is) : changes(is);
+        List<StepChange> changes = url.isEmpty() ? absence(is) : changes(is);
         if (changes.isEmpty() && !forced) {
-            return Plan.nothing();
+            return Work.nothing();
         } else if (url.isEmpty()) {
             Map<Fact<?, ?>, Object> gone = new HashMap<>();
             FilesSource.below(path, facts).forEach(fact -> gone.put(fact, FileState.ABSENT));
             gone.put(fact(), Tree.ABSENT);
-            Plan plan = new Plan(
+            Work plan = new Work(
                     changes, List.of(Operation.of(Messages.text("Operation.remove", path), removeScript())), gone);
-            return is.exists() ? plan.withRisk(declaredRisks().get(0)) : plan;
+            return is.exists() ? plan.withRisk(risks().get(0)) : plan;
         }
         String commit = wanted(is).isEmpty() ? version : wanted(is);
         Map<Fact<?, ?>, Object> predicted = new HashMap<>(FilesSource.unsettled(path, facts));
         predicted.putAll(Trees.unsettled(path, facts));
         predicted.putAll(DirectoryResource.above(path + "/.git", facts));
         predicted.put(fact(), new Tree(url, commit, commit, commit, List.of()));
-        return new Plan(
+        return new Work(
                 changes,
                 List.of(Operation.of(Messages.text("GitResource.checkOut", version, url, path), script())),
                 predicted,
                 false,
                 force && !byHand(is).isEmpty()
-                        ? List.of(Messages.text("GitResource.discarded", path, DirectoryPurge.shown(path, byHand(is))))
+                        ? List.of(Message.of("GitResource.discarded", path, DirectoryPurge.shown(path, byHand(is))))
                         : List.of());
     }
 
-    private static List<Change> absence(Tree is) {
-        return is.exists() ? List.of(new Change.Attribute("tree", "present", "absent")) : List.of();
+    private static List<StepChange> absence(Tree is) {
+        return is.exists() ? List.of(StepChange.presence("tree", false)) : List.of();
     }
 
-    private List<Change> changes(Tree is) {
-        List<Change> changes = new ArrayList<>();
+    private List<StepChange> changes(Tree is) {
+        List<StepChange> changes = new ArrayList<>();
         if (!is.url().equals(url)) {
-            changes.add(new Change.Attribute("repository", is.url().isEmpty() ? null : is.url(), url));
+            changes.add(StepChange.of("repository", is.url().isEmpty() ? null : is.url(), url));
         }
         String wanted = wanted(is);
         if (is.head().isEmpty() || !is.head().equals(wanted)) {
-            changes.add(new Change.Attribute(
+            changes.add(StepChange.of(
                     "commit", is.head().isEmpty() ? null : is.head(), wanted.isEmpty() ? version : wanted));
         }
         if (force && !byHand(is).isEmpty()) {
-            changes.add(new Change.Attribute(
-                    "files", DirectoryPurge.listed(path, byHand(is)), Messages.text("GitResource.clean")));
+            changes.add(
+                    StepChange.of("files", DirectoryPurge.listed(path, byHand(is)), Message.of("GitResource.clean")));
         }
         return changes;
     }
@@ -231,7 +232,7 @@ public record GitResource(
     }
 
     @Override
-    public List<String> declaredRisks() {
-        return url.isEmpty() ? List.of(Messages.text("GitResource.deleted", path)) : List.of();
+    public List<Message> risks() {
+        return url.isEmpty() ? List.of(Message.of("GitResource.deleted", path)) : List.of();
     }
 }

@@ -1,7 +1,10 @@
 package dev.suil.internal.types.source;
 
 import dev.suil.internal.statefolder.StateFolder;
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.FileScripts;
@@ -15,13 +18,11 @@ import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.internal.types.source.FolderContents.Content;
 import dev.suil.resource.Backup;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -119,8 +120,8 @@ public record TreeRemoval(String path, String last) implements Removable {
         String script =
                 StateFolder.reading(FileScripts.enterToRemove(path) + OwnFiles.FUNCTIONS + MountedBelow.guard(path)
                         + "whole=" + whole + "\n" + Bundled.script(TreeRemoval.class, "tree-remove.sh"));
-        return Verdict.remove(new Plan(
-                List.of(new Change.Attribute("content", Messages.text("FileRemoval.ofSuil"), "absent")),
+        return Verdict.remove(new Work(
+                List.of(StepChange.of("content", Message.of("FileRemoval.ofSuil"), "absent")),
                 List.of(Operation.of(Messages.text("Operation.remove", path), script)),
                 predicted));
     }

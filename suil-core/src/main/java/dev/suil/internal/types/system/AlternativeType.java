@@ -1,12 +1,13 @@
 package dev.suil.internal.types.system;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.system.Alternatives.Group;
 import dev.suil.resource.Backup;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Description;
 import dev.suil.resource.Fact;
@@ -14,7 +15,6 @@ import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Removal;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType;
@@ -71,16 +71,16 @@ public record AlternativeType(
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         Group is = facts.get(Alternatives.of(name));
         String wanted = path.orElse(Alternatives.AUTO);
         boolean differs = !is.selected().equals(wanted);
         if (!differs && !force) {
-            return Plan.nothing();
+            return Work.nothing();
         }
         List<String> words = path.isEmpty() ? List.of("--auto", name) : List.of("--set", name, wanted);
-        return new Plan(
-                differs ? List.of(new Change.Attribute("path", is.selected(), wanted)) : List.of(),
+        return new Work(
+                differs ? List.of(StepChange.of("path", is.selected(), wanted)) : List.of(),
                 List.of(Operation.of(
                         Messages.text("AlternativeType.set", name, wanted), "update-alternatives " + Sh.words(words))),
                 Map.of(Alternatives.of(name), new Group(wanted, is.paths())));

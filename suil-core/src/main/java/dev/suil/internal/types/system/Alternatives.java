@@ -1,6 +1,5 @@
 package dev.suil.internal.types.system;
 
-import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AnswerReader;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
@@ -105,9 +104,7 @@ public final class Alternatives implements FactSource<String, Alternatives.Group
         }
         if (mode.group(1).equals(AUTO)) {
             // Debian reports auto mode even if the link itself was changed by hand.
-            current = best.isEmpty() || best.equals(current)
-                    ? AUTO
-                    : Messages.text("Alternatives.changedByHand", current);
+            current = best.isEmpty() || best.equals(current) ? AUTO : current + ", changed by hand";
         }
         return new Group(current, List.copyOf(paths));
     }

@@ -1,5 +1,7 @@
 package dev.suil.internal.types.system;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AllOrNothing;
@@ -9,14 +11,12 @@ import dev.suil.internal.types.base.FileScripts;
 import dev.suil.internal.types.base.Parts;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Description;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Removal;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType;
@@ -57,18 +57,18 @@ public record HostnameResource(@Description(single = true) String hostname) impl
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         Hostnames.Names is = facts.get(Hostnames.FACT);
         Map<Fact<?, ?>, Object> then = Map.of(Hostnames.FACT, new Hostnames.Names(hostname, hostname));
         Operation write = Operation.of(
                         Messages.text("Operation.write", FILE),
                         FileScripts.write(FILE, Attributes.ANY, Attributes.ANY.or("0644"), null))
                 .withInput(Bytes.of(hostname + "\n").toArray());
-        Plan plan = new Parts(facts, force)
-                .step(!is.file().equals(hostname), new Change.Attribute("at boot", is.file(), hostname), write, then)
+        Work plan = new Parts(facts, force)
+                .step(!is.file().equals(hostname), StepChange.of("at boot", is.file(), hostname), write, then)
                 .step(
                         !is.kernel().equals(hostname),
-                        new Change.Attribute("current", is.kernel(), hostname),
+                        StepChange.of("current", is.kernel(), hostname),
                         Operation.of(Messages.text("HostnameResource.set", hostname), script()),
                         then)
                 .plan();

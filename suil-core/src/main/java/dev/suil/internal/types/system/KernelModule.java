@@ -1,5 +1,6 @@
 package dev.suil.internal.types.system;
 
+import dev.suil.internal.step.StepChange;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.CommandCheck;
@@ -9,7 +10,6 @@ import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.Change;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
@@ -64,7 +64,7 @@ record KernelModule(String name) {
         if (facts.get(canLoad())) {
             parts.step(
                     true,
-                    new Change.Attribute(name, "not loaded", "loaded"),
+                    StepChange.of(name, "not loaded", "loaded"),
                     Operation.of(Messages.text("KernelModule.load", name), "modprobe " + name + "\n"),
                     Map.of(canLoad(), false));
         }

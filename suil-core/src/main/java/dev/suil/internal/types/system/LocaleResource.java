@@ -1,5 +1,7 @@
 package dev.suil.internal.types.system;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AllOrNothing;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -12,7 +14,6 @@ import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.edit.Anchor;
 import dev.suil.internal.types.edit.EditedFile;
 import dev.suil.internal.types.edit.LineResource;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Description;
 import dev.suil.resource.Fact;
@@ -22,7 +23,6 @@ import dev.suil.resource.ModuleFiles;
 import dev.suil.resource.Need;
 import dev.suil.resource.NodeContext;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
@@ -127,7 +127,7 @@ public record LocaleResource(
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         Parts parts = new Parts(facts, force);
         if (!locale.equals(BUILT_IN)) {
             generate(facts, parts);
@@ -154,7 +154,7 @@ public record LocaleResource(
             throw new PlanException(Messages.text("LocaleResource.missingPackage", LIST));
         }
         parts.add("list", entry());
-        Change change = new Change.Attribute("locale", Check.presence(usable), Check.presence(!absent));
+        StepChange change = StepChange.of("locale", Check.presence(usable), Check.presence(!absent));
         Operation generate = Operation.of(
                 absent
                         ? Messages.text("LocaleResource.remove", locale)

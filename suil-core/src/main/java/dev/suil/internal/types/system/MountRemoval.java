@@ -1,6 +1,8 @@
 package dev.suil.internal.types.system;
 
+import dev.suil.internal.step.StepChange;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.Mounts;
@@ -13,7 +15,6 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Removal;
-import dev.suil.resource.Resource;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -34,7 +35,7 @@ public record MountRemoval(String path, String kind) implements Removable {
         return Removal.of("mount", path, swap ? "swap" : remote ? "remote" : "local");
     }
 
-    private Resource absent() {
+    private BuiltInResource absent() {
         return kind.equals("swap")
                 ? new SwapResource(path, "", false)
                 : new MountResource(path, "", MountResource.isOfSystem(path) ? null : false);
@@ -57,8 +58,8 @@ public record MountRemoval(String path, String kind) implements Removable {
     /** Says what there is to remove: {@code fstab}, {@code mounted} or both. */
     @Override
     public Optional<String> note(Facts facts) {
-        boolean listed = absent().plan(facts, false).changes().stream()
-                .anyMatch(change -> !change.what().equals("mounted"));
+        boolean listed = absent().work(facts, false).changes().stream()
+                .anyMatch(change -> change.aspect() != StepChange.Aspect.ACTIVITY);
         String note = (listed ? "fstab " + entry(facts) : "") + (isMounted(facts) ? " mounted" : "");
         return note.isEmpty() ? Optional.empty() : Optional.of(note);
     }
@@ -85,7 +86,7 @@ public record MountRemoval(String path, String kind) implements Removable {
                                 || facts.get(content()).paths().stream().anyMatch(entry -> !isOfNoUse(entry, facts)));
         return holdsData
                 ? Verdict.keep(Messages.text("MountRemoval.data"))
-                : Verdict.remove(absent().plan(facts, false));
+                : Verdict.remove(absent().work(facts, false));
     }
 
     private boolean isOfNoUse(String entry, Facts facts) {

@@ -1,6 +1,10 @@
 package dev.suil.internal.types.system;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.StepChange.Aspect;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AllOrNothing;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -21,14 +25,12 @@ import dev.suil.internal.types.edit.Ere;
 import dev.suil.internal.types.edit.LineResource;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType.BadResource;
 import dev.suil.resource.Sh;
@@ -153,12 +155,12 @@ public record MountResource(
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         State is = facts.get(fact());
         Parts parts = new Parts(facts, force);
-        Plan entries = entry == null || !force && isListed(entry, match(facts), facts)
-                ? Plan.nothing()
-                : fstab(entry, match(facts)).plan(facts, force);
+        Work entries = entry == null || !force && isListed(entry, match(facts), facts)
+                ? Work.nothing()
+                : fstab(entry, match(facts)).work(facts, force);
         boolean changed = !entries.changes().isEmpty();
         boolean another = is == State.ANOTHER || is != State.NOTHING && changed && isOfAnother(facts);
         if (mounted != null && !mounted) {
@@ -176,10 +178,11 @@ public record MountResource(
             boolean there = is != State.NOTHING && !another;
             parts.step(
                     is != State.AS_DECLARED || changed,
-                    new Change.Attribute(
+                    StepChange.of(
+                            Aspect.ACTIVITY,
                             "mounted",
-                            there ? Messages.text("MountResource.asBefore") : "false",
-                            there ? Messages.text("Change.asDeclared") : "true"),
+                            there ? Message.of("MountResource.asBefore") : "false",
+                            there ? Message.of("Change.asDeclared") : "true"),
                     Operation.of(Messages.text("MountResource.mount", path), mountScript()),
                     there ? Map.of(fact(), State.AS_DECLARED) : mountedThen(facts));
         }
@@ -204,13 +207,13 @@ public record MountResource(
     }
 
     /** Adds a test mount if the next boot depends on this file system. If the test fails, the entry is not kept. */
-    private Plan tried(Plan entries, Supplier<String> script) {
+    private Work tried(Work entries, Supplier<String> script) {
         if (entries.operations().isEmpty() || !mustMount()) {
             return entries;
         }
         List<Operation> operations = new ArrayList<>(entries.operations());
         operations.add(Operation.of(Messages.text("MountResource.tryMount", path), script.get()));
-        return new Plan(entries.changes(), operations, entries.predicted());
+        return new Work(entries.changes(), operations, entries.predicted());
     }
 
     /** True if the next boot fails when this file system cannot be mounted. */
@@ -258,7 +261,7 @@ public record MountResource(
         if (is || force) {
             parts.step(
                     is,
-                    new Change.Attribute("mounted", "true", "false"),
+                    StepChange.of(Aspect.ACTIVITY, "mounted", "true", "false"),
                     Operation.of(
                             Messages.text("MountResource.unmount", path),
                             variables() + "while suil_mounted; do umount \"$path\"; done\n"),

@@ -1,13 +1,14 @@
 package dev.suil.internal.types.system;
 
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
-import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceType;
@@ -56,7 +57,7 @@ public record SettingRemoval(Resource declared) implements Removable {
         String found = past.found();
         if (declared instanceof LocaleResource) {
             return Verdict.keep(Messages.text("SettingRemoval.locale"));
-        } else if (!declared.plan(facts, false).operations().isEmpty()) {
+        } else if (!BuiltInResource.workOf(declared, facts, false).operations().isEmpty()) {
             return Verdict.DONE;
         } else if (found == null) {
             return Verdict.keep(Messages.text("FileRemoval.noOriginal"));
@@ -68,16 +69,16 @@ public record SettingRemoval(Resource declared) implements Removable {
         }
     }
 
-    private Plan restored(String found, Facts facts) {
+    private Work restored(String found, Facts facts) {
         if (declared instanceof AlternativeType alternative) {
             if (!found.equals(Alternatives.AUTO)
                     && !facts.get(Alternatives.of(alternative.name())).paths().contains(found)) {
                 throw new PlanException(Messages.text("FileRemoval.noOriginal"));
             }
-            return new AlternativeType(alternative.name(), Optional.of(found)).plan(facts, false);
+            return new AlternativeType(alternative.name(), Optional.of(found)).work(facts, false);
         }
         return declared instanceof HostnameResource
-                ? new HostnameResource(found).plan(facts, false)
+                ? new HostnameResource(found).work(facts, false)
                 : TimezoneResource.restored(found, facts);
     }
 

@@ -1,5 +1,8 @@
 package dev.suil.internal.types.system;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.StepChange.Aspect;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -8,13 +11,11 @@ import dev.suil.internal.types.base.Mounts;
 import dev.suil.internal.types.base.Mounts.State;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.Parts;
-import dev.suil.resource.Change;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.Sh;
 import java.util.HashSet;
@@ -66,13 +67,13 @@ public record SwapResource(
 
     /** The entry is changed last, so it stays as it is if the swap area cannot be used, or is still needed. */
     @Override
-    public Plan plan(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         Parts parts = new Parts(facts, force);
         if (mounted != null) {
             boolean is = facts.get(fact()) != State.NOTHING;
             parts.step(
                     is != mounted,
-                    new Change.Attribute("mounted", Boolean.toString(is), mounted.toString()),
+                    StepChange.of(Aspect.ACTIVITY, "mounted", Boolean.toString(is), mounted.toString()),
                     Operation.of(
                             mounted
                                     ? Messages.text("SwapResource.use", path)

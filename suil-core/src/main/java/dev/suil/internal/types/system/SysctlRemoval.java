@@ -1,5 +1,6 @@
 package dev.suil.internal.types.system;
 
+import dev.suil.internal.step.StepChange;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.FilesSource;
@@ -8,7 +9,6 @@ import dev.suil.internal.types.base.TextLines;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Verdict;
-import dev.suil.resource.Change;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
@@ -66,7 +66,7 @@ public record SysctlRemoval(SysctlResource declared) implements Removable {
                 && !FORWARDING.matcher(declared.path()).matches()) {
             parts.step(
                     true,
-                    new Change.Attribute("value", is.value(), before),
+                    StepChange.of("value", is.value(), before),
                     Operation.of(
                             Messages.text("SysctlResource.set", declared.id().name(), before),
                             "printf '%s\\n' " + Sh.quote(before) + " >" + Sh.quote("/proc/sys/" + declared.path())

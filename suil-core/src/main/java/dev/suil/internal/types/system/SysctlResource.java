@@ -1,5 +1,7 @@
 package dev.suil.internal.types.system;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -18,14 +20,12 @@ import dev.suil.internal.types.file.FileResource;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Batch;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Removal;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.Sh;
@@ -147,7 +147,7 @@ public record SysctlResource(String path, @Nullable String value, String file) i
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         Parts parts = new Parts(facts, force);
         module().ifPresent(module -> module.loadNow(parts, facts));
         parts.add("", setting(facts, force));
@@ -164,31 +164,31 @@ public record SysctlResource(String path, @Nullable String value, String file) i
         return "/etc/sysctl.d/99-zz-suil-" + path.replace('/', '.') + ".conf";
     }
 
-    private Plan setting(Facts facts, boolean force) {
+    private Work setting(Facts facts, boolean force) {
         if (!force && isAsDeclared(facts)) {
-            return Plan.nothing();
+            return Work.nothing();
         }
-        Plan line = line().plan(facts, force);
+        Work line = line().work(facts, force);
         if (waitsForReboot(facts)) {
             return new Parts(facts, force).add("file", line).plan();
         }
-        List<Change> changes =
+        List<StepChange> changes =
                 new ArrayList<>(new Parts(facts, force).add("file", line).plan().changes());
         Map<Fact<?, ?>, Object> predicted = new HashMap<>(line.predicted());
         if (value != null) {
             Sysctls.Setting is = facts.get(Sysctls.of(path));
             boolean open = !is.exists() || is.writable();
             if (open && !is.value().equals(value)) {
-                changes.add(new Change.Attribute("value", is.exists() ? is.value() : null, value));
+                changes.add(StepChange.of("value", is.exists() ? is.value() : null, value));
             }
             if (open) {
                 predicted.put(Sysctls.of(path), new Sysctls.Setting(true, true, value));
             }
         }
         if (changes.isEmpty() && !force) {
-            return Plan.nothing();
+            return Work.nothing();
         }
-        return new Plan(changes, List.of(new Settings(file, List.of(this)).operation()), predicted);
+        return new Work(changes, List.of(new Settings(file, List.of(this)).operation()), predicted);
     }
 
     /** True if the kernel and the file have the value, even if the line in the file is formatted differently. */

@@ -1,5 +1,7 @@
 package dev.suil.internal.types.system;
 
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AllOrNothing;
 import dev.suil.internal.types.base.Attributes;
@@ -11,13 +13,11 @@ import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.file.LinkResource;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Description;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
-import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.Removal;
 import dev.suil.resource.ResourceId;
@@ -70,13 +70,13 @@ public record TimezoneResource(@Description(single = true) String zone) implemen
     }
 
     /** Restores the old zone without checking that it exists. */
-    static Plan restored(String zone, Facts facts) {
+    static Work restored(String zone, Facts facts) {
         return new TimezoneResource(zone)
-                .plan(facts.with(Map.of(FilesSource.attributes(DATABASE + zone), FileState.link(zone))), false);
+                .work(facts.with(Map.of(FilesSource.attributes(DATABASE + zone), FileState.link(zone))), false);
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         if (!facts.get(FilesSource.attributes(DATABASE + zone)).exists()) {
             throw new PlanException(Messages.text("TimezoneResource.unknownZone", zone));
         }
@@ -85,10 +85,10 @@ public record TimezoneResource(@Description(single = true) String zone) implemen
         boolean there = localtime.target() != null && localtime.target().endsWith("/zoneinfo/" + zone);
         Parts parts = new Parts(facts, force);
         if (!there || force) {
-            Plan link = new LinkResource(LOCALTIME, DATABASE + zone, true).plan(facts, true);
+            Work link = new LinkResource(LOCALTIME, DATABASE + zone, true).work(facts, true);
             parts.step(
                     !there,
-                    new Change.Attribute("zone", shown(localtime), zone),
+                    StepChange.of("zone", shown(localtime), zone),
                     link.operations().get(0),
                     link.predicted());
         }

@@ -107,7 +107,7 @@ class MessagesTest {
         scan(new TreeScanner<>() {
             @Override
             public Void visitMethodInvocation(MethodInvocationTree call, Void unused) {
-                if (call.getMethodSelect().toString().equals("Messages.text")
+                if (call.getMethodSelect().toString().matches("Messages.text|Message.of")
                         && call.getArguments().get(0) instanceof LiteralTree key) {
                     // -1 if two calls differ
                     used.merge(

@@ -101,7 +101,8 @@ class EditOnNodeTest {
 
             node.run(thing.asLeftover(absence, "")
                     .prune(new Past(null, "", Set.of(), Set.of()), node.read(line))
-                    .plan());
+                    .plan()
+                    .view());
 
             assertThat(Files.readString(file())).isEqualTo("[empty]\n[a]\nk=1\n");
         }

@@ -2,10 +2,10 @@ package dev.suil.internal.types.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.internal.step.Work;
 import dev.suil.internal.types.base.Trees;
 import dev.suil.internal.types.network.FirewallPorts.Ports;
 import dev.suil.resource.Facts;
-import dev.suil.resource.Plan;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -57,18 +57,21 @@ final class DeclaredRulesTest {
 
     @Test
     void firewallClosesOnlyThePublishedPortsThatItLimits() {
-        Plan plan = new DeclaredRules(RULES)
-                .withClosing(Plan.nothing(), List.of(DeclaredRules.EVERYTHING), containers(Map.of(), Set.of()));
+        Work plan = new DeclaredRules(RULES)
+                .withClosing(Work.nothing(), List.of(DeclaredRules.EVERYTHING), containers(Map.of(), Set.of()));
 
-        assertThat(plan.risks()).singleElement().asString().endsWith(": 5432/tcp (except for the senders in 'from')");
+        assertThat(plan.view().risks())
+                .singleElement()
+                .asString()
+                .endsWith(": 5432/tcp (except for the senders in 'from')");
     }
 
     @Test
     void removingTheOnlyLimitOfAPublishedPortIsARisk() {
         Facts facts = containers(RULES, Set.of());
-        Plan plan = new DeclaredRules(Map.of("db", "")).withClosing(Plan.nothing(), RULES.values(), facts);
+        Work plan = new DeclaredRules(Map.of("db", "")).withClosing(Work.nothing(), RULES.values(), facts);
 
-        assertThat(plan.risks()).singleElement().asString().contains("everyone can then use", "5432/tcp");
+        assertThat(plan.view().risks()).singleElement().asString().contains("everyone can then use", "5432/tcp");
         assertThat(DeclaredRules.guardsContainer("db", facts)).isTrue();
         assertThat(DeclaredRules.guardsContainer("web", facts)).isFalse();
     }
@@ -82,7 +85,8 @@ final class DeclaredRulesTest {
         Trees.Entries left = new Trees.Entries(purged ? List.of() : List.of("/etc/suil/firewall/old.nft"), true);
         Facts facts = Facts.of(Map.of(FirewallPorts.ALL, PORTS, DeclaredRules.ENTRIES, left));
         return new DeclaredRules(RULES)
-                .withClosing(Plan.nothing(), List.of(before), facts)
+                .withClosing(Work.nothing(), List.of(before), facts)
+                .view()
                 .risks();
     }
 }

@@ -9,7 +9,9 @@ import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.state.prune.LedgerChange;
 import dev.suil.internal.state.prune.LedgerChanges;
 import dev.suil.internal.state.undo.Undo;
+import dev.suil.internal.step.StepChange;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedHandler;
@@ -139,13 +141,9 @@ final class Applier {
     }
 
     private boolean isDown(PlannedResource start) throws TransportException, NodeFailure {
-        return start
-                .declared()
-                .resource()
-                .plan(session.reader().again(start.reads(), runner.channel()), false)
-                .changes()
-                .stream()
-                .anyMatch(change -> change.what().equals("running"));
+        return BuiltInResource.workOf(
+                        start.declared().resource(), session.reader().again(start.reads(), runner.channel()), false)
+                .changes(StepChange.Aspect.ACTIVITY);
     }
 
     /** Watches the services of the earlier handlers that {@code related} selects, before a step that they cannot go back on. */

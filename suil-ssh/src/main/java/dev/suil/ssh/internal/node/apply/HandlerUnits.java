@@ -3,6 +3,8 @@ package dev.suil.ssh.internal.node.apply;
 import dev.suil.internal.declared.BuiltInHandlers;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.declared.LateItem;
+import dev.suil.internal.step.Step;
+import dev.suil.internal.step.StepChange;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.service.OpenRcServiceResource;
 import dev.suil.internal.types.service.SystemdServiceResource;
@@ -95,8 +97,7 @@ public record HandlerUnits(List<Desired> desired) {
     /** The service that a change starts, because it was down. */
     static Optional<String> started(JournalEntry entry) {
         return running(entry.resource().declared().resource())
-                .filter(service -> entry.resource().changes().stream()
-                        .anyMatch(one -> one.change().what().equals("running")));
+                .filter(service -> Step.of(entry.resource()).changes(StepChange.Aspect.ACTIVITY));
     }
 
     private static Optional<String> running(Resource declared) {

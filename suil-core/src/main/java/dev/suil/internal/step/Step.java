@@ -1,0 +1,122 @@
+package dev.suil.internal.step;
+
+import dev.suil.internal.support.text.Message;
+import dev.suil.plan.HandlerRef;
+import dev.suil.plan.PlannedChange;
+import dev.suil.plan.PlannedResource;
+import dev.suil.resource.DeclaredResource;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Operation;
+import dev.suil.resource.ResourceId;
+import java.util.AbstractList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a node's plan does to one resource. {@link PlannedResource} is its public view, and describes its parts. A plan
+ * holds the views, and {@link #of} leads back from each.
+ */
+public record Step(
+        DeclaredResource declared,
+        List<StepChange> changes,
+        List<Operation> operations,
+        @Nullable ResourceId with,
+        List<HandlerRef> notifies,
+        boolean undecided,
+        Set<Fact<?, ?>> unsettles,
+        List<Message> risks) {
+    /** The type of the resources that prune. */
+    public static final String LEFTOVER = "leftover";
+
+    public enum Kind {
+        CREATE,
+        CHANGE,
+        REMOVE,
+        RUN
+    }
+
+    /** The changes of a view. A released record can get no further component, so they hold the step. */
+    public static final class Changes extends AbstractList<PlannedChange> {
+        private final Step step;
+        private final List<PlannedChange> views;
+
+        private Changes(Step step) {
+            this.step = step;
+            this.views = step.changes.stream()
+                    .map(change -> new PlannedChange(change.view(), change.secret()))
+                    .toList();
+        }
+
+        @Override
+        public PlannedChange get(int index) {
+            return views.get(index);
+        }
+
+        @Override
+        public int size() {
+            return views.size();
+        }
+    }
+
+    /** The step behind a view; for one that a program has made, a step with its text. */
+    public static Step of(PlannedResource view) {
+        return view.changes() instanceof Changes own
+                ? own.step
+                : new Step(
+                        view.declared(),
+                        view.changes().stream()
+                                .map(one -> StepChange.of(one.change()).withSecret(one.secret()))
+                                .toList(),
+                        view.operations(),
+                        view.with(),
+                        view.notifies(),
+                        view.undecided(),
+                        view.unsettles(),
+                        view.risks().stream().map(Message::from).toList());
+    }
+
+    public PlannedResource view() {
+        return new PlannedResource(
+                declared,
+                new Changes(this),
+                operations,
+                with,
+                notifies,
+                undecided,
+                unsettles,
+                risks.stream().map(Message::toString).toList());
+    }
+
+    public ResourceId id() {
+        return declared.resource().id();
+    }
+
+    public Kind kind() {
+        if (id().type().equals(LEFTOVER) || changes(StepChange.Aspect.REMOVAL)) {
+            return Kind.REMOVE;
+        }
+        return changes(StepChange.Aspect.CREATION)
+                ? Kind.CREATE
+                : changes(StepChange.Aspect.RUN) ? Kind.RUN : Kind.CHANGE;
+    }
+
+    public boolean changes(StepChange.Aspect aspect) {
+        return changes.stream().anyMatch(change -> change.aspect() == aspect);
+    }
+
+    /** @param first the earlier resource whose last operation does the work of this one; null for none */
+    public Step withOperations(List<Operation> others, @Nullable ResourceId first) {
+        return new Step(declared, changes, others, first, notifies, undecided, unsettles, risks);
+    }
+
+    public Step withRisks(List<Message> more) {
+        List<Message> all = Stream.concat(risks.stream(), more.stream()).toList();
+        return new Step(declared, changes, operations, with, notifies, undecided, unsettles, all);
+    }
+
+    public Step asUndecided() {
+        return new Step(declared, changes, operations, with, notifies, true, unsettles, risks);
+    }
+}

@@ -1,0 +1,113 @@
+package dev.suil.internal.step;
+
+import dev.suil.internal.support.text.Message;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Change;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One difference between a host and a resource. Code decides by its aspect; the other parts are for people.
+ *
+ * @param content both versions of a file's content; null for a change of a single value
+ * @param secret whether its values must not be shown
+ */
+public record StepChange(
+        Aspect aspect,
+        Message what,
+        @Nullable Message from,
+        @Nullable Message to,
+        Change.@Nullable Content content,
+        boolean secret) {
+    public enum Aspect {
+        /** The resource's thing is new. */
+        CREATION,
+        /** The resource's thing goes. */
+        REMOVAL,
+        /** A command or a check runs. */
+        RUN,
+        CONTENT,
+        /** The mode of a path. */
+        MODE,
+        /** The owner or the group of a path. */
+        OWNER,
+        /** A service starts or stops, or a file system is mounted or unmounted. */
+        ACTIVITY,
+        OTHER
+    }
+
+    /** @param from null for no value, like {@code to} */
+    public static StepChange of(
+            Aspect aspect, CharSequence what, @Nullable CharSequence from, @Nullable CharSequence to) {
+        return new StepChange(
+                aspect,
+                Message.from(what),
+                from == null ? null : Message.from(from),
+                to == null ? null : Message.from(to),
+                null,
+                false);
+    }
+
+    public static StepChange of(CharSequence what, @Nullable CharSequence from, @Nullable CharSequence to) {
+        return of(Aspect.OTHER, what, from, to);
+    }
+
+    /** The resource's thing is created or removed. */
+    public static StepChange presence(CharSequence what, boolean wanted) {
+        return wanted ? of(Aspect.CREATION, what, "absent", "present") : of(Aspect.REMOVAL, what, "present", "absent");
+    }
+
+    /** @param from null if there is no file, or its content was not read */
+    public static StepChange content(byte @Nullable [] from, Bytes to) {
+        return of(Change.Content.of("content", from, to));
+    }
+
+    /** The change of a custom type, which names the attributes of a file as their fields do. */
+    public static StepChange of(Change change) {
+        if (change instanceof Change.Content content) {
+            return new StepChange(Aspect.CONTENT, Message.from(change.what()), null, null, content, false);
+        }
+        Change.Attribute value = (Change.Attribute) change;
+        Aspect aspect = switch (value.what()) {
+            case "mode" -> Aspect.MODE;
+            case "owner", "group" -> Aspect.OWNER;
+            default -> Aspect.OTHER;
+        };
+        return of(aspect, value.what(), value.from(), value.to());
+    }
+
+    /** Returns it under another name, as a change of one part of a larger resource. */
+    public StepChange named(CharSequence name) {
+        return new StepChange(Aspect.OTHER, Message.from(name), from, to, content, secret);
+    }
+
+    public StepChange withSecret(boolean hidden) {
+        return new StepChange(aspect, what, from, to, content, hidden);
+    }
+
+    /** Whether it is about the field or the package of this name. */
+    public boolean isOf(String name) {
+        return what.equals(Message.from(name));
+    }
+
+    public Change view() {
+        return view(Message.TODAY);
+    }
+
+    /** @param wording gives the template of each message */
+    public Change view(UnaryOperator<String> wording) {
+        String name = what.in(wording);
+        if (content == null) {
+            return new Change.Attribute(
+                    name, from == null ? null : from.in(wording), to == null ? null : to.in(wording));
+        }
+        return Objects.equals(name, content.what())
+                ? content
+                : new Change.Content(
+                        name,
+                        content.from(),
+                        content.toBytes() == null ? content.to() : new byte[0],
+                        content.toBytes());
+    }
+}
