@@ -19,8 +19,8 @@ public final class PathLabels {
     private PathLabels() {}
 
     /**
-     * Defines {@code suil_labelled COMMAND}, which runs the operation {@code $s} with the {@link #watching} calls in
-     * {@code $l}. An operation that sets labels itself is left alone.
+     * Defines {@code suil_labelled COMMAND}, which runs the operation {@code $op_script} with the {@link #watching}
+     * calls in {@code $op_labels}. An operation that sets labels itself is left alone.
      */
     public static String functions() {
         return setting() + OtherUsers.FOLLOW + Bundled.script(PathLabels.class, "labels.sh");

@@ -1,13 +1,13 @@
 # Gives the paths that an operation creates their SELinux labels. See PathLabels. Lists have one path in each line, with
 # the byte 1 for a newline in a name.
 # shellcheck shell=sh
-# shellcheck disable=SC2154 # apply.sh sets $l, $s and $nl
+# shellcheck disable=SC2154 # apply.sh sets $op_labels, $op_script and $nl
 suil_labelled() {
-  if [ -z "$l" ] || [ ! -e /sys/fs/selinux/enforce ] || suil_labels_itself; then
+  if [ -z "$op_labels" ] || [ ! -e /sys/fs/selinux/enforce ] || suil_labels_itself; then
     "$@"
     return
   fi
-  suil_roots=$(eval "$l" 2>/dev/null </dev/null)
+  suil_roots=$(eval "$op_labels" 2>/dev/null </dev/null)
   suil_before=$(suil_list was)
   "$@"
   set -- "$?"
@@ -15,7 +15,7 @@ suil_labelled() {
   return "$1"
 }
 suil_labels_itself() {
-  case $s in *chcon* | *restorecon* | *setfattr*) ;; *) return 1 ;; esac
+  case $op_script in *chcon* | *restorecon* | *setfattr*) ;; *) return 1 ;; esac
 }
 
 # Prints what to look at for the path $2: "one PATH", "all FOLDER", or "new PATH" for the highest one that is missing.

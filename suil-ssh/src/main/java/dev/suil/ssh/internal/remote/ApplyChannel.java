@@ -107,7 +107,7 @@ public final class ApplyChannel implements AutoCloseable {
         boolean ok = false;
         try (Deadline deadline = new Deadline(LOCK, shell::close)) {
             // Ask for two extra bytes: one to detect truncation, and one for the newline that relay adds.
-            shell.send("m=" + mark.text() + " n=" + (kept + 2) + "\n" + StateFolder.functions() + PathLabels.functions()
+            shell.send("frame_mark=" + mark.text() + " output_limit=" + (kept + 2) + "\n" + StateFolder.functions() + PathLabels.functions()
                     + HostPrograms.CHOICE + Bundled.text(ApplyChannel.class, "apply.sh") + begin);
             String answer = channel.frame(new Tail(OUTPUT));
             if (answer.startsWith("held")) {
@@ -149,7 +149,7 @@ public final class ApplyChannel implements AutoCloseable {
         }
         saving = true;
         long seconds = limit.isZero() ? 0 : Math.max(1, limit.toSeconds());
-        shell.send("c=" + seconds + " undo_script=" + Sh.quote(Undo.script()) + "\n");
+        shell.send("confirm_seconds=" + seconds + " undo_script=" + Sh.quote(Undo.script()) + "\n");
         if (limit.isZero()) {
             return;
         }

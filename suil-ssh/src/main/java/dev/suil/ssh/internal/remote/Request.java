@@ -138,26 +138,26 @@ public record Request(
             script = READ_SCRIPT;
         }
         String user = operation.user();
-        return "i=" + number
-                + " k=" + kind.name().toLowerCase(Locale.ROOT)
-                + " t=" + Math.max(1, time.toSeconds())
-                + " u=" + Sh.quote(user == null ? "" : user)
-                + " o=" + Sh.quote(String.join("\n", notified))
-                + " p=" + Sh.quote(String.join("\n", completed))
-                + " g=" + Sh.quote(triggered(operation.trigger()))
-                + " b=" + Sh.quote(String.join("\n", saves))
-                + " l=" + Sh.quote(String.join("\n", labels))
+        return "op_number=" + number
+                + " op_kind=" + kind.name().toLowerCase(Locale.ROOT)
+                + " op_limit=" + Math.max(1, time.toSeconds())
+                + " op_user=" + Sh.quote(user == null ? "" : user)
+                + " op_notifies=" + Sh.quote(String.join("\n", notified))
+                + " op_completes=" + Sh.quote(String.join("\n", completed))
+                + " op_trigger=" + Sh.quote(triggered(operation.trigger()))
+                + " op_saves=" + Sh.quote(String.join("\n", saves))
+                + " op_labels=" + Sh.quote(String.join("\n", labels))
                 + "\nentries="
                 + Sh.quote(entries.numbers().stream().map(String::valueOf).collect(Collectors.joining(" "))) + " sent="
-                + Sh.quote(entries.sent()) + " last=" + entries.last() + "\ns=" + Sh.quote(script)
+                + Sh.quote(entries.sent()) + " last=" + entries.last() + "\nop_script=" + Sh.quote(script)
                 // Empty input encodes to an empty string. The added newline distinguishes it from no input.
-                + "\nd='" + (input == null ? "" : inPieces(Base64.getEncoder().encodeToString(input)) + "\n")
+                + "\nop_input='" + (input == null ? "" : inPieces(Base64.getEncoder().encodeToString(input)) + "\n")
                 + "'\n";
     }
 
     /** Splits long input into chunks with heartbeats between them, so that a slow network does not trigger an undo. */
     private static String inPieces(String input) {
-        StringJoiner pieces = new StringJoiner("'\nalive\nd=$d'");
+        StringJoiner pieces = new StringJoiner("'\nalive\nop_input=$op_input'");
         for (int at = 0; at < input.length(); at += LONG_INPUT) {
             pieces.add(input.substring(at, Math.min(input.length(), at + LONG_INPUT)));
         }

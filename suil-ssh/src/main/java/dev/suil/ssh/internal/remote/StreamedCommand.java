@@ -55,7 +55,7 @@ public final class StreamedCommand {
         long seconds = Math.max(1, limit.toSeconds());
         try (Deadline deadline = new Deadline(limit.plus(GRACE), shell::close)) {
             try {
-                shell.send(Bundled.text(StreamedCommand.class, "exec.sh") + "m=" + mark.text() + " t=" + seconds
+                shell.send(Bundled.text(StreamedCommand.class, "exec.sh") + "frame_mark=" + mark.text() + " op_limit=" + seconds
                         + " errors=" + (errors == null ? 1 : 4) + " " + call(script, user == null ? "" : user));
                 int status = status(output);
                 if (errors != null) {
@@ -78,10 +78,10 @@ public final class StreamedCommand {
         if (input != null) {
             String start = "set -- " + Sh.words(List.of(mark.text(), whole, user)) + "\n"
                     + Bundled.text(StreamedCommand.class, "exec-start.sh");
-            return "u= s=" + Sh.quote(start) + "\nrun_command with_input\n";
+            return "op_user= op_script=" + Sh.quote(start) + "\nrun_command with_input\n";
         }
         boolean isLong = whole.getBytes(StandardCharsets.UTF_8).length > LONG_SCRIPT;
-        return "u=" + Sh.quote(user) + " s=" + Sh.quote(whole) + "\nrun_command "
+        return "op_user=" + Sh.quote(user) + " op_script=" + Sh.quote(whole) + "\nrun_command "
                 + (isLong ? "from_input\n" : "without_input\n");
     }
 

@@ -1,13 +1,17 @@
 # The functions of the shell that runs an apply. Operations follow on the same standard input, each as assignments and a
-# call of run. The shell reads ahead, so no child process may read from this input. These variables are set before: m,
-# the mark of the lines for suil; n, how many bytes of an output are sent; holder, who applies. The functions of
-# StateFolder and HostPrograms come before this script.
-# shellcheck shell=sh disable=SC2154,SC2016
+# call of run. The shell reads ahead, so no child process may read from this input. The functions of StateFolder and
+# HostPrograms come before this script. ApplyChannel sets these variables:
+#   frame_mark     starts the lines for suil
+#   output_limit   how many bytes of an output are sent
+#   holder         who applies
+# shellcheck shell=sh
+# shellcheck disable=SC2154 # ApplyChannel and Request set the variables
+# shellcheck disable=SC2016 # other shells expand the scripts in single quotes
 umask 022
 cd /
 failed=
 fed=
-c=
+confirm_seconds=
 undo=
 saves=0
 saved_for=
@@ -20,7 +24,7 @@ has() { command -v "$1" >/dev/null 2>&1; }
 folder() { [ -d "$1" ] || mkdir -p "$1"; }
 
 # Sends a line to suil. If the connection is closed, the shell ends, so that nothing more is changed.
-say() { printf '\n%s %s\n' "$m" "$*" || exit 1; }
+say() { printf '\n%s %s\n' "$frame_mark" "$*" || exit 1; }
 
 # Whether this shell belongs to a service that an operation may stop. sshd leaves its sessions running when it stops.
 in_service() {
@@ -53,13 +57,13 @@ leave_session() {
 ( while sleep 10 2>/dev/null && kill -0 "$$" 2>/dev/null; do echo >&2; done ) </dev/null >/dev/null &
 pulse=$!
 # If nothing will undo an apply whose connection is lost, its copies are of no more use.
-trap 'kill "$pulse"; [ "$c" != 0 ] || [ -z "$undo" ] || confirm' EXIT
+trap 'kill "$pulse"; [ "$confirm_seconds" != 0 ] || [ -z "$undo" ] || confirm' EXIT
 
 # A descriptor of this shell holds the lock, so the lock always ends with the shell. Child processes do not inherit it.
 lock() {
   has base64 || { say broken "there is no base64 on the node"; exit 1; }
   has flock || { say broken "there is no flock on the node"; exit 1; }
-  e=$( { ( umask 077; folder "$locks" ) && : >>"$locks/lock"; } 2>&1 ) || { say broken "$e"; exit 1; }
+  reason=$( { ( umask 077; folder "$locks" ) && : >>"$locks/lock"; } 2>&1 ) || { say broken "$reason"; exit 1; }
   exec 9>>"$locks/lock"
   flock -n 9 || { say held "$(head -c 1000 "$locks/lock")"; exit 1; }
   printf '%s\n' "$holder" >"$locks/lock" || { say broken "cannot write $locks/lock"; exit 1; }
@@ -70,31 +74,37 @@ lock() {
   say ready
 }
 
-# Prepares this host to undo the apply until it is confirmed. After $c seconds without a sign of life from suil, the
-# host undoes it by itself, unless $c is 0. The script $undo_script saves and undoes changes; its folder is created before the first
-# change.
+# Prepares this host to undo the apply until it is confirmed. After $confirm_seconds without a sign of life from suil,
+# the host undoes it by itself, unless that is 0. The script $undo_script saves and undoes changes; its folder is created
+# before the first change.
 protect() {
   undo=$(umask 077; folder "$state" && mktemp -d "$state/undo.XXXXXX") &&
     printf '%s' "$undo_script" | cat >"$undo/undo.sh" &&
-    (become /bin/sh "$undo/undo.sh" begin "$$" "$c" </dev/null >/dev/null 9>&-) ||
-    { /bin/sh "$undo/undo.sh" forget </dev/null >/dev/null 9>&-; rm -rf "$undo"; undo=; }
+    (become /bin/sh "$undo/undo.sh" begin "$$" "$confirm_seconds" </dev/null >/dev/null 9>&-) &&
+    return
+  /bin/sh "$undo/undo.sh" forget </dev/null >/dev/null 9>&-
+  rm -rf "$undo"
+  undo=
 }
 
-# Saves what $b lists, which the operation is about to change. On a full disk the operation still runs: it may free
-# space.
+# Saves what $op_saves lists, which the operation is about to change. On a full disk the operation still runs: it may
+# free space.
 save() {
   [ -n "$undo" ] || protect
-  [ -n "$undo" ] || { unsaved=$unsaved$b$nl; return 0; }
-  [ -z "$unsaved" ] || printf '%s' "$unsaved" | sed '/^not_again$/d; /^stays$/d; /^secret$/d; /^entry /d; /^trigger /d; /^listen /d; /^allow_start /d; s/^original //; s/^attributes //; s/^scripted \(.*\) [0-9a-f]\{64\} .*/\1/; s/$/: there was no room for a copy/' >>"$undo/others"
+  [ -n "$undo" ] || { unsaved=$unsaved$op_saves$nl; return 0; }
+  [ -z "$unsaved" ] || printf '%s' "$unsaved" | sed '
+    /^not_again$/d; /^stays$/d; /^secret$/d; /^entry /d; /^trigger /d; /^listen /d; /^allow_start /d
+    s/^original //; s/^attributes //; s/^scripted \(.*\) [0-9a-f]\{64\} .*/\1/
+    s/$/: there was no room for a copy/' >>"$undo/others"
   unsaved=
   saves=$((saves + 1)) saved_for=${entries:-none}
-  if [ "$k" = handler ] && [ "$c" != 0 ]; then
-    printf '%s' "$s" >"$undo/$saves.handler"
-    printf '%s' "$d" >"$undo/$saves.input"
-    printf '%s' "$u" >"$undo/$saves.user"
-    printf '%s\n' "$p" >"$undo/$saves.pays"
+  if [ "$op_kind" = handler ] && [ "$confirm_seconds" != 0 ]; then
+    printf '%s' "$op_script" >"$undo/$saves.handler"
+    printf '%s' "$op_input" >"$undo/$saves.input"
+    printf '%s' "$op_user" >"$undo/$saves.user"
+    printf '%s\n' "$op_completes" >"$undo/$saves.pays"
   fi
-  printf '%s\n' "$b" | /bin/sh "$undo/undo.sh" save "$saves" "$k" >/dev/null 9>&-
+  printf '%s\n' "$op_saves" | /bin/sh "$undo/undo.sh" save "$saves" "$op_kind" >/dev/null 9>&-
 } 2>/dev/null
 
 # Whether the last save was for the change that this operation is a part of, and has made the file $1.
@@ -103,7 +113,7 @@ has_saved() { [ -n "$undo" ] && [ "$saved_for" = "${entries:-none}" ] && [ -e "$
 # Notes the status $1 of an operation, in the journal and for the undo. What a failed shortcut has left is not known.
 ended() {
   if [ -z "$entries" ]; then :
-  elif [ "$1" != 0 ]; then [ "$k" = shortcut ] || add_to_journal "failed $entries"
+  elif [ "$1" != 0 ]; then [ "$op_kind" = shortcut ] || add_to_journal "failed $entries"
   elif [ "$last" = true ]; then add_to_journal "done $entries"
   fi
   if has_saved paths || has_saved listens; then /bin/sh "$undo/undo.sh" ended "$saves" "$1" </dev/null 9>&-; fi
@@ -138,8 +148,8 @@ confirm() {
   [ ! -e "$state/undone" ] || rm -f "$state/undone"
 }
 confirmed() {
-  e=$(confirm) || { say broken "$e"; return 0; }
-  undo= unsaved=
+  reason=$(confirm) || { say broken "$reason"; return 0; }
+  undo='' unsaved=''
   say kept
 }
 
@@ -150,7 +160,7 @@ idle() { [ -z "$undo" ] || echo yes >"$undo/idle"; } 2>/dev/null
 alive() { [ -z "$undo" ] || true >"$undo/silent"; } 2>/dev/null
 
 # Runs a function that writes the state, and reports the result to suil.
-keep() { e=$("$@" 2>&1 </dev/null 9>&-) && say kept || say broken "$e"; }
+keep() { if reason=$("$@" 2>&1 </dev/null 9>&-); then say kept; else say broken "$reason"; fi; }
 
 # Adds the entry $1 to the log of applies, and the line $2, if not empty, to the system's log. $2 is given when the apply
 # ends, so its state and the end of its undo are then put on the disk.
@@ -159,14 +169,14 @@ log() {
   add_to_log "$1" && { [ -z "$2" ] || suil_flush "$state" "${units%/systemd/system}"; }
 }
 
-# Marks the handlers in $o as pending. This happens before the change that needs them.
+# Marks the handlers in $op_notifies as pending. This happens before the change that needs them.
 owe() {
-  [ -z "$o" ] || add_pending "$o" ||
+  [ -z "$op_notifies" ] || add_pending "$op_notifies" ||
     { printf 'cannot save the pending handlers of this change in %s/owed\n' "$state"; return 1; }
 }
 
 record_trigger() {
-  [ -z "$g" ] || store_trigger "$g" ||
+  [ -z "$op_trigger" ] || store_trigger "$op_trigger" ||
     { printf 'it succeeded, but runs again next time: cannot write %s/triggers\n' "$state"; return 1; }
 }
 
@@ -186,21 +196,21 @@ become() {
 until_late='sleep "$1"'
 patience=$until_late
 
-# Runs a command as $u, for at most $t seconds. It has its own session, so that all its processes can be ended.
+# Runs a command as $op_user, for at most $op_limit seconds. It has its own session, so that all its processes can be ended.
 bounded() {
-  if [ -z "$u" ]; then
+  if [ -z "$op_user" ]; then
     set -- /bin/sh -c "$1"
   elif has runuser; then
-    set -- runuser -s /bin/sh --session-command "$1" "$u"
+    set -- runuser -s /bin/sh --session-command "$1" "$op_user"
   else
-    set -- su -s /bin/sh -c "$1" "$u"
+    set -- su -s /bin/sh -c "$1" "$op_user"
   fi
   if has setsid; then
     # Some shells connect a background command to /dev/null after <&0. So the input uses descriptor 8.
     { become setsid "$@" <&8 8<&- 2>&3 3>&- &
       main=$!
       setsid /bin/sh -c 'eval "$3"; end_session TERM "$2"; sleep 10; end_session KILL "$2"' \
-        watch "$t" "$main" "$end_session$nl$patience" "$locks/input" </dev/null >/dev/null 2>&1 8<&- 3>&- &
+        watch "$op_limit" "$main" "$end_session$nl$patience" "$locks/input" </dev/null >/dev/null 2>&1 8<&- 3>&- &
       watch=$!
       wait "$main"
       status=$?
@@ -211,16 +221,17 @@ bounded() {
     } 8<&0 3>&2 2>/dev/null
     return "$status"
   fi
-  if [ -z "$fed" ] && has timeout; then set -- timeout "$t" "$@"; fi
+  if [ -z "$fed" ] && has timeout; then set -- timeout "$op_limit" "$@"; fi
   ( become "$@" )
 }
 
-# Passes on the output of an operation up to the line $end: the last $n bytes and a newline. Without it, a lost
-# connection would end a program like apt halfway with SIGPIPE, and a connection that hangs would block it when its
+# Passes on the output of an operation up to the line $end: the last $output_limit bytes and a newline. Without it, a
+# lost connection would end a program like apt halfway with SIGPIPE, and a connection that hangs would block it when its
 # buffers are full. A daemon may keep the output open. What it prints later is read and dropped.
 relay() {
+  # shellcheck disable=SC3045 # dash, bash and BusyBox have it
   ulimit -v 131072   # for a line without end
-  { sed -n "/^$end\$/q;p" || echo; } | tail -c "$n" >&4
+  { sed -n "/^$end\$/q;p" || echo; } | tail -c "$output_limit" >&4
   # This needs its own shell: bash crashes on 8<&0 in a pipeline while it reads its commands from standard input.
   /bin/sh -c 'exec 8<&0; cat <&8 8<&- &' >/dev/null 2>&1 4>&-
 }
@@ -233,36 +244,46 @@ listing() {
 perform() {
   whole="${suil_prelude}set -e
 umask 022
-$s"
+$op_script"
   wrote=
   ! has_saved wrote || wrote=$undo/$saves.wrote
   if [ -n "$fed" ]; then
     perform_fed
-  elif [ -n "$d" ]; then
-    printf '%s' "$d" 2>/dev/null | base64 -d | listing
+  elif [ -n "$op_input" ]; then
+    printf '%s' "$op_input" 2>/dev/null | base64 -d | listing
   else
     listing </dev/null
   fi
 }
 
-# Runs one operation: i is its number, k its kind, t its time limit in seconds, u its user or empty, o the handlers that
-# it makes pending, p the handlers that it completes, g its trigger, b what to save before it, l the paths to label, s the
-# script, d the input in base64. It is a part of the $entries of the journal, and maybe the $last; $sent opens them.
+# Runs one operation. Request sets these variables:
+#   op_number, op_kind, op_script
+#   op_input       its input, in base64
+#   op_limit       its time limit, in seconds
+#   op_user        its user, or empty
+#   op_notifies    the handlers that it makes pending
+#   op_completes   the handlers that it completes
+#   op_trigger     what to record if it succeeds
+#   op_saves       what to save before it
+#   op_labels      the paths to label
+#   entries        the entries of the journal that it works on
+#   sent           the lines that open these entries, if it is their first operation
+#   last           "true" if it is their last operation
 run() {
-  if [ -n "$failed" ] && [ "$k" != handler ]; then
-    say skipped "$i"
+  if [ -n "$failed" ] && [ "$op_kind" != handler ]; then
+    say skipped "$op_number"
     return
   fi
-  say started "$i"
+  say started "$op_number"
   flushed=
   # When the connection ends, this shell may get these signals. It must still record how the operation ends.
   trap '' HUP INT TERM
   busy
   alive
   [ -z "$sent" ] || add_to_journal "$sent"
-  [ -z "$c" ] || [ -z "$b" ] || save
+  [ -z "$confirm_seconds" ] || [ -z "$op_saves" ] || save
   [ -z "$fed" ] || exec 5<&0 6>&1
-  { r=$(
+  { op_status=$(
       { { [ -z "$fed" ] || exec 7>&3
           { owe && suil_labelled perform && record_trigger; } 2>&1 </dev/null 3>&- 4>&-
           printf '%s' "$?" >&3
@@ -274,16 +295,16 @@ run() {
   if [ -n "$fed" ]; then
     exec 5<&- 6>&-
     # Input that is left unread must never be taken for commands.
-    case $r in '<>'*) r=${r#??} ;; '<'*) exit 1 ;; esac
+    case $op_status in '<>'*) op_status=${op_status#??} ;; '<'*) exit 1 ;; esac
   fi
-  [ -n "$r" ] || exit 1
-  ended "$r"
-  if [ "$r" -ne 0 ]; then
-    [ "$k" = optional ] || [ "$k" = shortcut ] || failed=1
-  elif [ -n "$p" ]; then
-    remove_pending -xF -e "$p" </dev/null 9>&-
+  [ -n "$op_status" ] || exit 1
+  ended "$op_status"
+  if [ "$op_status" -ne 0 ]; then
+    [ "$op_kind" = optional ] || [ "$op_kind" = shortcut ] || failed=1
+  elif [ -n "$op_completes" ]; then
+    remove_pending -xF -e "$op_completes" </dev/null 9>&-
   fi
   trap - HUP INT TERM
   idle
-  printf '%s %s\n' "$m" "ended $i $r" || exit 1
+  printf '%s %s\n' "$frame_mark" "ended $op_number $op_status" || exit 1
 }

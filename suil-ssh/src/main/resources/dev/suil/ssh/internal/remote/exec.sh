@@ -1,8 +1,8 @@
-# More functions for the shell of apply.sh: they run the script $s of 'suil exec', and pass on its output as it comes.
-# See StreamedCommand.
+# More functions for the shell of apply.sh: they run the script $op_script of 'suil exec', and pass on its output
+# as it comes. See StreamedCommand.
 # shellcheck shell=sh disable=SC2154,SC2016
 
-tell() { printf '\001%s %s\n' "$m" "$*"; }
+tell() { printf '\001%s %s\n' "$frame_mark" "$*"; }
 
 # A lost connection must not end the command with SIGPIPE, and a daemon may keep the output open. See relay.
 pass_on() { /bin/sh -c 'exec 8<&0; { cat || exec cat >/dev/null; } <&8 8<&- &' 4>&- 5<&- 6>&-; }
@@ -35,13 +35,13 @@ finish() {
   tell ended >&4
 }
 
-without_input() { finish "$s" </dev/null; }
+without_input() { finish "$op_script" </dev/null; }
 
 # For a script that is too long for an argument.
-from_input() { printf '%s' "$s" | finish 'eval "$(cat)"'; }
+from_input() { printf '%s' "$op_script" | finish 'eval "$(cat)"'; }
 
 with_input() {
-  if has setsid && piece 1 </dev/null; then forward <&5 4>&- 6>&- | finish "$s"; else tell unable; fi
+  if has setsid && piece 1 </dev/null; then forward <&5 4>&- 6>&- | finish "$op_script"; else tell unable; fi
 }
 
 # Calls the function $1, and ends the shell: input that is left unread must never be taken for commands.

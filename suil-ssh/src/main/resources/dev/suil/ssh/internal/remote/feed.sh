@@ -18,7 +18,7 @@ feed() {
   printf '<' >&7
   # The operation waits for suil, so a lost connection must start the undo.
   idle
-  while printf '\n%s %s %s\n' "$m" "$ask" "$i" >&6 && read -r from length && [ "$from" = "$m" ]; do
+  while printf '\n%s %s %s\n' "$frame_mark" "$ask" "$op_number" >&6 && read -r from length && [ "$from" = "$frame_mark" ]; do
     alive
     true >"$locks/input.moved"
     case $length in

@@ -666,8 +666,8 @@ final class ApplyChannelTest {
                 [ "$1" = -s ] || exec /bin/sh "$@"
                 read -r first
                 eval "$first"
-                printf '%%s ready\\n' "$m"
-                printf '%%s %%s\\n' "$m" "%s"
+                printf '%%s ready\\n' "$frame_mark"
+                printf '%%s %%s\\n' "$frame_mark" "%s"
                 cat >/dev/null
                 """.formatted(frame));
         assertThat(shell.toFile().setExecutable(true)).isTrue();

@@ -33,13 +33,13 @@ final class BreakableHost implements Connector {
     /** What replaces the call of an operation in the shell of the apply. {@code OTHERS} is what others do just then. */
     enum Break {
         /** The operation, handler or check fails. */
-        FAIL("OTHERS\ns='exit 1'\nrun"),
+        FAIL("OTHERS\nop_script='exit 1'\nrun"),
         /** suil is killed. The operation ends, and its change stays. */
         KILL("run >/dev/null\nOTHERS\nexit"),
         /** suil is killed, and the host undoes the apply by itself. */
         UNDO("run >/dev/null\nOTHERS\nexit"),
         /** The shell on the host is killed before it learns the result. */
-        CRASH("s=\"($s\n); kill -KILL $$\"\nrun");
+        CRASH("op_script=\"($op_script\n); kill -KILL $$\"\nrun");
 
         private final String script;
 
