@@ -2,7 +2,7 @@ package dev.suil.internal.plan.shortcut;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.Effect;
-import dev.suil.internal.types.base.FolderScripts;
+import dev.suil.internal.types.base.GroupReports;
 import dev.suil.internal.types.base.OtherUsers;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Bytes;
@@ -30,7 +30,7 @@ final class JoinedAccounts implements Shortcut {
     /** The script holds passwords, so it arrives on standard input, where no other process can see it. */
     @Override
     public Operation operation(String summary) {
-        List<Bytes> script = new ArrayList<>(List.of(Bytes.of(FolderScripts.STAGE + OtherUsers.AS)));
+        List<Bytes> script = new ArrayList<>(List.of(Bytes.of(OtherUsers.AS)));
         int finished = 0;
         for (Operation operation : operations) {
             byte[] input = operation.input();
@@ -40,12 +40,13 @@ final class JoinedAccounts implements Shortcut {
             }
             script.add(Bytes.of(
                     operation.user() == null
-                            ? "(\n" + operation.script().replace(FolderScripts.STAGE, "") + "\n)\n"
+                            ? "(\n" + operation.script() + "\n)\n"
                             : Sh.words(List.of("suil_as", operation.user(), "set -e\numask 022\n" + operation.script()))
                                     + "\n"));
-            script.add(Bytes.of("suil_finished " + Sh.quote(FINISHED + ++finished) + "\n"));
+            script.add(Bytes.of("suil_finished " + ++finished + "\n"));
         }
-        return Operation.of(summary, Bundled.script(JoinedAccounts.class, "joined-accounts.sh"))
+        return Operation.of(
+                        summary, GroupReports.FUNCTIONS + Bundled.script(JoinedAccounts.class, "joined-accounts.sh"))
                 .withInput(Bytes.joining(script));
     }
 }

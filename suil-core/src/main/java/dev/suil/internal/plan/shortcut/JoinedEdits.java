@@ -43,7 +43,8 @@ final class JoinedEdits implements Shortcut {
         String write = Bundled.script(JoinedEdits.class, "joined-edits.sh");
         return Operation.of(
                         summary,
-                        FileScripts.replace(first.path(), Attributes.ANY, first.fresh(), first.validate(), write))
+                        Shortcut.declining(FileScripts.replace(
+                                first.path(), Attributes.ANY, first.fresh(), first.validate(), write)))
                 .withInput(Bytes.joining(
                         List.of(digest, edits.get(edits.size() - 1).after())));
     }

@@ -114,6 +114,7 @@ final class NewPaths implements Shortcut {
                 .append("suil_enter " + Sh.quote(top) + "\nsuil_unpack\n");
         alike.forEach(
                 (attributes, words) -> script.append("set -- " + Sh.words(words) + "\n" + attributes.script("\"$@\"")));
-        return Operation.of(summary, script + "suil_place_all\n").withInput(tar.content());
+        return Operation.of(summary, Shortcut.declining(script + "suil_place_all\n"))
+                .withInput(tar.content());
     }
 }

@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -16,6 +15,7 @@ import java.util.stream.Stream;
  * sent 3 {"groups": ...}
  * done 3 4
  * failed 5
+ * planned 6 7
  * restored 3
  * </pre>
  */
@@ -25,11 +25,6 @@ public final class HostJournal {
     /** The line that the host stores before it starts the change. */
     public static String sent(int entry, LedgerChange change) {
         return "sent " + entry + " " + LedgerJson.line(change);
-    }
-
-    /** The line for changes that have succeeded. */
-    public static String done(List<Integer> entries) {
-        return entries.stream().map(String::valueOf).collect(Collectors.joining(" ", "done ", ""));
     }
 
     /** The lines that correct what a change means, once it has ended. */

@@ -2,12 +2,8 @@
 # shellcheck shell=sh
 # shellcheck disable=SC2034 # user-add.sh reads it
 suil_homes=$(useradd -D 2>/dev/null </dev/null | sed -n 's/^HOME=//p')
-suil_progress=
-suil_finished() {
-  suil_progress=$1
-  printf '\n%s\n' "$1"
-}
-# Only the end of a long output reaches suil.
-trap '[ $? = 0 ] || suil_finished "$suil_progress"' EXIT
 scripts=$(cat)
+trap '[ $? = 0 ] || suil_part_failed' EXIT
+# The running script can clean up first.
+trap 'trap - EXIT; exit 143' HUP INT TERM
 eval "$scripts"

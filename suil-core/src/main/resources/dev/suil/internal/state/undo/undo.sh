@@ -174,7 +174,8 @@ other() { printf '%s\n' "$1" >>"$undo/others"; stays; }
 handler() { unflushed=yes; }
 not_again() { rm -f "$undo/$operation.handler"; }
 
-# Notes what the operation $1 has left, so that later changes by others can be told from it. $2 is its status.
+# Notes what the operation $1 has left, so that later changes by others can be told from it. $2 is its status. If
+# it is a group that has failed, $3 lists the entries that it has finished.
 ended() {
   operation=$1
   [ ! -e "$undo/$operation.paths" ] || xargs -0 stat -c '%s %Y %n' <"$undo/$operation.paths" >"$undo/$operation.stats"
@@ -186,9 +187,11 @@ ended() {
   for item in "$undo/$operation".*.path; do
     [ -e "$item" ] || break
     item=${item%.path}
-    [ ! -e "$item.original" ] || original_ended "$2"
+    status=$2
+    if read -r of <"$item.entry" && is_selected "$3" "$of"; then status=0; fi
+    [ ! -e "$item.original" ] || original_ended "$status"
     [ ! -e "$item.untouched" ] || rm -f "$item.untouched"
-    [ "$2" = 0 ] || ! is_untouched || : >"$item.untouched"
+    [ "$status" = 0 ] || ! is_untouched || : >"$item.untouched"
   done
   [ "$2" != 0 ] || [ ! -e "$undo/$operation.listens" ] || logged_errors <"$undo/$operation.listens"
 } 2>/dev/null
@@ -398,7 +401,7 @@ case $1 in
     eval "$(cat)"
     saved_all
     ;;
-  ended) ended "$2" "$3" ;;
+  ended) ended "$2" "$3" "${4:-}" ;;
   put)
     set -e
     put "$2"

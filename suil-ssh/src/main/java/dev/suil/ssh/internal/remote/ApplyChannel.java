@@ -107,8 +107,9 @@ public final class ApplyChannel implements AutoCloseable {
         boolean ok = false;
         try (Deadline deadline = new Deadline(LOCK, shell::close)) {
             // Ask for two extra bytes: one to detect truncation, and one for the newline that relay adds.
-            shell.send("frame_mark=" + mark.text() + " output_limit=" + (kept + 2) + "\n" + StateFolder.functions() + PathLabels.functions()
-                    + HostPrograms.CHOICE + Bundled.text(ApplyChannel.class, "apply.sh") + begin);
+            shell.send("frame_mark=" + mark.text() + " output_limit=" + (kept + 2) + "\n" + StateFolder.functions()
+                    + PathLabels.functions() + HostPrograms.CHOICE + Bundled.text(ApplyChannel.class, "apply.sh")
+                    + begin);
             String answer = channel.frame(new Tail(OUTPUT));
             if (answer.startsWith("held")) {
                 String other = answer.substring(4).strip();

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.remote;
 
+import dev.suil.internal.plan.shortcut.Shortcut;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Operation;
@@ -69,7 +70,7 @@ public record Request(
         RESOURCE,
         /** If it fails, nothing is skipped. */
         OPTIONAL,
-        /** Does the work of several resources. If it fails, they are sent one by one. */
+        /** Does the work of several resources. See {@link Shortcut}. */
         SHORTCUT,
         /** Runs even after a failure. */
         HANDLER
@@ -128,7 +129,8 @@ public record Request(
             return variables(operation.script(), operation.input(), timeout()) + "run\n";
         } catch (UncheckedIOException e) {
             String reason = Transfer.reason(Objects.requireNonNull(e.getCause()));
-            return variables("printf '%s\\n' " + Sh.quote(reason) + "; exit 1", null, timeout()) + "run\n";
+            int status = kind == Kind.SHORTCUT ? Shortcut.DECLINED : 1;
+            return variables("printf '%s\\n' " + Sh.quote(reason) + "; exit " + status, null, timeout()) + "run\n";
         }
     }
 
@@ -151,7 +153,8 @@ public record Request(
                 + Sh.quote(entries.numbers().stream().map(String::valueOf).collect(Collectors.joining(" "))) + " sent="
                 + Sh.quote(entries.sent()) + " last=" + entries.last() + "\nop_script=" + Sh.quote(script)
                 // Empty input encodes to an empty string. The added newline distinguishes it from no input.
-                + "\nop_input='" + (input == null ? "" : inPieces(Base64.getEncoder().encodeToString(input)) + "\n")
+                + "\nop_input='"
+                + (input == null ? "" : inPieces(Base64.getEncoder().encodeToString(input)) + "\n")
                 + "'\n";
     }
 

@@ -5,6 +5,7 @@ import dev.suil.resource.Bytes;
 import dev.suil.ssh.TransportException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +30,13 @@ record RunningOperation(RootShell shell, Mark mark, Request request, int kept, R
         try (Transfer transfer = new Transfer(streamed, mark, progress)) {
             Outcome outcome = outcome(started, transfer);
             String failure = transfer.failure();
-            return failure == null ? outcome : new Outcome(outcome.number(), 1, failure, outcome.took());
+            if (failure == null) {
+                return outcome;
+            }
+            // A file of the workspace has changed. In a shortcut, its own operation reports that.
+            int finished = outcome.progress() == null ? 0 : outcome.progress().finished();
+            return new Outcome(
+                    outcome.number(), 1, failure, outcome.took(), ofShortcut(finished, Outcome.Rest.DECLINED));
         }
     }
 
@@ -51,7 +58,12 @@ record RunningOperation(RootShell shell, Mark mark, Request request, int kept, R
                 } catch (TransportException | IOException e) {
                     lost.run();
                     if (deadline.passed()) {
-                        return new Outcome(request.number(), Outcome.TIMED_OUT, output.text(), since(start));
+                        return new Outcome(
+                                request.number(),
+                                Outcome.TIMED_OUT,
+                                output.text(),
+                                since(start),
+                                ofShortcut(0, Outcome.Rest.UNKNOWN));
                     }
                     throw e instanceof IOException cause ? shell.broken(cause) : (TransportException) e;
                 }
@@ -70,7 +82,11 @@ record RunningOperation(RootShell shell, Mark mark, Request request, int kept, R
                         boolean late = status >= 124
                                 && deadline.elapsed().plus(delay(limit)).compareTo(limit) >= 0;
                         return new Outcome(
-                                request.number(), late ? Outcome.TIMED_OUT : status, output.text(), since(start));
+                                request.number(),
+                                late ? Outcome.TIMED_OUT : status,
+                                output.text(),
+                                since(start),
+                                progress(words));
                     }
                     default -> throw invalid(words);
                 }
@@ -85,10 +101,27 @@ record RunningOperation(RootShell shell, Mark mark, Request request, int kept, R
     }
 
     private static int status(String[] words) throws TransportException {
-        if (words.length != 3 || !words[2].matches("[0-9]{1,3}")) {
+        if (words.length < 3 || !words[2].matches("[0-9]{1,3}")) {
             throw invalid(words);
         }
         return Integer.parseInt(words[2]);
+    }
+
+    private Outcome.@Nullable Progress progress(String[] words) throws TransportException {
+        if (words.length == 3) {
+            return null;
+        } else if (words.length != 5
+                || !words[3].matches("[0-9]{1,9}")
+                || Integer.parseInt(words[3]) >= request.entries().numbers().size()
+                || !words[4].matches("failed|declined|unknown")) {
+            throw invalid(words);
+        }
+        return new Outcome.Progress(
+                Integer.parseInt(words[3]), Outcome.Rest.valueOf(words[4].toUpperCase(Locale.ROOT)));
+    }
+
+    private Outcome.@Nullable Progress ofShortcut(int finished, Outcome.Rest rest) {
+        return request.kind() == Request.Kind.SHORTCUT ? new Outcome.Progress(finished, rest) : null;
     }
 
     private static TransportException invalid(String[] words) {

@@ -55,8 +55,9 @@ public final class StreamedCommand {
         long seconds = Math.max(1, limit.toSeconds());
         try (Deadline deadline = new Deadline(limit.plus(GRACE), shell::close)) {
             try {
-                shell.send(Bundled.text(StreamedCommand.class, "exec.sh") + "frame_mark=" + mark.text() + " op_limit=" + seconds
-                        + " errors=" + (errors == null ? 1 : 4) + " " + call(script, user == null ? "" : user));
+                shell.send(Bundled.text(StreamedCommand.class, "exec.sh") + "frame_mark=" + mark.text() + " op_limit="
+                        + seconds + " errors=" + (errors == null ? 1 : 4) + " "
+                        + call(script, user == null ? "" : user));
                 int status = status(output);
                 if (errors != null) {
                     errorsEnd.join();

@@ -110,13 +110,50 @@ save() {
 # Whether the last save was for the change that this operation is a part of, and has made the file $1.
 has_saved() { [ -n "$undo" ] && [ "$saved_for" = "${entries:-none}" ] && [ -e "$undo/$saves.$1" ]; }
 
-# Notes the status $1 of an operation, in the journal and for the undo. What a failed shortcut has left is not known.
+# Sets $progress, if the operation is a group: the file in which it can report its finished entries. See GroupReports.
+open_group() {
+  progress=
+  case $last:$op_user:$op_kind:$entries in true::shortcut:* | true::*' '*) progress=$locks/progress ;; *) return ;; esac
+  if [ "$op_kind" = shortcut ]; then echo 0; fi >"$progress"
+} 2>/dev/null
+
+# Finds out how far a group has come that ended with the status $1, and notes the rest in the journal. Sets $report for
+# suil, and $finished_entries. Fails for an operation that does not report. See Shortcut for the meaning of the status.
+group_failed() {
+  finished='' rest=''
+  [ -n "$progress" ] || return 1
+  { read -r finished; read -r rest; } <"$progress"
+  [ -n "$finished" ] || [ "$op_kind" = shortcut ] || return 1
+  if [ -z "$finished" ]; then rest=unknown
+  elif [ -n "$rest" ]; then rest=failed
+  elif [ "$1" -ge 128 ] || [ "$1" = 124 ]; then rest=unknown
+  elif [ "$1" = 75 ] && [ "$op_kind" = shortcut ]; then rest=declined
+  else rest=failed
+  fi
+  # shellcheck disable=SC2086 # a list of numbers
+  set -- $entries
+  # A failure after the last report belongs to the last entry.
+  [ "${finished:=0}" -lt $# ] || finished=$(($# - 1))
+  report=" $finished $rest"
+  shift "$finished"
+  finished_entries=" ${entries%"$*"}"
+  case $rest in
+    failed) add_to_journal "planned $*${nl}failed $1" ;;
+    declined) add_to_journal "planned $*" ;;
+  esac
+  return 0
+} 2>/dev/null
+
+# Notes the status $1 of an operation, in the journal and for the undo.
 ended() {
+  report='' finished_entries=''
   if [ -z "$entries" ]; then :
-  elif [ "$1" != 0 ]; then [ "$op_kind" = shortcut ] || add_to_journal "failed $entries"
+  elif [ "$1" != 0 ]; then group_failed "$1" || add_to_journal "failed $entries"
   elif [ "$last" = true ]; then add_to_journal "done $entries"
   fi
-  if has_saved paths || has_saved listens; then /bin/sh "$undo/undo.sh" ended "$saves" "$1" </dev/null 9>&-; fi
+  if has_saved paths || has_saved listens; then
+    /bin/sh "$undo/undo.sh" ended "$saves" "$1" "$finished_entries" </dev/null 9>&-
+  fi
   [ -n "$entries" ] || saved_for=
 }
 
@@ -245,6 +282,10 @@ perform() {
   whole="${suil_prelude}set -e
 umask 022
 $op_script"
+  if [ -n "$progress" ]; then
+    export suil_progress="$progress" suil_journal="$state/journal"
+    whole="suil_entries='$entries '$nl$whole"
+  fi
   wrote=
   ! has_saved wrote || wrote=$undo/$saves.wrote
   if [ -n "$fed" ]; then
@@ -282,6 +323,7 @@ run() {
   alive
   [ -z "$sent" ] || add_to_journal "$sent"
   [ -z "$confirm_seconds" ] || [ -z "$op_saves" ] || save
+  open_group
   [ -z "$fed" ] || exec 5<&0 6>&1
   { op_status=$(
       { { [ -z "$fed" ] || exec 7>&3
@@ -306,5 +348,5 @@ run() {
   fi
   trap - HUP INT TERM
   idle
-  printf '%s %s\n' "$frame_mark" "ended $op_number $op_status" || exit 1
+  printf '%s %s\n' "$frame_mark" "ended $op_number $op_status$report" || exit 1
 }

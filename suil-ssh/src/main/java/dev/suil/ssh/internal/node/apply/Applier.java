@@ -292,7 +292,6 @@ final class Applier {
         boolean failed = entry.status() == ChangeStatus.FAILED || entry.status() == ChangeStatus.SENT;
         if (failed
                 && resource.operations().size() <= 1
-                && !runner.mayBeHalfDone(resource)
                 && !Undo.files(entry.footprint()).isEmpty()) {
             journal.set(entry.id(), ChangeStatus.FAILED, LedgerChange.NONE);
         } else if (failed || entry.isDone() && ledger.isUnpredictable(resource)) {
@@ -307,10 +306,11 @@ final class Applier {
                 .map(resource -> journal.entry(resource.id()))
                 .filter(entry -> entry.status() == ChangeStatus.FAILED)
                 .toList();
-        boolean before = failed.stream()
-                .allMatch(entry -> entry.isCheck()
-                        && entry.round() == 0
-                        && !entry.resource().changes().isEmpty());
+        boolean before = !failed.isEmpty()
+                && failed.stream()
+                        .allMatch(entry -> entry.isCheck()
+                                && entry.round() == 0
+                                && !entry.resource().changes().isEmpty());
         return ApplyFailure.ofResources(
                 cause, failed.stream().map(JournalEntry::id).toList(), before, module);
     }

@@ -4,21 +4,22 @@ import dev.suil.internal.plan.shortcut.Shortcut;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Retries;
-import dev.suil.ssh.internal.remote.Outcome;
 import dev.suil.ssh.internal.remote.Request;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Replaces consecutive tasks with a {@link Shortcut}, if one can do their work. */
 final class JoinedTasks {
-    private static final Pattern FINISHED = Pattern.compile("\n?" + Shortcut.FINISHED + "(\\d{1,4})\n");
+    private static final Pattern FINISHED = Pattern.compile("(?m)^" + Shortcut.FINISHED + "(\\d{1,9})$");
 
     private JoinedTasks() {}
 
@@ -50,25 +51,26 @@ final class JoinedTasks {
                 && request.notified().equals(first.request().notified());
     }
 
-    /** How many parts of a failed shortcut are done. The last part always runs again, so that the failure has a task. */
-    static int finished(Task shortcut, Outcome outcome) {
-        int reported = FINISHED.matcher(outcome.output() + "\n")
-                .results()
-                .mapToInt(line -> Integer.parseInt(line.group(1)))
-                .max()
-                .orElse(0);
-        return Math.min(reported, shortcut.parts().size() - 1);
-    }
-
-    /** Whether a failed shortcut may have done more than it has reported. */
-    static boolean isCutOff(Outcome outcome) {
-        return outcome.status() == Outcome.TIMED_OUT || outcome.status() >= Shortcut.CUT_OFF;
-    }
-
-    /** The outcome of a shortcut without the lines that count its parts. */
-    static Outcome withoutCount(Outcome outcome) {
-        String output = FINISHED.matcher(outcome.output() + "\n").replaceAll("");
-        return new Outcome(outcome.number(), outcome.status(), output, outcome.took());
+    /**
+     * Splits the output of a group at its reports.
+     *
+     * @param finished how many changes are done. Only a line that fits this number is a report
+     * @return the output of each change, up to the first unfinished one
+     */
+    static List<String> outputs(String output, int finished) {
+        List<String> outputs = new ArrayList<>(Collections.nCopies(finished + 1, ""));
+        int from = 0;
+        int last = 0;
+        for (Matcher line = FINISHED.matcher(output); line.find(); ) {
+            int number = Integer.parseInt(line.group(1));
+            if (number > last && number <= finished) {
+                outputs.set(number - 1, output.substring(from, line.start()));
+                from = line.end();
+                last = number;
+            }
+        }
+        outputs.set(finished, output.substring(from));
+        return outputs;
     }
 
     private static Task joined(List<Task> parts, Shortcut shortcut) {
@@ -103,7 +105,7 @@ final class JoinedTasks {
             return shortcut.operation(summary);
         } catch (UncheckedIOException e) {
             // A file of the workspace has changed. Its own task reports that.
-            return Operation.of(summary, "exit 1\n");
+            return Operation.of(summary, "exit " + Shortcut.DECLINED + "\n");
         }
     }
 }

@@ -17,7 +17,6 @@ import dev.suil.ssh.internal.remote.ApplyChannel;
 import dev.suil.ssh.internal.remote.Outcome;
 import java.time.Duration;
 import java.util.Deque;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -51,18 +50,6 @@ final class OperationLog {
 
     /** Records an outcome, and returns its output without secrets. */
     String ended(Task sent, Outcome outcome) {
-        List<Task> tasks = sent.planned();
-        Duration each = outcome.took().dividedBy(tasks.size());
-        String output =
-                endedAlone(tasks.get(0), new Outcome(outcome.number(), outcome.status(), outcome.output(), each));
-        for (Task task : tasks.subList(1, tasks.size())) {
-            started(task);
-            endedAlone(task, new Outcome(task.request().number(), outcome.status(), "", each));
-        }
-        return output;
-    }
-
-    private String endedAlone(Task sent, Outcome outcome) {
         int status = outcome.status();
         String output = safe.ofOutput(outcome.output().strip());
         Task task = status == 0 ? sent : Culprit.of(sent, output);
@@ -144,13 +131,15 @@ final class OperationLog {
             started(first);
         }
         report(first, -1, "", Duration.ZERO);
-        sent.stream()
-                .flatMap(task -> task.planned().stream())
-                .forEach(task -> keep(task, "unknown", null, "", Duration.ZERO));
+        sent.forEach(task -> task.planned().forEach(this::unknown));
         return new NodeFailure(
                 FailureCode.CONNECTION_LOST,
                 Messages.text("Applier.unknownOutcome", cause.getMessage(), first.summary(), first.titled()),
                 cause.hint());
+    }
+
+    void unknown(Task task) {
+        keep(task, "unknown", null, "", Duration.ZERO);
     }
 
     private void report(Task task, int status, String output, Duration took) {

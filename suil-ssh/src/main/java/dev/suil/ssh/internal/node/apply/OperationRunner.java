@@ -15,7 +15,6 @@ import dev.suil.plan.PlannedResource;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
-import dev.suil.resource.ResourceId;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.NodeFailure;
@@ -27,12 +26,14 @@ import dev.suil.ssh.internal.remote.ApplyChannel;
 import dev.suil.ssh.internal.remote.ApplyRefusedException;
 import dev.suil.ssh.internal.remote.Outcome;
 import dev.suil.ssh.internal.remote.Request;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Sends operations to one host, and notes each answer in the journal. It holds the host's lock until it is closed. */
 public final class OperationRunner implements AutoCloseable {
@@ -45,7 +46,6 @@ public final class OperationRunner implements AutoCloseable {
     private final Tasks tasks;
     private final Confirmation confirmation;
     private final Rebooter rebooter;
-    private final Set<ResourceId> cutOff = new HashSet<>();
     private final SystemdReload systemd;
     private ApplyChannel channel;
 
@@ -185,16 +185,11 @@ public final class OperationRunner implements AutoCloseable {
         Deque<Task> waiting = new ArrayDeque<>(all);
         Deque<Task> sent = new ArrayDeque<>();
         Set<Integer> started = new HashSet<>();
-        // A failed shortcut may have done a part of its work, so an interrupt waits for its tasks too.
-        int repeats = 0;
+        int declined = 0;
         try {
             while (true) {
-                while (!waiting.isEmpty()
-                        && hasRoom(sent)
-                        && failure.isEmpty()
-                        && (repeats > 0 || !session.isInterrupted())) {
-                    sent.add(repeats > 0 ? waiting.remove() : JoinedTasks.take(waiting));
-                    repeats--;
+                while (!waiting.isEmpty() && hasRoom(sent) && failure.isEmpty() && !session.isInterrupted()) {
+                    sent.add(declined-- > 0 ? waiting.remove() : JoinedTasks.take(waiting));
                     move(sent.getLast(), ChangeStatus.PLANNED, ChangeStatus.SENT);
                     channel.send(sent.getLast().attempt());
                 }
@@ -209,58 +204,76 @@ public final class OperationRunner implements AutoCloseable {
                         },
                         (bytes, total) -> log.sent(first, bytes, total));
                 sent.remove();
+                Outcome.@Nullable Progress progress = outcome.progress();
                 if (outcome.status() == Outcome.SKIPPED) {
                     move(first, ChangeStatus.SENT, ChangeStatus.PLANNED);
                 } else if (outcome.status() == 0) {
-                    succeeded(first, first.parts().isEmpty() ? outcome : JoinedTasks.withoutCount(outcome));
-                } else if (!first.parts().isEmpty()) {
-                    List<Task> rest = unfinished(first, outcome);
-                    new ArrayDeque<>(rest).descendingIterator().forEachRemaining(waiting::addFirst);
-                    repeats = rest.size();
+                    finished(first, outcome, first.changes().size());
                 } else if (first.retries().times() > 0 && log.awaitRetry(first, outcome, channel)) {
                     waiting.addFirst(first.again());
+                } else if (progress != null && progress.rest() == Outcome.Rest.DECLINED) {
+                    List<Task> rest = finished(first, outcome, progress.finished());
+                    move(first, ChangeStatus.SENT, ChangeStatus.PLANNED);
+                    new ArrayDeque<>(rest).descendingIterator().forEachRemaining(waiting::addFirst);
+                    declined = rest.size();
                 } else {
                     waiting.removeIf(task -> task.resource().equals(first.resource()));
-                    failure = failed(first, outcome);
+                    failure = progress == null ? failed(first, outcome) : partFailed(first, outcome, progress);
                 }
             }
         } catch (TransportException e) {
             all.forEach(task -> move(task, ChangeStatus.SENT, ChangeStatus.UNKNOWN));
             throw log.lost(sent, started, e);
-        } finally {
-            for (Task task : all) {
-                if (task.changes().stream().anyMatch(this::mayBeHalfDone)) {
-                    move(task, ChangeStatus.PLANNED, ChangeStatus.SENT);
-                    move(task, ChangeStatus.SENT, ChangeStatus.UNKNOWN);
-                }
-            }
         }
     }
 
-    /** Records the parts that a failed shortcut has finished, and returns the others. */
-    private List<Task> unfinished(Task shortcut, Outcome outcome) throws TransportException {
-        List<Task> parts = shortcut.parts();
-        int finished = JoinedTasks.finished(shortcut, outcome);
-        for (Task part : parts.subList(0, finished)) {
-            if (!part.equals(parts.get(0))) {
+    /** Records that the first {@code count} changes of a task are done. Returns the parts that are not. */
+    private List<Task> finished(Task task, Outcome outcome, int count) {
+        List<Task> parts = task.planned();
+        if (task.changes().size() < 2) {
+            succeeded(task, outcome);
+            return List.of();
+        }
+        List<String> outputs = JoinedTasks.outputs(outcome.output(), count);
+        Duration each = outcome.took().dividedBy(Math.min(parts.size(), count + 1));
+        int from = 0;
+        for (int at = 0; at < parts.size(); at++) {
+            Task part = parts.get(at);
+            int to = from + part.changes().size();
+            if (to > count) {
+                task.changes().subList(from, count).forEach(change -> journal.set(change.id(), ChangeStatus.DONE));
+                return parts.subList(at, parts.size());
+            } else if (at > 0) {
                 log.started(part);
             }
-            succeeded(
-                    part,
-                    new Outcome(part.request().number(), 0, "", outcome.took().dividedBy(finished + 1L)));
-            channel.journal(HostJournal.done(part.request().entries().numbers()));
+            // What follows the last report is from the host's undo.
+            String output = String.join("", outputs.subList(from, at == parts.size() - 1 ? to + 1 : to));
+            succeeded(part, new Outcome(part.request().number(), 0, output, each));
+            from = to;
         }
-        move(shortcut, ChangeStatus.SENT, ChangeStatus.PLANNED);
-        List<Task> rest = parts.subList(finished, parts.size());
-        if (JoinedTasks.isCutOff(outcome)) {
-            rest.forEach(part -> part.changes().forEach(change -> cutOff.add(change.id())));
-        }
-        return rest;
+        return List.of();
     }
 
-    /** Whether the change was a part of a shortcut that was cut off. A failure of its own then does not show what is left. */
-    boolean mayBeHalfDone(PlannedResource change) {
-        return cutOff.contains(change.id());
+    /** Gives the failure of a group to its first unfinished change. */
+    private Optional<NodeFailure> partFailed(Task group, Outcome outcome, Outcome.Progress progress) {
+        int count = progress.finished();
+        List<Task> rest = finished(group, outcome, count);
+        Task part = rest.get(0).of(group.changes().get(count));
+        if (rest.size() < group.parts().size()) {
+            log.started(part);
+        }
+        boolean unknown = progress.rest() == Outcome.Rest.UNKNOWN;
+        if (unknown) {
+            move(group, ChangeStatus.SENT, ChangeStatus.UNKNOWN);
+        }
+        String output = JoinedTasks.outputs(outcome.output(), count).get(count);
+        Duration took = outcome.took().dividedBy(Math.min(group.planned().size(), count + 1));
+        Optional<NodeFailure> failure = failed(part, new Outcome(outcome.number(), outcome.status(), output, took));
+        move(group, ChangeStatus.SENT, ChangeStatus.PLANNED);
+        if (unknown) {
+            rest.stream().skip(1).forEach(log::unknown);
+        }
+        return failure;
     }
 
     /** A shortcut or an optional operation must end first: if it fails, other operations follow. */

@@ -41,6 +41,11 @@ record Task(
         return parts.isEmpty() ? List.of(this) : parts;
     }
 
+    /** This task as far as it concerns one of its changes. */
+    Task of(PlannedResource change) {
+        return new Task(module, change.id().toString(), change.place(), List.of(change), request, retries);
+    }
+
     static Task ofHandler(String module, String name, Request request) {
         return new Task(module, "handler " + name, null, List.of(), request, Retries.NONE);
     }

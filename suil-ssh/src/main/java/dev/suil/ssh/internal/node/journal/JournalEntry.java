@@ -34,6 +34,7 @@ public record JournalEntry(
     /** Whether a failure has kept it from being done. */
     public boolean isUnfinished() {
         return status == ChangeStatus.PLANNED
+                || status == ChangeStatus.UNKNOWN
                 || status == ChangeStatus.FAILED && !resource.declared().optional();
     }
 
