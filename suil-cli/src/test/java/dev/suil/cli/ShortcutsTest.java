@@ -140,6 +140,53 @@ final class ShortcutsTest extends PruningHost {
     }
 
     @Test
+    void lineThatOthersWroteAfterThePlanIsTheirs() throws IOException {
+        module(
+                "m",
+                "resources: [{file: HOST/first, content: x, validate: 'echo a >HOST/conf; : %s'},"
+                        + " {line: HOST/conf, text: a, notify: load}, {file: HOST/last, content: x}]\n"
+                        + "handlers: {load: {command: 'touch HOST/loaded'}}");
+
+        apply();
+
+        assertThat(host.resolve("last")).exists();
+        assertThat(host.resolve("loaded")).doesNotExist();
+        suil(0, "apply --all --dry-run --detailed-exit-code");
+        resources();
+        prune();
+        assertThat(host.resolve("conf")).hasContent("a");
+    }
+
+    @Test
+    void editsThatAreValidOnlyTogetherArePlannedAgainTogether() throws IOException {
+        resources(
+                "{file: HOST/first, content: x, validate: 'echo theirs >HOST/conf; : %s'}",
+                "{each: [begin, end], line: HOST/conf, text: '{{ item }}', validate: 'grep -q end %s'}");
+
+        apply();
+
+        assertThat(host.resolve("conf")).hasContent("theirs\nbegin\nend");
+    }
+
+    @Test
+    void fileThatACommandCreatesIsEdited() throws IOException {
+        resources("{command: 'echo made >HOST/made', creates: HOST/made}", "{line: HOST/made, text: mine}");
+
+        apply();
+
+        assertThat(host.resolve("made")).hasContent("made\nmine");
+    }
+
+    @Test
+    void validatorIsNotTakenForAChangedFile() throws IOException {
+        resources("{line: HOST/conf, text: a, validate: 'echo %s >>HOST/validated; exit 76'}");
+
+        assertThat(suil(1, "apply --all --confirm")).doesNotContain("each time it changed");
+
+        assertThat(Files.readAllLines(host.resolve("validated"))).hasSize(1);
+    }
+
+    @Test
     void rejectedChangesGoBackButDataStays() throws IOException {
         String notify = ", notify: load";
         module(

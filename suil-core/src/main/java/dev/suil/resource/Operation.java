@@ -1,7 +1,7 @@
 package dev.suil.resource;
 
 import com.fasterxml.jackson.annotation.JsonValue;
-import dev.suil.internal.types.base.FolderScripts;
+import dev.suil.internal.types.base.PathScript;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -56,7 +56,7 @@ public record Operation(
     /** The whole script. A plan of thousands of files holds the functions that they share only once. */
     @Override
     public String script() {
-        return FolderScripts.whole(script);
+        return PathScript.whole(script);
     }
 
     public Operation withInput(byte[] input) {

@@ -1,8 +1,6 @@
 package dev.suil.internal.plan;
 
 import dev.suil.internal.step.Step;
-import dev.suil.internal.types.base.Effect;
-import dev.suil.internal.types.base.FolderScripts;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Batch;
 import dev.suil.resource.Operation;
@@ -12,9 +10,6 @@ import java.util.Optional;
 
 /** Joins the operations of consecutive resources into one operation if possible. */
 final class Batcher {
-
-    /** Beyond this many changes, the functions that each script repeats would fill the memory. */
-    private static final int MANY = 2500;
 
     private final List<Step> joined = new ArrayList<>();
     private final List<Step> together = new ArrayList<>();
@@ -58,7 +53,7 @@ final class Batcher {
     /** Ends the current group. Its combined operation is created here, once all members are known. */
     private void end() {
         if (batch.isEmpty()) {
-            together.forEach(one -> joined.add(joined.size() < MANY ? one : shortened(one)));
+            joined.addAll(together);
         } else {
             Step first = together.get(0);
             Operation last = first.operations().get(first.operations().size() - 1);
@@ -69,27 +64,6 @@ final class Batcher {
                     .forEach(joined::add);
         }
         together.clear();
-    }
-
-    private static Step shortened(Step resource) {
-        if (resource.operations().size() != 1
-                || !(resource.operations().get(0).batch() instanceof Effect.Known known)
-                || !(known.effect() instanceof Effect.NewPath)) {
-            return resource;
-        }
-        Operation whole = resource.operations().get(0);
-        return withLast(
-                resource,
-                known.effect()
-                        .of(new Operation(
-                                whole.summary(),
-                                FolderScripts.shortened(whole.script()),
-                                null,
-                                whole.timeout(),
-                                whole.user(),
-                                null,
-                                whole.trigger(),
-                                whole.inputBytes())));
     }
 
     private static Step withLast(Step resource, Operation last) {

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.Effect;
-import dev.suil.internal.types.base.FileScripts;
-import dev.suil.internal.types.base.FolderScripts;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Batch;
 import dev.suil.resource.DeclaredResource;
@@ -117,25 +115,9 @@ final class BatcherTest {
     }
 
     @Test
-    void eachOfThousandsOfScriptsIsWhole() {
-        String script = FileScripts.write("/a", Attributes.ANY, Attributes.ANY, null);
-        Operation write = new Effect.NewPath("/a", Attributes.ANY, null, null).of(Operation.of("write", script));
-        Batcher batcher = new Batcher();
+    void scriptOfAPathIsWhole() {
+        Operation link = new Effect.PlacedLink("/a", true, "b", false, Attributes.ANY).operation("link");
 
-        for (int i = 0; i < 2600; i++) {
-            batcher.add(Step.of(planned("f" + i, write)));
-        }
-
-        assertThat(batcher.joined())
-                .hasSize(2600)
-                .allMatch(resource -> resource.operations().get(0).script().equals(script));
-    }
-
-    @Test
-    void shortenedScriptIsWholeAgainForTheHost() {
-        String script = FileScripts.remove("/a");
-
-        assertThat(FolderScripts.shortened(script)).hasSizeLessThan(script.length() / 10);
-        assertThat(FolderScripts.whole(FolderScripts.shortened(script))).isEqualTo(script);
+        assertThat(link.as("ann").script()).doesNotContain("\0").contains("suil_stage() {", "suil_link() {");
     }
 }

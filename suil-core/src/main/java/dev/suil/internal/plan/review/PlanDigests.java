@@ -3,6 +3,7 @@ package dev.suil.internal.plan.review;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.declared.LateItem;
 import dev.suil.internal.declared.ValueDigest;
+import dev.suil.internal.released.ReleasedOperations;
 import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.support.text.ReleasedText;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -59,7 +60,8 @@ public final class PlanDigests {
                             digests.put("handler " + handler.handler(), digest(effect(handler.handler(), desired))));
         }
         if (!byText.isEmpty()) {
-            Map<String, String> texts = ScriptDigests.of(desired, facts, Set.of(), ReleasedText::withoutScripts);
+            Map<String, String> texts = ScriptDigests.of(
+                    desired, facts, Set.of(), ReleasedText::withoutScripts, ReleasedOperations.WITHOUT_SCRIPTS);
             texts.keySet().retainAll(byText);
             digests.putAll(texts);
         }

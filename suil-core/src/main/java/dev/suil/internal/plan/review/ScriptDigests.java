@@ -2,6 +2,7 @@ package dev.suil.internal.plan.review;
 
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.plan.Planner;
+import dev.suil.internal.released.ReleasedOperations;
 import dev.suil.internal.support.text.ReleasedText;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
@@ -28,12 +29,16 @@ public final class ScriptDigests {
      * scripts of that version.
      */
     public static Map<String, String> released(List<Desired> desired, Facts facts, Set<HandlerRef> pending) {
-        return of(desired, facts, pending, ReleasedText::older);
+        return of(desired, facts, pending, ReleasedText::older, ReleasedOperations.OLDER);
     }
 
     /** @param own gives the text that counts for a script, which may contain suil's own scripts and messages */
     static Map<String, String> of(
-            List<Desired> desired, Facts facts, Set<HandlerRef> pending, UnaryOperator<String> own) {
+            List<Desired> desired,
+            Facts facts,
+            Set<HandlerRef> pending,
+            UnaryOperator<String> own,
+            ReleasedOperations released) {
         Map<String, String> digests = new TreeMap<>();
         // A digest may be invalid where the secret itself is valid. Such a resource is compared by what the plan shows.
         for (ModulePlan module : Planner.plan(
@@ -44,7 +49,11 @@ public final class ScriptDigests {
                 digests.put(
                         resource.id().toString(),
                         resource.with() == null
-                                ? digest(resource.operations(), own)
+                                ? digest(
+                                        resource.operations().stream()
+                                                .map(released::of)
+                                                .toList(),
+                                        own)
                                 : digests.getOrDefault(resource.with().toString(), ""));
             }
             module.handlers()

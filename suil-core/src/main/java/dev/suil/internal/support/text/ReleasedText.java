@@ -41,6 +41,11 @@ public final class ReleasedText {
         return withScripts(OLDER_SCRIPTS, text);
     }
 
+    /** A script of 0.2.0, as it was sent. */
+    public static String olderScript(String name) {
+        return Bundled.sent(name, Objects.requireNonNull(archive(OLDER_SCRIPTS).get(name), name));
+    }
+
     /** The form of {@code text} that the digests of a saved plan cover. */
     public static String withoutScripts(String text) {
         return withMessages(Bundled.replacingScripts(text, name -> ""));

@@ -7,11 +7,11 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.Effect;
-import dev.suil.internal.types.base.FileScripts;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FileState.Type;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.base.NewContent;
 import dev.suil.internal.types.base.OtherUsers;
 import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.base.PathAttributes;
@@ -119,8 +119,8 @@ public record KeyFile(String user, String path) {
         Parts parts = new Parts(facts, force).add("", new Work(changes, plan.operations(), plan.predicted()));
         if (is.type() == Type.FILE && isOpen(is)) {
             FileState then = SAFE.predict(Type.FILE, is, "0644").withContent(edit.apply(content));
-            Operation safe = Operation.of(
-                    Messages.text("Operation.setAttributes", path), FileScripts.attributes(path, SAFE, SAFE));
+            Operation safe = Effect.PlacedFile.of(path, new NewContent.Untouched(), SAFE, SAFE)
+                    .operation(Messages.text("Operation.setAttributes", path));
             parts.add("", new Work(SAFE.changes(is), List.of(safe), FilesSource.predict(path, then)));
         }
         return parts.plan();

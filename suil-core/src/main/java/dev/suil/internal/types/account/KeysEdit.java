@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param added the lines that the file must have
  * @param exact true to remove all other lines too
  */
-record KeysEdit(List<String> removed, List<String> added, boolean exact) implements FileEdit {
+public record KeysEdit(List<String> removed, List<String> added, boolean exact) implements FileEdit {
 
     @Override
     public TextLines apply(TextLines old) {
@@ -71,12 +71,11 @@ record KeysEdit(List<String> removed, List<String> added, boolean exact) impleme
         return new String(line.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
     }
 
-    @Override
+    /** For a file in a home: lines that write {@code $tmp} from {@code $old} and the {@link #input} in {@code $in}. */
     public String script() {
         return Bundled.script(KeysEdit.class, "keys-edit.sh");
     }
 
-    @Override
     public Bytes input() {
         StringBuilder lines = new StringBuilder(exact ? "exact\n" : "\n");
         removed.forEach(line -> lines.append('-').append(line).append('\n'));

@@ -68,6 +68,7 @@ public final class AllOrNothing {
                     .append(own == null ? ") </dev/null\n" : ")\n");
         }
         Operation whole = Operation.of(summary, script.toString());
-        return input.size() == 0 ? whole : whole.withInput(input.toByteArray());
+        return new Effect.Several(List.copyOf(operations))
+                .of(input.size() == 0 ? whole : whole.withInput(input.toByteArray()));
     }
 }

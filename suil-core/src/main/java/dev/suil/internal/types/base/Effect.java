@@ -1,34 +1,59 @@
 package dev.suil.internal.types.base;
 
 import dev.suil.resource.Batch;
-import dev.suil.resource.Bytes;
 import dev.suil.resource.Command;
 import dev.suil.resource.Operation;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** What an operation does, as data. An apply can then do the work of several operations in one. */
 public sealed interface Effect {
 
-    /** Where the path is free, it gets a file with {@code content}, a link to {@code target}, or else a folder. */
-    record NewPath(
-            String path,
-            Attributes attributes,
-            @Nullable Bytes content,
-            @Nullable String target) implements Effect {}
+    /** A path that {@link PathScript} places. */
+    sealed interface Placed extends Effect {
+        String path();
+
+        /** Whether the plan found nothing of this kind at the path. The host checks that again. */
+        boolean isNew();
+
+        default Operation operation(String summary) {
+            return of(PathScript.operation(summary, List.of(this)));
+        }
+    }
 
     /**
-     * An edit of a text file.
-     *
-     * @param before null if there is no file
+     * @param attributes what changes in a file that is replaced, which keeps the rest
      * @param fresh the attributes of a new file
      */
-    record Edit(
+    record PlacedFile(
             String path,
-            @Nullable Bytes before,
-            Bytes after,
+            boolean isNew,
+            NewContent content,
+            Attributes attributes,
             Attributes fresh,
-            @Nullable Command validate) implements Effect {}
+            @Nullable Command validate)
+            implements Placed {
+
+        /** A file without a check, which may exist. */
+        public static PlacedFile of(String path, NewContent content, Attributes attributes, Attributes fresh) {
+            return new PlacedFile(path, false, content, attributes, fresh, null);
+        }
+
+        public PlacedFile with(NewContent other) {
+            return new PlacedFile(path, isNew, other, attributes, fresh, validate);
+        }
+    }
+
+    /** @param force true to replace a file too */
+    record PlacedLink(String path, boolean isNew, String target, boolean force, Attributes attributes)
+            implements Placed {}
+
+    /** @param whole true if its resource also manages everything in it */
+    record PlacedFolder(String path, boolean isNew, Attributes attributes, boolean whole) implements Placed {}
+
+    /** The script of the operation contains those of {@code parts}. */
+    record Several(List<Operation> parts) implements Effect {}
 
     /** A new user, or an edit of a file in a user's {@code .ssh}. Its script is quick, and can be repeated. */
     record Account() implements Effect {}
@@ -44,5 +69,21 @@ public sealed interface Effect {
     /** Returns {@code operation} with this effect. */
     default Operation of(Operation operation) {
         return operation.withBatch(new Known(this, operation));
+    }
+
+    /** The effects of an operation; empty if they are not known. */
+    static List<? extends Effect> in(Operation operation) {
+        if (operation.batch() instanceof Known known) {
+            return List.of(known.effect());
+        }
+        return operation.batch() instanceof FileBatch batch ? batch.files() : List.of();
+    }
+
+    /** Whether the operation sends the result of an edit, and so can end with {@link PathScript#OUTDATED}. */
+    static boolean edits(Operation operation) {
+        return in(operation).stream()
+                .anyMatch(effect -> effect instanceof Several several
+                        ? several.parts().stream().anyMatch(Effect::edits)
+                        : effect instanceof PlacedFile file && file.content() instanceof NewContent.Edited);
     }
 }

@@ -174,9 +174,9 @@ public record Fetched(String url, String checksum) implements FileContent {
     }
 
     @Override
-    public Operation write(String path, Attributes attributes, Attributes fresh, @Nullable Command validate) {
-        return Operation.of(
-                Messages.text("Operation.fetch", path), FileScripts.fetch(path, attributes, fresh, validate, this));
+    public Operation write(Effect.PlacedFile file) {
+        return file.with(new NewContent.Produced(script("\"$tmp\"")))
+                .operation(Messages.text("Operation.fetch", file.path()));
     }
 
     @Override

@@ -1,7 +1,6 @@
 package dev.suil.internal.types.base;
 
 import dev.suil.internal.step.StepChange;
-import dev.suil.resource.Command;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
@@ -11,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** The desired content of a whole file. */
 public interface FileContent {
@@ -46,13 +44,8 @@ public interface FileContent {
      */
     Optional<StepChange> change(String path, FileState is, Facts facts);
 
-    /**
-     * The operation that writes the content.
-     *
-     * @param attributes the attributes of an existing file
-     * @param fresh the attributes of a new file
-     */
-    Operation write(String path, Attributes attributes, Attributes fresh, @Nullable Command validate);
+    /** The operation that places {@code file} with this content. */
+    Operation write(Effect.PlacedFile file);
 
     /** Predicts the state of {@code file} with this content. */
     FileState in(FileState file, Facts facts);

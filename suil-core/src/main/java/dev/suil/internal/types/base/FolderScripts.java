@@ -35,9 +35,6 @@ public final class FolderScripts {
      */
     public static final String REMOVE = Bundled.script(FolderScripts.class, "remove.sh");
 
-    /** Stands for {@link #STAGE}. No script has a NUL. */
-    private static final String STAGE_LEFT_OUT = "\0stage\n";
-
     private FolderScripts() {}
 
     /**
@@ -57,14 +54,5 @@ public final class FolderScripts {
     /** Returns {@code path} as {@code find .} prints it when run in {@code folder}. */
     public static String below(String folder, String path) {
         return "." + path.substring(folder.length());
-    }
-
-    /** A short form of {@code script}, for plans with thousands of files. An operation returns it {@link #whole}. */
-    public static String shortened(String script) {
-        return script.replace(STAGE, STAGE_LEFT_OUT);
-    }
-
-    public static String whole(String script) {
-        return script.replace(STAGE_LEFT_OUT, STAGE);
     }
 }

@@ -31,17 +31,13 @@ public final class Tar {
 
     /** Adds a file that only root can read. */
     public void add(String name, byte[] content) {
-        addFile(name, "0600", Bytes.of(content));
+        addFile(name, Bytes.of(content));
     }
 
-    public void addFile(String name, String mode, Bytes content) {
-        header('0', name, mode, content.size(), "");
+    public void addFile(String name, Bytes content) {
+        header('0', name, "0600", content.size(), "");
         parts.add(content);
         padding = (BLOCK - content.size() % BLOCK) % BLOCK;
-    }
-
-    public void addFolder(String name, String mode) {
-        header('5', name, mode, 0, "");
     }
 
     public void addLink(String name, String target) {

@@ -8,6 +8,7 @@ import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.CommandCheck;
 import dev.suil.internal.types.base.CommandChecks;
+import dev.suil.internal.types.base.Effect;
 import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
@@ -110,7 +111,10 @@ record ComposeBoot(ComposeProject project) {
         // Saved plans hold the summary. Like all messages, it calls the state folder by its usual name.
         Operation moved = write.operations().get(0);
         Operation named = Operation.of(moved.summary().replace(path, project.control()), moved.script());
-        return new Work(write.changes(), List.of(named.withInput(script(path))), Map.of(place(), wanted));
+        return new Work(
+                write.changes(),
+                List.of(new Effect.Several(List.of(moved)).of(named.withInput(script(path)))),
+                Map.of(place(), wanted));
     }
 
     private FileResource control(String path) {

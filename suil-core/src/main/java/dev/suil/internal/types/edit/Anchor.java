@@ -3,7 +3,6 @@ package dev.suil.internal.types.edit;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.resource.ResourceType.BadResource;
-import dev.suil.resource.Sh;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -46,18 +45,5 @@ public record Anchor(@Nullable String after, @Nullable String before) {
         Predicate<String> matching = anchor == null ? line -> false : Ere.finding("anchor", anchor);
         int found = first ? lines.first(0, matching) : lines.last(matching);
         return found < 0 ? lines.size() : after != null ? found + 1 : found;
-    }
-
-    /** Script lines that set {@code keep} to the number of lines of {@code $old} that precede the new ones. */
-    String script(boolean first) {
-        if (TOP.equals(before)) {
-            return "keep=0\n";
-        }
-        String anchor = after != null ? after : before;
-        String end = "[ -n \"$keep\" ] || keep=$(wc -l < \"$old\")\n";
-        return anchor == null
-                ? "keep=\n" + end
-                : "keep=$(suil_line " + (first ? "1" : "'$'") + " -E " + Sh.quote(anchor) + ")\n"
-                        + (after != null ? "" : "[ -z \"$keep\" ] || keep=$((keep - 1))\n") + end;
     }
 }

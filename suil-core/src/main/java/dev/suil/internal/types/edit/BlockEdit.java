@@ -1,13 +1,11 @@
 package dev.suil.internal.types.edit;
 
-import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.FileEdit;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.ResourceType.BadResource;
-import dev.suil.resource.Sh;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,16 +19,12 @@ import org.jspecify.annotations.Nullable;
  * @param emptyBefore true to add an empty line before the block, unless there is one or it is at the top
  * @param emptyAfter true to add an empty line after the block, unless there is one or it is at the end
  */
-record BlockEdit(String marker, @Nullable Bytes content, Anchor anchor, boolean emptyBefore, boolean emptyAfter)
+public record BlockEdit(String marker, @Nullable Bytes content, Anchor anchor, boolean emptyBefore, boolean emptyAfter)
         implements FileEdit {
 
     private static final String MARK = "{mark}";
 
-    private static final String EMPTY_AFTER = """
-            [ -z "$(sed -n "$((to + 1))p" "$old")" ] || echo >> "$in"
-            """;
-
-    BlockEdit {
+    public BlockEdit {
         if (!marker.contains(MARK) || marker.chars().anyMatch(c -> c == '\n' || c == '\r' || c == 0)) {
             throw new BadResource(Messages.text("BlockEdit.invalidMarker"));
         }
@@ -71,34 +65,12 @@ record BlockEdit(String marker, @Nullable Bytes content, Anchor anchor, boolean 
         return old.replace(position, rest, put);
     }
 
-    @Override
-    public String script() {
-        String markers = "begin=" + Sh.quote(marker.replace(MARK, "BEGIN")) + "\n"
-                + "end=" + Sh.quote(marker.replace(MARK, "END")) + "\n"
-                + Bundled.script(BlockEdit.class, "block-markers.sh");
-        if (content == null) {
-            return markers + "[ -n \"$from\" ] || exit 0\nsuil_put $((from - 1)) \"$to\" > \"$tmp\"\n";
-        }
-        return markers
-                + "if [ -n \"$from\" ]; then\n  keep=$((from - 1))\nelse\n"
-                + (anchor.script(false) + "to=$keep\n").indent(2)
-                + "fi\n"
-                + (emptyBefore ? Bundled.script(BlockEdit.class, "block-empty-before.sh") : "")
-                + (emptyAfter ? EMPTY_AFTER : "")
-                + "suil_put \"$keep\" \"$to\" > \"$tmp\"\n";
-    }
-
     /** The lines of the block, including its markers. They use the file's line endings, not the content's. */
     private List<String> block(Bytes content) {
         List<String> block = new ArrayList<>(TextLines.of(content).lines());
         block.add(0, line(marker, "BEGIN"));
         block.add(line(marker, "END"));
         return block;
-    }
-
-    @Override
-    public Bytes input() {
-        return content == null ? Bytes.of("") : new TextLines(block(content), "\n").bytes();
     }
 
     @Override

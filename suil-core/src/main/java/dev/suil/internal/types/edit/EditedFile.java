@@ -9,12 +9,12 @@ import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.Effect;
 import dev.suil.internal.types.base.FileEdit;
-import dev.suil.internal.types.base.FileScripts;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FileState.Type;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.Locks;
 import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.base.NewContent;
 import dev.suil.internal.types.base.Validators;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.resource.Bytes;
@@ -70,15 +70,14 @@ public record EditedFile(
 
     public Work plan(FileEdit edit, Facts facts, boolean force) {
         FileState is = facts.get(FilesSource.content(path, null));
-        Operation operation = operation(edit);
         if (is.type() == Type.UNKNOWN) {
             StepChange change =
                     StepChange.of(edit.type(), Message.of("Change.unknown"), Check.presence(!edit.removes()));
-            return new Work(List.of(change), List.of(operation), Map.of());
+            return new Work(List.of(change), operations(edit, null, null), Map.of());
         }
         Bytes old = content(is);
         if (!is.exists() && edit.removes()) {
-            return force ? new Work(List.of(), List.of(operation), Map.of()) : Work.nothing();
+            return force ? new Work(List.of(), operations(edit, null, old), Map.of()) : Work.nothing();
         } else if (!is.exists() && !create) {
             boolean adds = !edit.apply(old).equals(old);
             throw new PlanException(
@@ -86,7 +85,7 @@ public record EditedFile(
         }
         Bytes then = edit.apply(old);
         if (is.exists() && then.equals(old)) {
-            return force ? new Work(List.of(), List.of(operation), Map.of()) : Work.nothing();
+            return force ? new Work(List.of(), operations(edit, old, old), Map.of()) : Work.nothing();
         }
         if (!edit.apply(then).equals(then)) {
             throw new PlanException(FileEdit.AGAIN);
@@ -97,9 +96,7 @@ public record EditedFile(
             changes.add(StepChange.of(Aspect.MODE, "mode", null, after.modeText()));
         }
         changes.add(StepChange.of(new Change.Content("content", is.exists() ? old.toArray() : null, then.toArray())));
-        Effect effect = new Effect.Edit(
-                path, is.exists() ? old : null, then, owners.or(newMode()), Validators.of(path, validate));
-        return new Work(changes, List.of(effect.of(operation)), FilesSource.predict(path, after));
+        return new Work(changes, operations(edit, is.exists() ? old : null, then), FilesSource.predict(path, after));
     }
 
     private Bytes content(FileState is) {
@@ -122,12 +119,16 @@ public record EditedFile(
         return is.content();
     }
 
-    private Operation operation(FileEdit edit) {
-        Bytes input = edit.input();
-        Operation operation = Operation.of(
-                Messages.text("Operation.edit", path),
-                FileScripts.edit(path, create, owners.or(newMode()), Validators.of(path, validate), edit));
-        return input == null ? operation : operation.withInput(input.toArray());
+    private List<Operation> operations(FileEdit edit, @Nullable Bytes before, @Nullable Bytes after) {
+        NewContent result = new NewContent.Edited(edit, create, before, after);
+        return List.of(new Effect.PlacedFile(
+                        path,
+                        before == null,
+                        result,
+                        Attributes.ANY,
+                        owners.or(newMode()),
+                        Validators.of(path, validate))
+                .operation(Messages.text("Operation.edit", path)));
     }
 
     private String newMode() {

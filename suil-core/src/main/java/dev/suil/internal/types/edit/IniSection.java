@@ -13,7 +13,7 @@ record IniSection(String name) {
     private static final String END = "[[:space:]]*(([#;]|//).*)?$";
 
     /** An {@link Ere} for the header of any section. */
-    static final String ANY = START + "[[]+[^]]+[]]+" + END;
+    private static final String ANY = START + "[[]+[^]]+[]]+" + END;
 
     static final Predicate<String> IS_HEADER = Ere.finding("section", ANY);
     static final Predicate<String> HAS_TEXT = Ere.finding("section", "[^[:space:]]");
@@ -38,7 +38,7 @@ record IniSection(String name) {
     }
 
     /** An {@link Ere} for its header. */
-    String pattern() {
+    private String pattern() {
         return START + "[[][[:space:]]*" + name.replaceAll("[\\\\.*+?(){|^$]", "\\\\$0") + "[[:space:]]*[]]" + END;
     }
 

@@ -2,9 +2,7 @@ package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.TextLines;
-import dev.suil.resource.Bytes;
 import dev.suil.resource.ResourceType.BadResource;
-import dev.suil.resource.Sh;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -18,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param anchor the position of a new line
  * @param absent true to remove lines
  */
-record LineEdit(@Nullable String text, @Nullable String match, Search search, Anchor anchor, boolean absent)
+public record LineEdit(@Nullable String text, @Nullable String match, Search search, Anchor anchor, boolean absent)
         implements OneLineEdit {
 
     /**
@@ -27,7 +25,7 @@ record LineEdit(@Nullable String text, @Nullable String match, Search search, An
      * @param plain true if {@code match} is plain text, false for an {@link Ere}
      * @param first true to use the first line that matches, false for the last
      */
-    record Search(boolean plain, boolean first) {
+    public record Search(boolean plain, boolean first) {
 
         static final Search LAST = new Search(false, false);
 
@@ -44,7 +42,7 @@ record LineEdit(@Nullable String text, @Nullable String match, Search search, An
         }
     }
 
-    LineEdit {
+    public LineEdit {
         Predicate<String> matching = match == null ? line -> true : search.matching(match);
         if (text == null && (match == null || !absent)) {
             throw new BadResource(
@@ -77,30 +75,6 @@ record LineEdit(@Nullable String text, @Nullable String match, Search search, An
         }
         int position = at < 0 ? anchor.position(old, search.first()) : at;
         return old.replace(position, at < 0 ? position : at + 1, List.of(TextLines.bytesOf(text == null ? "" : text)));
-    }
-
-    @Override
-    public String script() {
-        String kind = search.plain() ? "-F" : "-E";
-        if (absent) {
-            return "grep -v " + grep() + " \"$old\" > \"$tmp\" || [ $? -eq 1 ]\n";
-        }
-        String which = search.first() ? "1 " : "'$' ";
-        return (match == null ? "n=\n" : "n=$(suil_line " + which + kind + " " + Sh.quote(match) + ")\n")
-                + """
-                if [ -n "$n" ]; then
-                  suil_put $((n - 1)) "$n"
-                elif grep -q -F -x -f "$in" "$old"; then
-                  exit 0
-                else
-                """
-                + anchor.script(search.first()).indent(2)
-                + "  suil_put \"$keep\" \"$keep\"\nfi > \"$tmp\"\n";
-    }
-
-    @Override
-    public @Nullable Bytes input() {
-        return text == null ? null : Bytes.of(text + "\n");
     }
 
     @Override

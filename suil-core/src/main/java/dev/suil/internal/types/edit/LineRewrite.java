@@ -1,8 +1,6 @@
 package dev.suil.internal.types.edit;
 
 import dev.suil.internal.types.base.TextLines;
-import dev.suil.resource.Bytes;
-import dev.suil.resource.Sh;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -13,9 +11,9 @@ import java.util.function.Predicate;
  * @param text the new line; see {@link Substitution}
  * @param first true to replace the first line that matches, false for the last
  */
-record LineRewrite(String match, String text, boolean first) implements OneLineEdit {
+public record LineRewrite(String match, String text, boolean first) implements OneLineEdit {
 
-    LineRewrite {
+    public LineRewrite {
         new Substitution(match, LineEdit.checked("text", text));
     }
 
@@ -29,19 +27,6 @@ record LineRewrite(String match, String text, boolean first) implements OneLineE
                         at,
                         at + 1,
                         List.of(new Substitution(match, text).first(old.lines().get(at))));
-    }
-
-    @Override
-    public String script() {
-        return "n=$(suil_line " + (first ? "1" : "'$'") + " -E " + Sh.quote(match) + ")\n" + """
-                [ -n "$n" ] || exit 0
-                sed -E -e "$n!b" -f "$in" "$old" > "$tmp"
-                """;
-    }
-
-    @Override
-    public Bytes input() {
-        return new Substitution(match, text).commandsForFirst();
     }
 
     @Override

@@ -2,7 +2,6 @@ package dev.suil.internal.types.edit;
 
 import dev.suil.internal.types.base.FileEdit;
 import dev.suil.internal.types.base.TextLines;
-import dev.suil.resource.Sh;
 import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -21,11 +20,5 @@ interface OneLineEdit extends FileEdit {
     default Predicate<String> finding() {
         String match = match();
         return match == null ? TextLines.bytesOf(Objects.requireNonNull(text()))::equals : search().matching(match);
-    }
-
-    /** The arguments with which {@code grep} finds the same lines. */
-    default String grep() {
-        String match = match();
-        return match == null ? "-F -x -f \"$in\"" : (search().plain() ? "-F" : "-E") + " -e " + Sh.quote(match);
     }
 }

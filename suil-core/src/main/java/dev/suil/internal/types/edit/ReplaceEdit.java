@@ -3,9 +3,7 @@ package dev.suil.internal.types.edit;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.FileEdit;
 import dev.suil.internal.types.base.TextLines;
-import dev.suil.resource.Bytes;
 import dev.suil.resource.ResourceType.BadResource;
-import dev.suil.resource.Sh;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -59,21 +57,6 @@ public record ReplaceEdit(
                 .flatMap(line -> lines(substitution.all(line)))
                 .toList();
         return old.replace(from, to, changed);
-    }
-
-    @Override
-    public String script() {
-        return after == null
-                ? "sed -E -f \"$in\" \"$old\" > \"$tmp\"\n"
-                : "n=$(suil_line 1 -E " + Sh.quote(after) + ")\n" + """
-                [ -n "$n" ] || exit 0
-                { head -n "$n" "$old"; tail -n "+$((n + 1))" "$old" | sed -E -f "$in"; } > "$tmp"
-                """;
-    }
-
-    @Override
-    public Bytes input() {
-        return new Substitution(match, text).commandsForAll(before);
     }
 
     @Override

@@ -1,15 +1,11 @@
 package dev.suil.internal.types.edit;
 
-import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.FileEdit;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.internal.types.edit.IniSection.SectionBody;
-import dev.suil.resource.Bytes;
 import dev.suil.resource.ResourceType.BadResource;
-import dev.suil.resource.Sh;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Confines the edit of a line to a section, and adds a missing section at the end of the file.
@@ -63,22 +59,6 @@ record SectionEdit(IniSection section, OneLineEdit line, boolean dropsHeader) im
 
     private boolean adds() {
         return line instanceof LineEdit && !removes();
-    }
-
-    @Override
-    public String script() {
-        return "any_header=" + Sh.quote(IniSection.ANY) + " own_header=" + Sh.quote(section.pattern())
-                + " new_header=" + Sh.quote(adds() ? section.header() : "")
-                + " drops_header=" + dropsHeader
-                + " which=" + (removes() ? "all" : line.search().first() ? "first" : "last")
-                + "\nsuil_has_line() { grep -q " + line.grep() + " \"$old\"; }\n"
-                + "suil_edit_line() {\n" + line.script() + "}\n"
-                + Bundled.script(SectionEdit.class, "line-section.sh");
-    }
-
-    @Override
-    public @Nullable Bytes input() {
-        return line.input();
     }
 
     @Override

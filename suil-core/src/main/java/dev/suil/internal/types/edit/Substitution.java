@@ -2,9 +2,7 @@ package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.TextLines;
-import dev.suil.resource.Bytes;
 import dev.suil.resource.ResourceType.BadResource;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -12,29 +10,25 @@ import java.util.Deque;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces matches of an {@link Ere} with text. In the text, {@code \1} stands for what the first group matches, and so
- * on. The node does it with {@code sed -E}, and this class predicts the result.
+ * on. The result is that of {@code sed -E}.
  */
 final class Substitution {
 
     private static final Pattern GROUP = Pattern.compile("\\\\([1-9])");
 
-    /** Separates the parts of a {@code sed} command. No {@link Ere} contains it. */
-    private static final char END = 1;
-
     /** How much longer a match can be than the one that Java finds. Limits the work on very long lines. */
     private static final int LONGER = 1_000;
 
     private final Pattern pattern;
-    private final String match;
+
     private final String text;
 
     Substitution(String match, String text) {
         this.pattern = Ere.compile("match", match);
-        this.match = TextLines.bytesOf(match);
+
         this.text = TextLines.bytesOf(text);
         List<Boolean> repeated = repeatedGroups(pattern.pattern());
         GROUP.matcher(text).results().map(group -> group.group(1)).forEach(number -> {
@@ -91,29 +85,6 @@ final class Substitution {
     String first(String line) {
         Matcher matcher = pattern.matcher(line);
         return find(matcher, 0, line.length()) ? filled(matcher) : line;
-    }
-
-    /**
-     * The {@code sed} commands for {@link #all}.
-     *
-     * @param before an {@link Ere}: the first matching line and all later lines are left unchanged; null for none
-     */
-    Bytes commandsForAll(@Nullable String before) {
-        String rest = before == null ? "" : "\\" + END + TextLines.bytesOf(before) + END + ",$b\n";
-        return bytes(rest + "s" + END + match + END + escaped() + END + "g\n");
-    }
-
-    /** The {@code sed} commands for {@link #first}. The second one removes everything around the replacement. */
-    Bytes commandsForFirst() {
-        return bytes("s" + END + match + END + "\\\n" + escaped() + "\\\n" + END + "\ns/^.*\\n(.*)\\n.*$/\\1/\n");
-    }
-
-    private static Bytes bytes(String commands) {
-        return Bytes.of(commands.getBytes(StandardCharsets.ISO_8859_1));
-    }
-
-    private String escaped() {
-        return text.replaceAll("\\\\(?![1-9])|[&\n" + END + "]", "\\\\$0");
     }
 
     /** Finds the leftmost longest match, as POSIX requires. Java's leftmost match is not always the longest. */

@@ -32,7 +32,6 @@ import dev.suil.resource.PlanException;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
-import dev.suil.resource.Sh;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -245,12 +244,11 @@ public record DirectoryResource(
         changes.addAll(wanted.changes(before));
         List<Operation> operations = new ArrayList<>();
         if (!changes.isEmpty() || force) {
-            Operation create = Operation.of(
-                    there ? Messages.text("Operation.setAttributes", path) : Messages.text("Operation.create", path),
-                    createScript(wanted));
-            // With 'purge' or 'recurse', the host saves the folder as a whole.
-            operations.add(
-                    purge || recurse ? create : new Effect.NewPath(path, wanted.or(NEW_MODE), null, null).of(create));
+            operations.add(new Effect.PlacedFolder(path, !there, wanted, purge || recurse)
+                    .operation(
+                            there
+                                    ? Messages.text("Operation.setAttributes", path)
+                                    : Messages.text("Operation.create", path)));
         }
         Map<Fact<?, ?>, Object> predicted = new HashMap<>();
         List<Message> risks = new ArrayList<>();
@@ -280,15 +278,6 @@ public record DirectoryResource(
                     above, facts, is -> is.exists() ? is : Attributes.ANY.predict(Type.DIRECTORY, is, NEW_MODE)));
         }
         return predicted;
-    }
-
-    private String createScript(Attributes wanted) {
-        String mode = wanted.mode() == null ? NEW_MODE : wanted.mode();
-        return "path=" + Sh.quote(path) + "\n" + FolderScripts.MAKE + """
-                ! suil_is "$path" || suil_is_folder "$path" || suil_fail "$path exists and is not a directory"
-                suil_make "$path" %s
-                suil_enter "$path"
-                """.formatted(mode) + wanted.script(".");
     }
 
     private String removeScript() {

@@ -7,6 +7,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.Effect.PlacedFile;
 import dev.suil.internal.types.base.Fetched;
 import dev.suil.internal.types.base.FileContent;
 import dev.suil.internal.types.base.FileKey;
@@ -17,6 +18,7 @@ import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.FollowedFiles;
 import dev.suil.internal.types.base.Locks;
 import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.base.NewContent;
 import dev.suil.internal.types.base.Partial;
 import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.internal.types.base.Validators;
@@ -273,13 +275,15 @@ public record FileResource(
             return Work.nothing();
         }
         String at = at(state);
-        Operation operation = content != null && (rewrite.isPresent() || force)
-                ? content.write(at, there, fresh, Validators.of(at, Validators.of(path, validate)))
-                : Operation.of(
+        boolean writes = content != null && (rewrite.isPresent() || force);
+        Command check = writes ? Validators.of(at, Validators.of(path, validate)) : null;
+        PlacedFile file = new PlacedFile(at, !before.exists(), new NewContent.Untouched(), there, fresh, check);
+        Operation operation = content != null && writes
+                ? content.write(file)
+                : file.operation(
                         before.exists()
                                 ? Messages.text("Operation.setAttributes", at)
-                                : Messages.text("Operation.create", at),
-                        FileScripts.attributes(at, there, fresh));
+                                : Messages.text("Operation.create", at));
         FileState then = there.predict(Type.FILE, before, newMode);
         then = content != null ? content.in(then, facts) : before.exists() ? then : then.withContent(Bytes.of(""));
         // If the content is unchanged, other resources may have read more facts about it. Update those facts instead of

@@ -5,19 +5,16 @@ import dev.suil.internal.step.StepChange.Aspect;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.TextFiles;
-import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.DigestedIfSet;
 import dev.suil.internal.types.base.Effect;
+import dev.suil.internal.types.base.FileBatch;
 import dev.suil.internal.types.base.FileContent;
 import dev.suil.internal.types.base.FileKey;
-import dev.suil.internal.types.base.FileScripts;
 import dev.suil.internal.types.base.FileState;
-import dev.suil.internal.types.base.JoinedFiles;
+import dev.suil.internal.types.base.NewContent;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.Command;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
-import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -29,9 +26,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record GivenContent(
         Bytes bytes, @DigestedIfSet @Nullable Boolean edited) implements FileContent {
-
-    /** Larger content may arrive as a stream, which can break off. */
-    public static final int LARGE = 1 << 20;
 
     public GivenContent(Bytes bytes) {
         this(bytes, null);
@@ -70,23 +64,8 @@ public record GivenContent(
     }
 
     @Override
-    public Operation write(String path, Attributes attributes, Attributes fresh, @Nullable Command validate) {
-        String script = bytes.isInMemory() || bytes.length() <= LARGE
-                ? FileScripts.write(path, attributes, fresh, validate)
-                : FileScripts.replace(path, attributes, fresh, validate, counted());
-        Operation alone =
-                Operation.of(Messages.text("Operation.write", path), script).withInput(bytes);
-        return validate != null || !bytes.isInMemory() && bytes.length() > LARGE
-                ? alone
-                : JoinedFiles.of(path, bytes, attributes, fresh)
-                        .filter(any -> bytes.isInMemory())
-                        .map(alone::withBatch)
-                        .orElseGet(() -> new Effect.NewPath(path, fresh, bytes, null).of(alone));
-    }
-
-    private String counted() {
-        return "cat > \"$tmp\"\n[ \"$(stat -c %s \"$tmp\")\" = " + bytes.length() + " ] || suil_fail "
-                + Sh.quote(Messages.text("GivenContent.incomplete")) + "\n";
+    public Operation write(Effect.PlacedFile file) {
+        return FileBatch.writing(file.with(new NewContent.Sent(bytes)));
     }
 
     @Override

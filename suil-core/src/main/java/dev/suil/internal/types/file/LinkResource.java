@@ -2,7 +2,6 @@ package dev.suil.internal.types.file;
 
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
-import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -26,7 +25,6 @@ import dev.suil.resource.PlanException;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
-import dev.suil.resource.Sh;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -122,9 +120,8 @@ public record LinkResource(String path, @Nullable String target, boolean force, 
                         FilesSource.predict(path, FileState.ABSENT))
                 : new Work(
                         changes,
-                        List.of(new Effect.NewPath(path, attributes, null, target)
-                                .of(Operation.of(
-                                        Messages.text("LinkResource.link", path, target), linkScript(target)))),
+                        List.of(new Effect.PlacedLink(path, state.type() != Type.LINK, target, this.force, attributes)
+                                .operation(Messages.text("LinkResource.link", path, target))),
                         FilesSource.predict(path, attributes.over(FileState.link(target))),
                         false,
                         FileRisks.ofLosing(path, state));
@@ -146,14 +143,6 @@ public record LinkResource(String path, @Nullable String target, boolean force, 
                 [ -L "./$name" ] || suil_fail "$path is not a link"
                 rm -f -- "./$name"
                 """;
-    }
-
-    /** Renames a new link over the old one, so that the link always exists. */
-    private String linkScript(String target) {
-        return FileScripts.enter(path) + "target=" + Sh.quote(target) + " replace=" + (force ? "yes" : "no") + "\n"
-                + Bundled.script(LinkResource.class, "link.sh")
-                + attributes.script("\"./new/$name\"")
-                + "suil_place \"$name\"\n";
     }
 
     @Override

@@ -5,7 +5,8 @@ import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AnswerReader;
 import dev.suil.internal.types.base.Attributes;
-import dev.suil.internal.types.base.FileScripts;
+import dev.suil.internal.types.base.Effect;
+import dev.suil.internal.types.base.NewContent;
 import dev.suil.internal.types.base.Validators;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
@@ -39,9 +40,14 @@ public final class Originals implements FactSource<String, Originals.Original> {
     /** The operation that puts the original of {@code path} back. */
     public static Operation restore(String path, Attributes attributes) {
         String copy = "cat \"${SUIL_NODE_STATE:-/var/lib/suil}/originals$path\" > \"$tmp\"\n";
-        return Operation.of(
-                Messages.text("Originals.restore", path),
-                FileScripts.replace(path, attributes, attributes.or("0600"), Validators.of(path, null), copy));
+        return new Effect.PlacedFile(
+                        path,
+                        false,
+                        new NewContent.Produced(copy),
+                        attributes,
+                        attributes.or("0600"),
+                        Validators.of(path, null))
+                .operation(Messages.text("Originals.restore", path));
     }
 
     @Override

@@ -8,11 +8,13 @@ import dev.suil.internal.types.base.AllOrNothing;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.Effect;
 import dev.suil.internal.types.base.FileScripts;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FileState.Type;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.base.NewContent;
 import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.internal.types.file.FileResource;
@@ -20,6 +22,7 @@ import dev.suil.internal.types.network.Certificates.Certificate;
 import dev.suil.internal.types.network.Certificates.Maker;
 import dev.suil.internal.types.network.Certificates.Making;
 import dev.suil.internal.types.network.Certificates.OtherKey;
+import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -117,7 +120,7 @@ public record SelfSignedCertificate(
                         ? is.making().maker() != Maker.SUIL
                         : is.making().otherKey() == OtherKey.READABLE);
         List<Operation> operations = new ArrayList<>(keepsKey ? others.operations() : List.of());
-        operations.add(Operation.of("make", script(keepsKey)));
+        operations.add(making(keepsKey));
         Making making = new Making(keepsKey ? Maker.SUIL_FOR_FOUND_KEY : Maker.SUIL, "", OtherKey.NONE);
         return new Work(
                 changes,
@@ -189,7 +192,7 @@ public record SelfSignedCertificate(
      * Generates the key in the private folder where every new file gets its owner and mode, or uses the existing key
      * from there. Then generates the certificate.
      */
-    private String script(boolean keepsKey) {
+    private Operation making(boolean keepsKey) {
         String alternatives = names.stream()
                 .map(each -> (Check.address(each).isPresent() ? "IP:" : "DNS:") + each)
                 .collect(Collectors.joining(","));
@@ -202,11 +205,16 @@ public record SelfSignedCertificate(
                 + " -addext " + Sh.quote("subjectAltName=" + alternatives)
                 + (keepsKey ? " -key \"$was\"" : NEW_KEY)
                 + " -out ./certificate 2>./why || { cat ./why >&2; exit 1; }\n";
-        String made = keepsKey
-                ? FileScripts.enter(key) + PIN_KEY + make
-                : FileScripts.replace(key, attributes, attributes.or(KEY_MODE), null, make);
-        return "certificate=$(\nset -e\n" + made + "cat ./certificate\n)\nprintf '%s\\n' \"$certificate\" | (\n"
-                + FileScripts.write(path, Attributes.ANY, Attributes.ANY.or(MODE), null) + ")\n";
+        Operation made = keepsKey
+                ? Operation.of(key, FileScripts.enter(key) + PIN_KEY + make)
+                : Effect.PlacedFile.of(key, new NewContent.Produced(make), attributes, attributes.or(KEY_MODE))
+                        .operation(key);
+        Operation write = Effect.PlacedFile.of(
+                        path, new NewContent.Sent(Bytes.of("")), Attributes.ANY, Attributes.ANY.or(MODE))
+                .operation(path);
+        String script = "certificate=$(\nset -e\n" + made.script()
+                + "cat ./certificate\n)\nprintf '%s\\n' \"$certificate\" | (\n" + write.script() + ")\n";
+        return new Effect.Several(List.of(made, write)).of(Operation.of("make", script));
     }
 
     private Fact<Certificates.Key, Certificate> fact() {

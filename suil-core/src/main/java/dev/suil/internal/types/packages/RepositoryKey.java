@@ -7,12 +7,13 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.CommandChecks;
+import dev.suil.internal.types.base.Effect;
 import dev.suil.internal.types.base.Fetched;
-import dev.suil.internal.types.base.FileScripts;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FileState.Type;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.base.NewContent;
 import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
@@ -73,15 +74,10 @@ public record RepositoryKey(String path, Fetched from) implements BuiltInResourc
         if (same && !force) {
             return Work.nothing();
         }
-        Operation fetch = Operation.of(
-                Messages.text("Operation.fetch", from.url()),
-                FileScripts.replace(
-                        path,
-                        ATTRIBUTES,
-                        ATTRIBUTES,
-                        null,
-                        from.script("raw") + "comment=" + Sh.quote(comment()) + "\n"
-                                + Bundled.script(RepositoryKey.class, "armoured-key.sh")));
+        String script = from.script("raw") + "comment=" + Sh.quote(comment()) + "\n"
+                + Bundled.script(RepositoryKey.class, "armoured-key.sh");
+        Operation fetch = Effect.PlacedFile.of(path, new NewContent.Produced(script), ATTRIBUTES, ATTRIBUTES)
+                .operation(Messages.text("Operation.fetch", from.url()));
         Map<Fact<?, ?>, Object> predicted =
                 new HashMap<>(FilesSource.predict(path, ATTRIBUTES.predict(Type.FILE, is, "0644")));
         predicted.put(isFrom(), true);

@@ -15,11 +15,11 @@ import dev.suil.internal.types.base.FileState.Type;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.FolderScripts;
 import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.base.NewContent;
 import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.internal.types.base.Trees;
 import dev.suil.internal.types.file.DirectoryPurge;
 import dev.suil.internal.types.file.DirectoryResource;
-import dev.suil.internal.types.file.GivenContent;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
@@ -299,7 +299,7 @@ public record ArchiveResource(
                 mkdir old fresh
                 """
                 + fetch()
-                + unpacking.script(source != null && source.length() > GivenContent.LARGE)
+                + unpacking.script(source != null && source.length() > NewContent.Sent.LARGE)
                 + "{ printf '%s\\n' \"$version\"; printf %s " + Sh.quote(unpacking.choices())
                 + "; } > stamp\nchmod 644 stamp\nmv -f stamp new/" + STAMP + "\n"
                 + attributesScript()

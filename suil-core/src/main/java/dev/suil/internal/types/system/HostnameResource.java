@@ -7,7 +7,8 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AllOrNothing;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
-import dev.suil.internal.types.base.FileScripts;
+import dev.suil.internal.types.base.Effect;
+import dev.suil.internal.types.base.NewContent;
 import dev.suil.internal.types.base.Parts;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Bytes;
@@ -60,10 +61,9 @@ public record HostnameResource(@Description(single = true) String hostname) impl
     public Work work(Facts facts, boolean force) {
         Hostnames.Names is = facts.get(Hostnames.FACT);
         Map<Fact<?, ?>, Object> then = Map.of(Hostnames.FACT, new Hostnames.Names(hostname, hostname));
-        Operation write = Operation.of(
-                        Messages.text("Operation.write", FILE),
-                        FileScripts.write(FILE, Attributes.ANY, Attributes.ANY.or("0644"), null))
-                .withInput(Bytes.of(hostname + "\n").toArray());
+        Operation write = Effect.PlacedFile.of(
+                        FILE, new NewContent.Sent(Bytes.of(hostname + "\n")), Attributes.ANY, Attributes.ANY.or("0644"))
+                .operation(Messages.text("Operation.write", FILE));
         Work plan = new Parts(facts, force)
                 .step(!is.file().equals(hostname), StepChange.of("at boot", is.file(), hostname), write, then)
                 .step(

@@ -5,25 +5,20 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.suil.internal.types.Fixtures;
 import dev.suil.internal.types.LocalNode;
-import dev.suil.internal.types.Nodes;
 import dev.suil.internal.types.OnEveryNode;
-import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.FileEdit;
-import dev.suil.internal.types.base.FileScripts;
 import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.PathScript;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Command;
 import dev.suil.resource.Facts;
-import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceType.BadResource;
-import dev.suil.testing.Subject;
-import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +35,6 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import net.jqwik.api.Tag;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -174,12 +168,36 @@ class EditOnNodeTest {
     }
 
     @OnEveryNode
-    void changeMadeAfterPlanningIsKept(LocalNode node) throws IOException {
+    void fileThatChangedAfterPlanningIsLeftAlone(LocalNode node) throws IOException {
         Files.writeString(file(), "one\n");
         Plan plan = line("mine", null).plan(node.read(line("mine", null)), false);
         Files.writeString(file(), "two\n");
-        node.run(plan);
-        assertThat(file()).hasContent("two\nmine\n");
+
+        LocalNode.Output output = node.run(plan.operations().get(0));
+
+        assertThat(output.status()).isEqualTo(PathScript.OUTDATED);
+        assertThat(output.err()).contains(file() + " has changed since it was read");
+        assertThat(file()).hasContent("two\n");
+        assertThat(folder.toFile().list()).hasSize(1);
+    }
+
+    @OnEveryNode
+    void forcedEditLeavesACorrectFileUntouched(LocalNode node) throws IOException {
+        Object inode = Files.getAttribute(Files.writeString(file(), "one"), "unix:ino");
+
+        node.run(line("one", null).plan(node.read(line("one", null)), true));
+
+        assertThat(Files.getAttribute(file(), "unix:ino")).isEqualTo(inode);
+    }
+
+    @OnEveryNode
+    void digestOfTheOldFileIsNoPartOfTheScript(LocalNode node) throws IOException {
+        Files.writeString(file(), "password\n");
+
+        Plan plan = line("mine", null).plan(node.read(line("mine", null)), false);
+
+        assertThat(plan.operations().get(0).script())
+                .doesNotContain(Bytes.of("password\n").sha256());
     }
 
     @OnEveryNode
@@ -216,39 +234,6 @@ class EditOnNodeTest {
         }
     }
 
-    /** The dry run predicts the edit on the node, for any file. */
-    @Tag(Tier.CI)
-    @Tag(Subject.TYPES)
-    @Property(edgeCases = EdgeCasesMode.NONE)
-    void editIsPredictedByteForByte(
-            @ForAll("nodes") LocalNode node, @ForAll("texts") String text, @ForAll("edits") FileEdit edit)
-            throws IOException {
-        Path folder = Files.createTempDirectory("edit");
-        Path path = folder.resolve("file");
-        Attributes fresh = new Attributes(null, null, "0644");
-        try {
-            Files.writeString(path, text);
-            Operation operation = Operation.of("edit", FileScripts.edit(path.toString(), false, fresh, null, edit));
-            Bytes input = edit.input();
-            LocalNode.Output output = node.run(operation.withInput(input == null ? new byte[0] : input.toArray()));
-            Optional<Bytes> predicted = predicted(edit, text);
-            assertThat(output.status() == 0).as(output.toString()).isEqualTo(predicted.isPresent());
-            assertThat(Files.readAllBytes(path))
-                    .isEqualTo(predicted.orElse(Bytes.of(text)).toArray());
-        } finally {
-            Files.delete(path);
-            Files.delete(folder);
-        }
-    }
-
-    private static Optional<Bytes> predicted(FileEdit edit, String text) {
-        try {
-            return Optional.of(edit.apply(Bytes.of(text)));
-        } catch (PlanException e) {
-            return Optional.empty();
-        }
-    }
-
     @Property(edgeCases = EdgeCasesMode.NONE)
     void editIsRefusedOrIdempotent(@ForAll("texts") String text, @ForAll("edits") FileEdit edit) {
         EditedFile file = new EditedFile("/etc/x", false, null, false);
@@ -260,11 +245,6 @@ class EditOnNodeTest {
             return;
         }
         assertThat(file.plan(edit, facts, false)).isEqualTo(Plan.nothing());
-    }
-
-    @Provide
-    Arbitrary<LocalNode> nodes() {
-        return Arbitraries.of(Nodes.nodes().toList());
     }
 
     @Provide

@@ -29,22 +29,23 @@ import net.jqwik.api.Tuple;
 class SubstitutionTest {
 
     /** One run of {@code sed} tries many expressions, each on its own lines. */
-    record Case(Substitution substitution, List<String> lines) {}
+    record Case(String match, String text, List<String> lines) {}
 
     @Property(tries = 5, edgeCases = EdgeCasesMode.NONE)
     void hostAndJavaReplaceTheSameText(@ForAll("cases") List<Case> cases) {
-        check(cases, substitution -> substitution.commandsForAll(null).toArray(), Substitution::all);
+        check(cases, one -> "s/" + one.match() + "/" + one.text() + "/g\n", Substitution::all);
     }
 
     @Property(tries = 5, edgeCases = EdgeCasesMode.NONE)
     void hostAndJavaFindTheSameFirstMatch(@ForAll("cases") List<Case> cases) {
-        check(cases, substitution -> substitution.commandsForFirst().toArray(), Substitution::first);
+        check(
+                cases,
+                one -> "s/" + one.match() + "/\\\n" + one.text() + "\\\n/\ns/^.*\\n(.*)\\n.*$/\\1/\n",
+                Substitution::first);
     }
 
     private static void check(
-            List<Case> cases,
-            Function<Substitution, byte[]> commands,
-            BiFunction<Substitution, String, String> predicted) {
+            List<Case> cases, Function<Case, String> commands, BiFunction<Substitution, String, String> predicted) {
         StringBuilder program = new StringBuilder();
         StringBuilder input = new StringBuilder();
         StringBuilder expected = new StringBuilder();
@@ -54,11 +55,11 @@ class SubstitutionTest {
                     .append(',')
                     .append(line += one.lines().size())
                     .append("{\n");
-            program.append(new String(commands.apply(one.substitution()), ISO_8859_1))
-                    .append("}\n");
+            program.append(commands.apply(one)).append("}\n");
             for (String text : one.lines()) {
                 input.append(text).append('\n');
-                expected.append(predicted.apply(one.substitution(), text)).append('\n');
+                expected.append(predicted.apply(new Substitution(one.match(), one.text()), text))
+                        .append('\n');
             }
         }
         Operation replace = Operation.of("replace", "sed -E " + Sh.quote(program.toString()))
@@ -80,16 +81,16 @@ class SubstitutionTest {
                         expressions(1), // sed is very slow with deeper nesting
                         Arbitraries.of("", "", "$"),
                         lines.list().ofSize(20))
-                .as((start, middle, end, texts) -> new Case(substitution(start + middle + end), texts))
+                .as((start, middle, end, texts) -> new Case(start + middle + end, text(start + middle + end), texts))
                 .list()
                 .ofSize(200);
     }
 
-    private static Substitution substitution(String match) {
+    private static String text(String match) {
         try {
-            return new Substitution(match, "<\\1>");
+            return new Substitution(match, "<\\1>").usesGroups() ? "<\\1>" : "<x>";
         } catch (BadResource e) {
-            return new Substitution(match, "<x>");
+            return "<x>";
         }
     }
 

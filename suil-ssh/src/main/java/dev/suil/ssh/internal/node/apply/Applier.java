@@ -177,6 +177,13 @@ final class Applier {
                 Optional<NodeFailure> failure = change(module.module(), next);
                 if (failure.isPresent()) {
                     return Optional.of(blame(failure.get(), next, module));
+                } else if (runner.replans().takeDue()) {
+                    runner.channel().resume();
+                    new ArrayDeque<>(next).descendingIterator().forEachRemaining(resource -> {
+                        if (journal.entry(resource.id()).status() == ChangeStatus.PLANNED) {
+                            left.addFirst(resource);
+                        }
+                    });
                 }
             } else {
                 try {
@@ -319,7 +326,8 @@ final class Applier {
     private Optional<ApplyFailure> handlers(ModulePlan module)
             throws TransportException, ApplyRefusedException, NodeFailure {
         Set<ResourceId> done = journal.done();
-        Set<ResourceId> givenUp = journal.with(ChangeStatus.FAILED);
+        Set<ResourceId> givenUp = new HashSet<>(journal.with(ChangeStatus.FAILED));
+        givenUp.addAll(runner.replans().resources());
         runner.channel()
                 .forget(module.handlers().stream()
                         .filter(handler -> !handler.isDue(done) && !Collections.disjoint(handler.notifiedBy(), givenUp))

@@ -78,6 +78,12 @@ final class OperationLog {
                             reason),
                     Messages.text("Applier.timeoutHint"));
         }
+        if (Replans.isOutdated(task, status)) {
+            return new NodeFailure(
+                    FailureCode.STEP_FAILED,
+                    Messages.text("Applier.failed", where, task.summary(), status, reason),
+                    Messages.text("Replans.keepsChanging", Replans.MOST + 1));
+        }
         return new NodeFailure(
                 FailureCode.STEP_FAILED,
                 Messages.text("Applier.failed", where, task.summary(), status, reason),

@@ -47,6 +47,7 @@ public final class OperationRunner implements AutoCloseable {
     private final Confirmation confirmation;
     private final Rebooter rebooter;
     private final SystemdReload systemd;
+    private final Replans replans = new Replans();
     private ApplyChannel channel;
 
     public OperationRunner(NodeSession session, Inspection found, Journal journal)
@@ -75,6 +76,10 @@ public final class OperationRunner implements AutoCloseable {
     /** The open channel. A reboot replaces it. */
     public ApplyChannel channel() {
         return channel;
+    }
+
+    Replans replans() {
+        return replans;
     }
 
     public Confirmation confirmation() {
@@ -209,6 +214,9 @@ public final class OperationRunner implements AutoCloseable {
                     move(first, ChangeStatus.SENT, ChangeStatus.PLANNED);
                 } else if (outcome.status() == 0) {
                     finished(first, outcome, first.changes().size());
+                } else if (replans.takes(first, outcome)) {
+                    move(first, ChangeStatus.SENT, ChangeStatus.PLANNED);
+                    waiting.clear();
                 } else if (first.retries().times() > 0 && log.awaitRetry(first, outcome, channel)) {
                     waiting.addFirst(first.again());
                 } else if (progress != null && progress.rest() == Outcome.Rest.DECLINED) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One operation writes several new files. */
-class JoinedFilesTest {
+class FileBatchTest {
 
     @TempDir
     Path folder;
@@ -127,8 +127,7 @@ class JoinedFilesTest {
 
     @Test
     void largeOrRepeatedFilesAndFilesInOtherDirectoriesAreNotJoined() {
-        JoinedFiles one = JoinedFiles.of("/etc/a", Bytes.of("x"), Attributes.ANY, new Attributes(null, null, "0644"))
-                .orElseThrow();
+        FileBatch one = of("/etc/a", "x");
 
         assertThat(one.and(of("/srv/b", "x"))).isEmpty();
         assertThat(one.and(of("/etc/a", "y"))).isEmpty();
@@ -141,10 +140,10 @@ class JoinedFilesTest {
         FileResource validated = new FileResource(
                 "/etc/a", Bytes.of("x"), Attributes.ANY, false, new Command(List.of("true %s"), true), false);
 
-        assertThat(operation(validated, FileState.ABSENT).batch()).isNull();
+        assertThat(operation(validated, FileState.ABSENT).batch()).isNotInstanceOf(FileBatch.class);
         assertThat(operation(FileResource.of("/etc/a", Bytes.of("x"), Attributes.ANY), FileState.ABSENT)
                         .batch())
-                .isNotNull();
+                .isInstanceOf(FileBatch.class);
     }
 
     @OnEveryNode
@@ -173,9 +172,9 @@ class JoinedFilesTest {
         return PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve(name)));
     }
 
-    private static JoinedFiles of(String path, String content) {
-        return JoinedFiles.of(path, Bytes.of(content), Attributes.ANY, new Attributes(null, null, "0644"))
-                .orElseThrow();
+    private static FileBatch of(String path, String content) {
+        return new FileBatch(List.of(
+                Effect.PlacedFile.of(path, new NewContent.Sent(Bytes.of(content)), Attributes.ANY, Attributes.ANY)));
     }
 
     private FileResource file(String name, String content, String mode) {
