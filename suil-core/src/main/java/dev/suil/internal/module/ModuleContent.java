@@ -5,6 +5,7 @@ import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.internal.revision.FileTree;
 import dev.suil.internal.support.problem.Suggest;
+import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.TextFiles;
 import dev.suil.internal.template.JoinedLines;
@@ -28,13 +29,21 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The templates and files of a module, for one declaration. If a file is missing, {@link BadResource} is thrown. */
 public record ModuleContent(ModuleFolder folder, Templates templates, Variables variables) implements ModuleFiles {
+
+    /** The template that every module has. It defines the shell function {@code suil_wrote}. */
+    private static final String WROTE = "templates/suil/wrote.sh";
+    /** A comment that needs no quoting. */
+    private static final Pattern COMMENT = Pattern.compile("(?m)^# [\\w ,.:;()/-]{12,}");
 
     /** Compiles the strings, expressions and templates of a module. */
     public static Templates templates(ModuleFolder folder) {
@@ -43,6 +52,9 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
                 file -> {
                     try {
                         String name = file.substring(folder.shown().length() + 1);
+                        if (name.equals(WROTE) && !folder.files().isFile(name)) {
+                            return Optional.of(wrote(folder));
+                        }
                         int slash = name.indexOf('/');
                         folder.files().need(name);
                         return folder.read(slash < 0 ? "." : name.substring(0, slash), name.substring(slash + 1))
@@ -52,6 +64,20 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
                     }
                 },
                 isJinja(folder));
+    }
+
+    private static String wrote(ModuleFolder folder) throws IOException {
+        Set<String> comments = new LinkedHashSet<>();
+        for (String name : folder.names("templates")) {
+            if (!name.matches(".*[.](sh|py)")) {
+                byte[] template = folder.read("templates", name).orElse(new byte[0]);
+                COMMENT.matcher(new String(template, StandardCharsets.UTF_8))
+                        .results()
+                        .forEach(comment -> comments.add(comment.group().strip()));
+            }
+        }
+        return "suil_wrote_module=" + folder.name() + " suil_wrote_comments=\"" + String.join("|", comments) + "\"\n"
+                + Bundled.script(ModuleContent.class, "wrote.sh");
     }
 
     private static boolean isJinja(ModuleFolder folder) {

@@ -12,6 +12,7 @@ vars:
   main: '{{ redhat ? "/etc/chrony.conf" : "/etc/chrony/chrony.conf" }}'
   takeover: |
     main={{ main }} pool={{ pool }} servers={{ servers ? "yes" : "" }} declared={{ settings | keys | merge(drop) | join(" ") | sh }}
+    {% include "suil/wrote.sh" %}
     {% include "kept.sh" %}
 resources:
   - risk: chrony.conf is replaced, and keeps these lines that are not in the data

@@ -14,6 +14,7 @@ vars:
     {% for jail in jails %}{% for name in jail.value | keys | merge(["enabled"]) %}{{ jail.key }}/{{ name }} {% endfor %}{% endfor %}
   takeover: |
     declared={{ declared | sh }}
+    {% include "suil/wrote.sh" %}
     {% include "kept.sh" %}
 resources:
   - package: [fail2ban, python3-systemd, nftables]

@@ -6,7 +6,9 @@ vars:
     {{ frontend.value.port | default(frontend.value.tls ? "443" : "80") }}{% endif %}{% endfor %}
 resources:
   - risk: haproxy.cfg is replaced. These frontends stop working, unless they are in the data too
-    command: '{% include "other-frontends.sh" %}'
+    command: |
+      {% include "suil/wrote.sh" %}
+      {% include "other-frontends.sh" %}
   - package: [haproxy, socat]
   - package: iproute2
   - {package: openssl, when: certificates}

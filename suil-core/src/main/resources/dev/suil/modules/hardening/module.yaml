@@ -21,11 +21,13 @@ facts:
   apport_script: {path: /etc/init.d/apport}
   pwquality:
     command: |
+      {% include "suil/wrote.sh" %}
       {% include "kept.sh" %}
       kept /etc/security/pwquality.conf {{ pwquality | keys | merge(drop) | join(" ") | sh }}
     output: lines
   faillock:
     command: |
+      {% include "suil/wrote.sh" %}
       {% include "kept.sh" %}
       kept /etc/security/faillock.conf {{ faillock | keys | merge(drop) | join(" ") | sh }}
     output: lines
@@ -47,6 +49,7 @@ resources:
       done
   - risk: the host has its own rules for passwords
     command: |
+      {% include "suil/wrote.sh" %}
       {% include "kept.sh" %}
       dropped={{ drop | lines("{value}=-") | split | join(" ") | sh }}
       report /etc/security/pwquality.conf "$dropped "{{ pwquality | without(["badwords"]) | lines("{key}={value}") | split | join(" ") | sh }}{{ "badwords" in pwquality ? "' badwords='" : "" }}

@@ -26,14 +26,19 @@ vars:
     {%- for site in sites %}{{ comments(site.value.settings) | trim }}{% endfor %}
   lost_limits: |
     declared={{ settings.http | keys | merge(drop) | join(" ") | sh }}
+    {% include "suil/wrote.sh" %}
     {% include "lost-limits.sh" %}
 resources:
   - risk: the apply will stop before it replaces nginx.conf
     command: "{{ lost_limits }}"
   - risk: requests for unknown host names or for an IP address will get no answer. The default site stops working
-    command: '{% include "default-site.sh" %}'
+    command: |
+      {% include "suil/wrote.sh" %}
+      {% include "default-site.sh" %}
   - risk: nginx.conf is replaced. What it has now is lost, unless it is in the data too
-    command: '{% include "edited-conf.sh" %}'
+    command: |
+      {% include "suil/wrote.sh" %}
+      {% include "edited-conf.sh" %}
   - risk: >-
       sites that are not in the data get the module's settings and headers, such as Content-Security-Policy, and lose
       the host names that are in the data

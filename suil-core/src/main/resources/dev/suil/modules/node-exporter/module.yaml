@@ -3,6 +3,7 @@ supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04]
 vars:
   lost_limits: |
     file=/etc/default/prometheus-node-exporter setting=node-exporter.settings declared={{ settings | keys | join(" ") | sh }}
+    {% include "suil/wrote.sh" %}
     {% include "lost-limits.sh" %}
 resources:
   - risk: the apply will stop before it replaces the options of node-exporter

@@ -22,6 +22,7 @@ vars:
     {% for line in access | merge(drop) if (line | split | last) == "reject" %}
     declared=$declared{{ (line ~ "\n") | sh }}
     {% endfor %}
+    {% include "suil/wrote.sh" %}
     {% include "lost-limits.sh" %}
 resources:
   - risk: the apply will stop before it replaces pg_hba.conf

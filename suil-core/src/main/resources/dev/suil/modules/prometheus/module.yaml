@@ -3,6 +3,7 @@ supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26
 vars:
   lost_limits: |
     file=/etc/default/prometheus setting=prometheus.options declared={{ options | keys | merge(["web.listen-address"]) | join(" ") | sh }}
+    {% include "suil/wrote.sh" %}
     {% include "lost-limits.sh" %}
 resources:
   - risk: the apply will stop before it replaces the options of prometheus

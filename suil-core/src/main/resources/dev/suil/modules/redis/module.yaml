@@ -6,6 +6,7 @@ vars:
   old: '{{ os.release in ["11", "20.04", "22.04"] }}'
   lost_limits: |
     declared={{ settings | keys | merge(drop) | join(" ") | sh }}"{{ password ? " requirepass" : "" }}"
+    {% include "suil/wrote.sh" %}
     {% include "config.sh" %}
     {% include "lost-limits.sh" %}
 resources:
@@ -15,6 +16,7 @@ resources:
     command: |
       port={{ settings.port | default(6379) | sh }} declared={{ settings | keys | join(" ") | sh }}
       declared="$declared{{ password ? " requirepass" : "" }}{{ memory ? " maxmemory" : "" }}{{ others ? " bind" : "" }}{{ persistence == "log" ? " appendonly" : "" }}"
+      {% include "suil/wrote.sh" %}
       {% include "config.sh" %}
       {% include "moving-in.sh" %}
   - package: redis-server
@@ -36,6 +38,7 @@ resources:
         template: redis.conf
         validate: |
           new=%s
+          {% include "suil/wrote.sh" %}
           {% include "config.sh" %}
           {% include "same-data.sh" %}
           {% include "check.sh" %}
@@ -52,5 +55,6 @@ handlers:
   # Most changes need no restart, which would empty a cache.
   reload or restart redis:
     command: |
+      {% include "suil/wrote.sh" %}
       {% include "config.sh" %}
       {% include "reload.sh" %}

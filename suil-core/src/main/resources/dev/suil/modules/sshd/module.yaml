@@ -40,6 +40,7 @@ vars:
     {% endfor %}{% endfor %}
   takeover: |
     declared={{ declared | sh }} drop={{ drop | join(" ") | sh }}
+    {% include "suil/wrote.sh" %}
     {% include "os-login.sh" %}
     {% include "kept.sh" %}
   sshd_config: '{% include "sshd_config" %}'

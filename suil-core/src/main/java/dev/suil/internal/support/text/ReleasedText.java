@@ -6,6 +6,7 @@ import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
@@ -26,6 +27,19 @@ public final class ReleasedText {
     private static final String FOLDER = "/dev/suil/released/";
     private static final String OLDER_SCRIPTS = "scripts-0.2.0.zip";
     private static final Map<String, Map<String, String>> ARCHIVES = new ConcurrentHashMap<>();
+    private static final Map<String, String> MODULE_SCRIPTS = new ConcurrentHashMap<>();
+    private static final Pattern WROTE_VARIABLES =
+            Pattern.compile("suil_wrote_module=[\\w.-]+ suil_wrote_comments=\"[\\w #|,.:;()/-]*\"\n");
+    /** The lines that the {@code validate} of sshd_config did not have in 0.4.0. */
+    private static final List<String> ADDED_TO_SSHD = List.of("""
+            export sshd_settings=''
+            # Debian's service makes this folder, but may not run yet.
+            [ ! -e /etc/default/ssh ] || mkdir -p -m 755 /run/sshd
+            """, """
+            [ ! -e $main ] || [ "$(os_login json <$main)" = "$(os_login json <%s)" ] ||
+              { echo "the sections of Google's OS Login in $main have just changed: apply again" >&2; exit 1; }
+            """);
+
     private static final Map<String, String> DIGESTED =
             properties(Bundled.text(ReleasedText.class, FOLDER + "digested.properties"));
 
@@ -48,7 +62,7 @@ public final class ReleasedText {
 
     /** The form of {@code text} that the digests of a saved plan cover. */
     public static String withoutScripts(String text) {
-        return withMessages(Bundled.replacingScripts(text, name -> ""));
+        return withMessages(Bundled.replacingScripts(withModuleScripts(text), name -> ""));
     }
 
     /** The messages of the plans up to 0.3.0, which do not list their own. */
@@ -57,11 +71,30 @@ public final class ReleasedText {
     }
 
     private static String withScripts(String archive, String text) {
-        return withMessages(Bundled.replacingScripts(text, name -> {
+        return withMessages(Bundled.replacingScripts(withModuleScripts(text), name -> {
             String file = archive(archive).get(name);
             file = file == null ? archive(OLDER_SCRIPTS).get(name) : file; // it was the same in both releases
             return file == null ? "" : Bundled.sent(name, file);
         }));
+    }
+
+    /** Gives the commands of ready modules the scripts of 0.4.0. An empty one did not exist. */
+    private static String withModuleScripts(String text) {
+        if (!text.contains("# shellcheck shell=sh")) {
+            return text;
+        }
+        String restored = WROTE_VARIABLES.matcher(text).replaceAll("");
+        for (Map.Entry<String, String> old : archive("module-scripts-0.4.0.zip").entrySet()) {
+            String now = MODULE_SCRIPTS.computeIfAbsent(
+                    old.getKey(), name -> Bundled.text(ReleasedText.class, "/dev/suil/modules/" + name));
+            for (int depth = 0; depth < Bundled.QUOTE_DEPTHS; depth++) {
+                restored = restored.replace(Bundled.quoted(now, depth), Bundled.quoted(old.getValue(), depth));
+            }
+        }
+        for (String added : ADDED_TO_SSHD) {
+            restored = restored.replace(added, "");
+        }
+        return restored;
     }
 
     private static String withMessages(String text) {

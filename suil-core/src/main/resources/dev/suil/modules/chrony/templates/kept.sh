@@ -4,16 +4,7 @@
 sources='server|pool|peer|refclock' folders='sourcedir|confdir|include'
 limits='(cmd)?deny|bind[a-z]*|(cmd)?port|[a-z]*ratelimit|authselectmode'
 
-# The module's file has no comment of its own unless it keeps lines.
-is_taken_over() {
-  [ -e "$main.kept" ] || grep -qs '^# Kept from' "$main" || {
-    grep -qsE '^(server|pool) .* iburst$' "$main" && case $(awk '{ printf "%s ", $1 }' "$main") in
-      *'driftfile ntsdumpdir makestep rtcsync '*) grep -qs chrony /var/lib/suil/state.json ;;
-      server*ntsdumpdir* | pool*ntsdumpdir*) grep -qsxF "$main" /var/lib/suil/originals.list ;;
-      *) false ;;
-    esac
-  }
-}
+is_taken_over() { [ -e "$main.kept" ] || suil_wrote "$main"; }
 
 # Nobody has edited the file of the package.
 is_stock() {
@@ -33,7 +24,7 @@ inline() {
   done 2>/dev/null
 }
 
-# The record counts, so that a later change by hand is undone.
+# The record counts, so that a later change by hand is undone. Older releases marked the kept lines in the file instead.
 found() {
   if [ -e "$main.kept" ]; then cat "$main.kept"
   elif is_taken_over; then sed -n '/^# Kept from/,/^$/p' "$main"

@@ -5,12 +5,7 @@ main=/etc/fail2ban/jail.local
 # fail2ban reads this file after those of the package, and before jail.local.
 record=/etc/fail2ban/jail.d/zz-kept.conf
 
-is_taken_over() {
-  [ -e $record ] || [ ! -e $main ] || {
-    { read -r first && read -r second; } <$main && [ "$first${second%%=*}" = '[DEFAULT]ignoreip ' ] &&
-      { grep -qsxF $main /var/lib/suil/originals.list || grep -qF 'reset) by authenticating user <F-USER>' $main; }
-  }
-}
+is_taken_over() { [ -e $record ] || [ ! -e $main ] || suil_wrote $main; }
 
 kept() {
   is_taken_over || awk -v declared=" $declared " '

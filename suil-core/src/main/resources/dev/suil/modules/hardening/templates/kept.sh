@@ -1,9 +1,7 @@
 # Finds the rules for passwords that the host had in a file, and that the data does not speak of.
 # shellcheck shell=sh
-is_taken_over() {
-  [ -e /usr/share/pam-configs/faillock-count ] || grep -qs '^# Kept from' "$1" ||
-    { grep -qsxF "$1" /var/lib/suil/originals.list && [ -e /etc/modprobe.d/hardening.conf ]; }
-}
+# The module writes its PAM profile after both files, and that test needs no process.
+is_taken_over() { [ -e /usr/share/pam-configs/faillock-count ] || suil_wrote "$1"; }
 
 # Arguments: the file, and the declared names
 kept() {
@@ -11,9 +9,11 @@ kept() {
   whole=1
   ! is_taken_over "$1" || whole=0
   awk -F '[ \t=]' -v declared=" $2 " -v whole=$whole '
-    /^(# Kept from|$)/ { kept = NF }
+    # The kept lines stand between the first comment and an empty line.
+    /^$/ { if (lines != "") print substr(lines, 2); lines = ""; ended = kept }
+    /^#/ && !ended { kept = 1 }
     { gsub(/^[ \t]+|[ \t\r]*(#.*)?$/, "") }
-    (whole || kept) && NF && !index(declared, " " $1 " ")' "$1"
+    NF && !index(declared, " " $1 " ") { if (whole) print; else if (kept && !ended) lines = lines "\n" $0 }' "$1"
 }
 
 # Arguments: the file, and the declared NAME=VALUE

@@ -1,4 +1,4 @@
-# After local-login.sh: `errors OPTION` prints what the server would say against its option files.
+# After local-login.sh: `errors OPTION` prints the errors in the option files.
 # shellcheck shell=sh
 errors() (
   # A second server must not open the data. So it lacks the installed plugins, whose options the running one knows.

@@ -1,7 +1,6 @@
 # Prints the sites and the directives that were added by hand to the nginx.conf of the package. Values may be secret.
 # shellcheck shell=sh
-[ -f /etc/nginx/nginx.conf ] && read -r first </etc/nginx/nginx.conf || exit 0
-case $first in '# Changes made here by hand'*) exit ;; esac
+if [ ! -f /etc/nginx/nginx.conf ] || suil_wrote /etc/nginx/nginx.conf; then exit 0; fi
 # Red Hat's own file has a site.
 case $(rpm -qf --qf '[%{FILEDIGESTS} %{FILENAMES}\n]' /etc/nginx/nginx.conf 2>/dev/null) in
   *"$(sha256sum </etc/nginx/nginx.conf | cut -c 1-64) /etc/nginx/nginx.conf"*) exit ;;

@@ -1,7 +1,7 @@
 # Prints the access rules for all sites in a hand-made nginx.conf that are not among the names in $declared.
 # shellcheck shell=sh
 # shellcheck disable=SC2154 # set earlier
-[ ! -f /etc/nginx/nginx.conf ] || grep -q '^# Changes made here by hand' /etc/nginx/nginx.conf ||
+[ ! -f /etc/nginx/nginx.conf ] || suil_wrote /etc/nginx/nginx.conf ||
   sed 's/#.*//' /etc/nginx/nginx.conf | tr '\n' ' ' | sed 's/[;{}]/ &\n/g' | awk -v declared=" $declared " '
     $NF == "{" && !depth++ { block = $1 }
     $NF == "}" { depth-- }

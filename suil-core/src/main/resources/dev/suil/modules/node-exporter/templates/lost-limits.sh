@@ -1,7 +1,7 @@
 # Prints the options in a hand-made $file that limit access, and are not among the $declared names of the $setting.
 # shellcheck shell=sh
 # shellcheck disable=SC2154 # set earlier
-grep -qs '^# Changes made here by hand' "$file" || grep -sv '^[[:space:]]*#' "$file" |
+suil_wrote "$file" || grep -sv '^[[:space:]]*#' "$file" |
   grep -oE -e "--web\.(config(\.file)?[= ][^\"' ]+|listen-address[= ][\"']?[^:0\"' ][^\"' ]*|config(\.file)?[= ][\"'][^\"' ]+)" | tr -d "\"'" |
   while IFS='= ' read -r name value; do
     name=${name#--} open=

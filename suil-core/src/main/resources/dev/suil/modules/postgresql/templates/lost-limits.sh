@@ -1,7 +1,7 @@
 # Prints the rules of a hand-made pg_hba.conf $file that reject somebody, and are not among the lines in $declared.
 # shellcheck shell=sh
 # shellcheck disable=SC2154 # set earlier
-[ ! -e "$file" ] || grep -q '^# Changes made here by hand' "$file" || declared=$declared awk '
+[ ! -e "$file" ] || suil_wrote "$file" || declared=$declared awk '
   BEGIN { for (n = split(ENVIRON["declared"], line, "\n"); n; n--) { $0 = line[n]; $1 = $1; declared[$0] } }
   { sub(/#.*/, ""); $1 = $1 }
   # The module also rejects all hosts that the data does not list.

@@ -37,4 +37,4 @@ config_awk='
   BEGIN { load(file) }'
 # Arguments: the name, and the file if it is not the one of the server.
 setting() { LC_ALL=C awk -v file="${2:-/etc/redis/redis.conf}" -v name="$1" "$config_awk"' BEGIN { print config[name] }'; }
-is_managed() { read -r first 2>/dev/null </etc/redis/redis.conf && [ "${first#*undone by the next apply}" != "$first" ]; }
+is_managed() { suil_wrote /etc/redis/redis.conf; }

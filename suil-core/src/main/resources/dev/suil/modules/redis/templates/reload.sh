@@ -20,7 +20,7 @@ change_running() {
   [ "$answers" = OK ]
 }
 
-# A server with a log reads only this at its start, so the first log must be the last snapshot.
+# With AOF on, Redis loads only the AOF, so create it from the last RDB file.
 log_from_snapshot() {
   [ ! "$single" ] || { runuser -u redis -- cp "$dump" "$log"; return; }
   # shellcheck disable=SC2016 # for the inner shell

@@ -1,10 +1,10 @@
-# After os-login.sh: finds the lines of the host's own sshd_config that the data does not speak of.
+# After suil/wrote.sh and os-login.sh: finds the lines of the host's own sshd_config that the data does not speak of.
 # shellcheck shell=sh
 # shellcheck disable=SC2154 # set earlier: $declared has a line for each KEYWORD or KEYWORD/MATCH, and $drop has keywords
 main=/etc/ssh/sshd_config
-is_taken_over() { grep -qs '^# The first value wins: these files' $main; }
+is_taken_over() { suil_wrote $main; }
 
-# The record counts, so that a later change by hand is undone.
+# The record counts, so that a later change by hand is undone. Older releases marked the kept lines in the file instead.
 found() {
   if [ -e $main.kept ]; then cat $main.kept
   elif is_taken_over; then sed -n '/^# The first value wins/{n;p;}; /^# Kept from/,/^$/p' $main
