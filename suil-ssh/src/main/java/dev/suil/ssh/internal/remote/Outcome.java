@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param status its exit status, {@link #SKIPPED} or {@link #TIMED_OUT}
  * @param output the end of its output, unchanged
  * @param took how long it ran
- * @param progress how far a failed group has come; null for any other operation
+ * @param progress how far a failed shortcut has come; null for any other operation
  */
 public record Outcome(
         int number,
@@ -28,7 +28,7 @@ public record Outcome(
     /** @param finished how many of its resources are done, in order; never all */
     public record Progress(int finished, Rest rest) {}
 
-    /** What has become of the other resources of a group. */
+    /** What has become of the other resources of a shortcut. */
     public enum Rest {
         /** The first has failed, and the others were not started. */
         FAILED,

@@ -110,24 +110,15 @@ save() {
 # Whether the last save was for the change that this operation is a part of, and has made the file $1.
 has_saved() { [ -n "$undo" ] && [ "$saved_for" = "${entries:-none}" ] && [ -e "$undo/$saves.$1" ]; }
 
-# Sets $progress, if the operation is a group: the file in which it can report its finished entries. See GroupReports.
-open_group() {
-  progress=
-  case $last:$op_user:$op_kind:$entries in true::shortcut:* | true::*' '*) progress=$locks/progress ;; *) return ;; esac
-  if [ "$op_kind" = shortcut ]; then echo 0; fi >"$progress"
-} 2>/dev/null
-
-# Finds out how far a group has come that ended with the status $1, and notes the rest in the journal. Sets $report for
-# suil, and $finished_entries. Fails for an operation that does not report. See Shortcut for the meaning of the status.
-group_failed() {
+# Finds out how far a shortcut has come that ended with the status $1, and notes the rest in the journal. Sets $report
+# for suil, and $finished_entries. See Shortcut for the status, and GroupReports for the file.
+shortcut_failed() {
   finished='' rest=''
-  [ -n "$progress" ] || return 1
-  { read -r finished; read -r rest; } <"$progress"
-  [ -n "$finished" ] || [ "$op_kind" = shortcut ] || return 1
+  { read -r finished; read -r rest; } <"$locks/progress"
   if [ -z "$finished" ]; then rest=unknown
   elif [ -n "$rest" ]; then rest=failed
   elif [ "$1" -ge 128 ] || [ "$1" = 124 ]; then rest=unknown
-  elif [ "$1" = 75 ] && [ "$op_kind" = shortcut ]; then rest=declined
+  elif [ "$1" = 75 ]; then rest=declined
   else rest=failed
   fi
   # shellcheck disable=SC2086 # a list of numbers
@@ -141,14 +132,14 @@ group_failed() {
     failed) add_to_journal "planned $*${nl}failed $1" ;;
     declined) add_to_journal "planned $*" ;;
   esac
-  return 0
 } 2>/dev/null
 
 # Notes the status $1 of an operation, in the journal and for the undo.
 ended() {
   report='' finished_entries=''
   if [ -z "$entries" ]; then :
-  elif [ "$1" != 0 ]; then group_failed "$1" || add_to_journal "failed $entries"
+  elif [ "$1" != 0 ] && [ "$op_kind" = shortcut ]; then shortcut_failed "$1"
+  elif [ "$1" != 0 ]; then add_to_journal "failed $entries"
   elif [ "$last" = true ]; then add_to_journal "done $entries"
   fi
   if has_saved paths || has_saved listens; then
@@ -282,8 +273,8 @@ perform() {
   whole="${suil_prelude}set -e
 umask 022
 $op_script"
-  if [ -n "$progress" ]; then
-    export suil_progress="$progress" suil_journal="$state/journal"
+  if [ "$op_kind" = shortcut ]; then
+    export suil_progress="$locks/progress" suil_journal="$state/journal"
     whole="suil_entries='$entries '$nl$whole"
   fi
   wrote=
@@ -323,7 +314,7 @@ run() {
   alive
   [ -z "$sent" ] || add_to_journal "$sent"
   [ -z "$confirm_seconds" ] || [ -z "$op_saves" ] || save
-  open_group
+  [ "$op_kind" != shortcut ] || echo 0 2>/dev/null >"$locks/progress"
   [ -z "$fed" ] || exec 5<&0 6>&1
   { op_status=$(
       { { [ -z "$fed" ] || exec 7>&3
@@ -342,7 +333,7 @@ run() {
   [ -n "$op_status" ] || exit 1
   ended "$op_status"
   if [ "$op_status" -ne 0 ]; then
-    [ "$op_kind" = optional ] || [ "$op_kind" = shortcut ] || failed=1
+    [ "$op_kind" = optional ] || failed=1
   elif [ -n "$op_completes" ]; then
     remove_pending -xF -e "$op_completes" </dev/null 9>&-
   fi

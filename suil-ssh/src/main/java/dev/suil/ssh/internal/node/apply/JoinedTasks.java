@@ -1,6 +1,7 @@
 package dev.suil.ssh.internal.node.apply;
 
 import dev.suil.internal.plan.shortcut.Shortcut;
+import dev.suil.internal.types.base.PathScript;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Retries;
@@ -13,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -35,10 +37,20 @@ final class JoinedTasks {
                 count++;
             }
             if (count >= shortcut.fewest()) {
-                return joined(Stream.generate(tasks::remove).limit(count).toList(), shortcut);
+                List<Task> parts = Stream.generate(tasks::remove).limit(count).toList();
+                return joined(parts, shortcut::operation);
             }
         }
-        return tasks.remove();
+        Task task = tasks.remove();
+        return task.batch().isEmpty() ? task : joined(List.of(task), summary -> declining(task));
+    }
+
+    /** Files that the plan has joined are a shortcut too, so that one file cannot fail the files before it. */
+    private static Operation declining(Task task) {
+        Operation all = PathScript.group(task.summary(), List.copyOf(task.batch()), Shortcut.CUT_OFF);
+        String user = task.request().operation().user();
+        return new Operation(
+                task.summary(), Shortcut.declining(all.script()), null, null, user, null, null, all.inputBytes());
     }
 
     /** Changes that notify the same handlers also go back together. */
@@ -73,7 +85,7 @@ final class JoinedTasks {
         return outputs;
     }
 
-    private static Task joined(List<Task> parts, Shortcut shortcut) {
+    private static Task joined(List<Task> parts, Function<String, Operation> shortcut) {
         Task first = parts.get(0);
         List<PlannedResource> changes = new ArrayList<>();
         List<String> saves = new ArrayList<>();
@@ -100,9 +112,9 @@ final class JoinedTasks {
         return new Task(first.module(), first.resource(), first.place(), changes, request, Retries.NONE, parts);
     }
 
-    private static Operation operation(Shortcut shortcut, String summary) {
+    private static Operation operation(Function<String, Operation> shortcut, String summary) {
         try {
-            return shortcut.operation(summary);
+            return shortcut.apply(summary);
         } catch (UncheckedIOException e) {
             // A file of the workspace has changed. Its own task reports that.
             return Operation.of(summary, "exit " + Shortcut.DECLINED + "\n");

@@ -220,8 +220,11 @@ public final class OperationRunner implements AutoCloseable {
                 } else if (first.retries().times() > 0 && log.awaitRetry(first, outcome, channel)) {
                     waiting.addFirst(first.again());
                 } else if (progress != null && progress.rest() == Outcome.Rest.DECLINED) {
-                    List<Task> rest = finished(first, outcome, progress.finished());
+                    List<Task> rest = finished(first, outcome, progress.finished()).stream()
+                            .flatMap(part -> tasks.apart(part).stream())
+                            .toList();
                     move(first, ChangeStatus.SENT, ChangeStatus.PLANNED);
+                    takeBack(sent, waiting);
                     new ArrayDeque<>(rest).descendingIterator().forEachRemaining(waiting::addFirst);
                     declined = rest.size();
                 } else {
@@ -235,10 +238,21 @@ public final class OperationRunner implements AutoCloseable {
         }
     }
 
+    /** Lets the tasks wait again that the host skips after a declined shortcut. */
+    private void takeBack(Deque<Task> sent, Deque<Task> waiting) throws TransportException {
+        while (!sent.isEmpty()) {
+            Outcome unused = channel.await(number -> {});
+            Task skipped = sent.removeLast();
+            move(skipped, ChangeStatus.SENT, ChangeStatus.PLANNED);
+            new ArrayDeque<>(skipped.planned()).descendingIterator().forEachRemaining(waiting::addFirst);
+        }
+        channel.resume();
+    }
+
     /** Records that the first {@code count} changes of a task are done. Returns the parts that are not. */
     private List<Task> finished(Task task, Outcome outcome, int count) {
         List<Task> parts = task.planned();
-        if (task.changes().size() < 2) {
+        if (task.parts().isEmpty()) {
             succeeded(task, outcome);
             return List.of();
         }
@@ -249,7 +263,6 @@ public final class OperationRunner implements AutoCloseable {
             Task part = parts.get(at);
             int to = from + part.changes().size();
             if (to > count) {
-                task.changes().subList(from, count).forEach(change -> journal.set(change.id(), ChangeStatus.DONE));
                 return parts.subList(at, parts.size());
             } else if (at > 0) {
                 log.started(part);
@@ -262,11 +275,11 @@ public final class OperationRunner implements AutoCloseable {
         return List.of();
     }
 
-    /** Gives the failure of a group to its first unfinished change. */
+    /** Gives the failure of a shortcut to its first unfinished part. */
     private Optional<NodeFailure> partFailed(Task group, Outcome outcome, Outcome.Progress progress) {
         int count = progress.finished();
         List<Task> rest = finished(group, outcome, count);
-        Task part = rest.get(0).of(group.changes().get(count));
+        Task part = rest.get(0);
         if (rest.size() < group.parts().size()) {
             log.started(part);
         }
@@ -275,7 +288,7 @@ public final class OperationRunner implements AutoCloseable {
             move(group, ChangeStatus.SENT, ChangeStatus.UNKNOWN);
         }
         String output = JoinedTasks.outputs(outcome.output(), count).get(count);
-        Duration took = outcome.took().dividedBy(Math.min(group.planned().size(), count + 1));
+        Duration took = outcome.took().dividedBy(Math.min(group.parts().size(), count + 1));
         Optional<NodeFailure> failure = failed(part, new Outcome(outcome.number(), outcome.status(), output, took));
         move(group, ChangeStatus.SENT, ChangeStatus.PLANNED);
         if (unknown) {
@@ -284,12 +297,10 @@ public final class OperationRunner implements AutoCloseable {
         return failure;
     }
 
-    /** A shortcut or an optional operation must end first: if it fails, other operations follow. */
+    /** An optional operation must end first: if it fails, other operations follow. */
     private static boolean hasRoom(Deque<Task> sent) {
         return sent.isEmpty()
-                || sent.size() < WINDOW
-                        && sent.getLast().parts().isEmpty()
-                        && sent.getLast().attempt().kind() != Request.Kind.OPTIONAL;
+                || sent.size() < WINDOW && sent.getLast().attempt().kind() != Request.Kind.OPTIONAL;
     }
 
     private void succeeded(Task task, Outcome outcome) {

@@ -1,6 +1,8 @@
 package dev.suil.ssh.internal.node.apply;
 
 import dev.suil.data.Origin;
+import dev.suil.internal.types.base.Effect;
+import dev.suil.internal.types.base.FileBatch;
 import dev.suil.plan.PlannedResource;
 import dev.suil.plan.Titles;
 import dev.suil.resource.Retries;
@@ -41,9 +43,14 @@ record Task(
         return parts.isEmpty() ? List.of(this) : parts;
     }
 
-    /** This task as far as it concerns one of its changes. */
-    Task of(PlannedResource change) {
-        return new Task(module, change.id().toString(), change.place(), List.of(change), request, retries);
+    /** The files, if the plan has joined one for each change. */
+    List<Effect.PlacedFile> batch() {
+        return changes.size() > 1
+                        && request.operation().trigger() == null
+                        && request.operation().batch() instanceof FileBatch batch
+                        && batch.files().size() == changes.size()
+                ? batch.files()
+                : List.of();
     }
 
     static Task ofHandler(String module, String name, Request request) {

@@ -5,6 +5,8 @@ import dev.suil.internal.declared.Desired;
 import dev.suil.internal.state.memory.StepItem;
 import dev.suil.internal.state.prune.HostJournal;
 import dev.suil.internal.state.undo.Undo;
+import dev.suil.internal.types.base.Effect;
+import dev.suil.internal.types.base.FileBatch;
 import dev.suil.internal.types.selinux.PathLabels;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
@@ -51,11 +53,26 @@ final class Tasks {
             groups.computeIfAbsent(leader, id -> new ArrayList<>()).add(resource);
         }
         List<Task> tasks = new ArrayList<>();
-        groups.values().forEach(together -> tasks.addAll(ofGroup(module, together)));
+        groups.values()
+                .forEach(together ->
+                        tasks.addAll(ofGroup(module, together, together.get(0).operations())));
         return tasks;
     }
 
-    private List<Task> ofGroup(String module, List<PlannedResource> together) {
+    /** The tasks that do the work of {@code task} one by one. */
+    List<Task> apart(Task task) {
+        List<Effect.PlacedFile> files = task.batch();
+        List<Task> tasks = new ArrayList<>();
+        String user = task.request().operation().user();
+        for (int at = 0; at < files.size(); at++) {
+            Operation alone = FileBatch.writing(files.get(at));
+            tasks.addAll(ofGroup(
+                    task.module(), List.of(task.changes().get(at)), List.of(user == null ? alone : alone.as(user))));
+        }
+        return files.isEmpty() ? List.of(task) : tasks;
+    }
+
+    private List<Task> ofGroup(String module, List<PlannedResource> together, List<Operation> operations) {
         PlannedResource resource = together.get(0);
         Request.Kind kind = resource.declared().optional() ? Request.Kind.OPTIONAL : Request.Kind.RESOURCE;
         List<String> notified = together.stream()
@@ -79,12 +96,10 @@ final class Tasks {
             sent.add(HostJournal.sent(entry.number(), entry.ledger()));
         }
         List<Task> tasks = new ArrayList<>();
-        for (Operation operation : resource.operations()) {
+        for (Operation operation : operations) {
             boolean first = tasks.isEmpty();
-            Request.Entries entries = new Request.Entries(
-                    numbers,
-                    first ? sent.toString() : "",
-                    tasks.size() == resource.operations().size() - 1);
+            Request.Entries entries =
+                    new Request.Entries(numbers, first ? sent.toString() : "", tasks.size() == operations.size() - 1);
             Request request = new Request(
                     number++,
                     kind,
