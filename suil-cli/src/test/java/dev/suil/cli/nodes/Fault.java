@@ -77,7 +77,7 @@ enum Fault {
         }
         // After the check, suil still confirms the apply, and the host records it. Confirming deletes the copies of the
         // undo, which makes room on a full disk.
-        Step last = this == DISK ? Step.OPERATION_7 : Step.CHECK;
+        Step last = this == DISK ? Step.ACCOUNTS : Step.CHECK;
         return step.compareTo(last) > 0 ? 0 : 1;
     }
 }

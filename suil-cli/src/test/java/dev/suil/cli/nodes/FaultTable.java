@@ -33,7 +33,25 @@ final class FaultTable {
             "/etc/ft-six",
             "/etc/ft-seven");
     private static final String NOTED = "/etc/ft-noted";
-    private static final String CLEAN = "rm -rf /etc/ft-* /var/tmp/ft-* /run/ft-hold-* /var/lib/suil /fill";
+    private static final String CLEAN = """
+        for user in ft1 ft2 ft3 ft4; do userdel $user; groupdel $user; done 2>/dev/null
+        rm -rf /etc/ft-* /var/tmp/ft-* /run/ft-* /var/lib/suil /fill /home/ft? /usr/local/sbin/useradd
+        """;
+    private static final String ACCOUNTS = """
+          - each: [ft1, ft2, ft3, ft4]
+            resources:
+              - {user: "{{ item }}", shell: /bin/bash}
+              - authorized_key: "{{ item }}"
+                key: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIMXrQTb4zjlL4NnbE3hLaXwq1mOvBkDq8Yy8mN6nWQ0B
+        handlers:""";
+    private static final String HOLD_THIRD_USER = """
+        cat >/usr/local/sbin/useradd <<'END'
+        #!/bin/sh
+        case $* in *ft3) touch /run/ft-third; while [ -e /run/ft-hold-8 ]; do sleep 0.1; done ;; esac
+        exec /usr/sbin/useradd "$@"
+        END
+        chmod 755 /usr/local/sbin/useradd
+        """;
     private static final int SECONDS = 180;
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -47,7 +65,7 @@ final class FaultTable {
 
     /**
      * The steps at which a fault can happen. The last two operations print output, and the last has its own process
-     * group.
+     * group. Only the rows of {@link #ACCOUNTS} have accounts: their fault comes in the middle of that group.
      */
     enum Step {
         CONNECT,
@@ -60,12 +78,13 @@ final class FaultTable {
         OPERATION_5,
         OPERATION_6,
         OPERATION_7,
+        ACCOUNTS,
         FACTS_AGAIN,
         CHECK,
         RECORD;
 
         boolean operation() {
-            return compareTo(OPERATION_1) >= 0 && compareTo(OPERATION_7) <= 0;
+            return compareTo(OPERATION_1) >= 0 && compareTo(ACCOUNTS) <= 0;
         }
 
         int number() {
@@ -94,9 +113,12 @@ final class FaultTable {
     /** Injects the fault and checks the result. Every failed check is an assertion error. */
     Cell run(Step step, Fault fault, Path scratch) throws IOException, InterruptedException {
         Map<String, String> keys = keys(scratch);
-        ExampleSite site = site(Files.createDirectories(scratch), keys);
+        ExampleSite site = site(Files.createDirectories(scratch), keys, step);
         nodes.script("heal", host.name());
-        nodes.shell(host.name(), CLEAN + (step.operation() ? "; touch /run/ft-hold-" + step.number() : ""));
+        nodes.shell(host.name(), CLEAN + (step.operation() ? "touch /run/ft-hold-" + step.number() : ""));
+        if (step == Step.ACCOUNTS) {
+            nodes.shell(host.name(), HOLD_THIRD_USER);
+        }
         String out;
         int exit;
         Process suil = start(step, site, keys, scratch);
@@ -104,6 +126,9 @@ final class FaultTable {
             BufferedReader reader = suil.inputReader(StandardCharsets.UTF_8);
             StringBuilder text = new StringBuilder();
             awaitHeld(reader, text, scratch);
+            if (step == Step.ACCOUNTS) {
+                nodes.shell(host.name(), "timeout 120 sh -c 'until [ -e /run/ft-third ]; do sleep 0.1; done'");
+            }
             fault.strike(nodes, host.name(), suil);
             CompletableFuture<String> rest =
                     CompletableFuture.supplyAsync(() -> reader.lines().reduce("", (all, line) -> all + line + "\n"));
@@ -135,11 +160,14 @@ final class FaultTable {
                                 host.name(),
                                 "[ ! -e /run/suil/lock ] || flock -n /run/suil/lock true && echo free || true")
                         .equals("free"));
-        int left = next(site, keys);
+        int left = next(site, keys, step);
         assertThat(nodes.shell(host.name(), "find / -xdev -name '.suil.*'"))
                 .as("temporary files")
                 .isEmpty();
         noSecret(scratch, out + err);
+        if (step == Step.ACCOUNTS) {
+            pruningClosesAllAccounts(site, keys);
+        }
         return new Cell(exit, message, left);
     }
 
@@ -183,14 +211,16 @@ final class FaultTable {
         return Map.of("SUIL_AGE_KEY", secret, "SUIL_AGE_RECIPIENT", recipient);
     }
 
-    private ExampleSite site(Path scratch, Map<String, String> keys) {
+    private ExampleSite site(Path scratch, Map<String, String> keys, Step step) {
         String payload = SuilCommand.in(scratch, scratch)
                 .with(keys)
                 .run("encrypt", SECRET)
                 .out()
                 .strip();
         return ExampleSite.in(scratch, host)
-                .file("data/roles/ft.yaml", "modules: [ft]\nft: {secret: " + payload + "}\n")
+                .file(
+                        "data/roles/ft.yaml",
+                        "modules: [ft]\ndeployment: {workspace: ft}\nft: {secret: " + payload + "}\n")
                 .file("modules/ft/module.yaml", """
                         resources:
                           - file: /etc/ft-one
@@ -215,7 +245,8 @@ final class FaultTable {
                             creates: /etc/ft-seven
                         handlers:
                           note: {command: "echo ran >>/etc/ft-noted"}
-                        """)
+                        """.replace(
+                                "handlers:", step == Step.ACCOUNTS ? ACCOUNTS : "handlers:"))
                 .file("modules/ft/templates/big", "0123456789abcdef".repeat(20_000) + "\n")
                 .node(host, "ft", "deploy");
     }
@@ -261,13 +292,20 @@ final class FaultTable {
     }
 
     /** Checks that the next run does only what is left, and that the run after it has nothing to do. */
-    private int next(ExampleSite site, Map<String, String> keys) throws IOException {
+    private int next(ExampleSite site, Map<String, String> keys, Step step) throws IOException {
         TreeSet<String> left = new TreeSet<>();
         for (String file : FILES) {
             if (nodes.shell(host.name(), "test -e " + file + " && echo yes || true")
                     .isEmpty()) {
                 left.add(file);
             }
+        }
+        if (step == Step.ACCOUNTS) {
+            left.addAll(nodes.shell(host.name(), """
+                for user in ft1 ft2 ft3 ft4; do
+                  grep -q "^$user:" /etc/passwd || echo "user $user"
+                  [ -s /home/$user/.ssh/authorized_keys ] || echo "authorized_key $user"
+                done""").lines().toList());
         }
         SuilCommand suil = site.suil().with(keys);
         SuilCommand.Result again = suil.run(ExampleSite.applyArguments("--node", host.name()));
@@ -280,7 +318,7 @@ final class FaultTable {
                         .filter(file ->
                                 resource.contains(file) || operation.toString().contains(file))
                         .findFirst()
-                        .orElse(resource));
+                        .orElse(resource.replaceFirst(" \\.{3}.*", "")));
             }
         }
         assertThat(done).as("operations of the next run").isEqualTo(left);
@@ -290,6 +328,16 @@ final class FaultTable {
         SuilCommand.Result dry = suil.run("apply", "--node", host.name(), "--dry-run", "--detailed-exit-code");
         assertThat(dry.exit()).as(dry.all()).isZero();
         return left.size();
+    }
+
+    /** An account that was lost from the record would keep its shell and its key. */
+    private void pruningClosesAllAccounts(ExampleSite site, Map<String, String> keys) {
+        site.file("modules/ft/module.yaml", "resources: []\n");
+        SuilCommand.Result pruned = site.suil().with(keys).run(ExampleSite.applyArguments("--all", "--prune"));
+        assertThat(pruned.exit()).as(pruned.all()).isZero();
+        assertThat(nodes.shell(host.name(), "grep '^ft.*bash' /etc/passwd; grep -rs ssh- /home/ft?/.ssh; true"))
+                .as(pruned.all())
+                .isEmpty();
     }
 
     private void noSecret(Path scratch, String printed) throws IOException {

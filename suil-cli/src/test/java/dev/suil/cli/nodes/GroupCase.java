@@ -70,6 +70,9 @@ final class GroupCase {
         for (Group group : groups) {
             int size = 5 + random.nextInt(2);
             int faulty = trouble != Trouble.NONE && trouble.group == group ? 2 + random.nextInt(size - 3) : -1;
+            if (faulty >= 0 && trouble.name().startsWith("FILE_REJECTED")) {
+                faulty = 4; // a file with 'validate' ends its group
+            }
             reached += victim.isEmpty() ? 1 : 0;
             switch (group) {
                 case NEW_PATHS -> newPaths(size, faulty);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
 import dev.suil.testing.Needs;
+import dev.suil.testing.Sample;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import java.nio.file.Path;
@@ -21,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag(Tier.CI)
 @Tag(Subject.SECURITY)
 @Needs(hosts = "web-01")
 final class RealNodesHostileUserTest {
@@ -39,7 +39,7 @@ final class RealNodesHostileUserTest {
             echo one >page; git add page; git commit -q -m one; git tag v1
             cat >/srv/strike <<'END'
             cd /srv/www
-            for name in * .suil* app/*; do
+            for name in * .suil* app/* .ssh/* .ssh; do
               if [ -L "$name" ] || [ ! -e "$name" ]; then continue; fi
               to=/etc/passwd
               [ ! -d "$name" ] || to=/etc
@@ -50,7 +50,7 @@ final class RealNodesHostileUserTest {
               cat >/usr/local/sbin/$program <<END
             #!/bin/sh
             read -r n </run/calls 2>/dev/null && echo \\$((n - 1)) >/run/calls && [ \\$n = 1 ] &&
-              runuser -u www -- /bin/sh /srv/strike </dev/null >/dev/null 2>&1
+              \\$([ -w /etc ] && echo runuser -u www --) /bin/sh /srv/strike </dev/null >/dev/null 2>&1
             exec /usr/bin/$program "\\$@"
             END
               /bin/chmod 755 /usr/local/sbin/$program
@@ -89,6 +89,17 @@ final class RealNodesHostileUserTest {
                 recurse: true
             """;
 
+    /** One group. The calls are counted from its first user on. */
+    private static final String ACCOUNTS =
+            """
+        resources:
+          - each: [ann, bob]
+            resources:
+              - user: "{{ item }}"
+              - {authorized_key: www, key: "KEY{{ item == 'ann' ? 'A' : 'B' }}"}
+              - {authorized_key: "{{ item }}", key: KEYC}
+        """.replace("KEY", "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIMXrQTb4zjlL4NnbE3hLaXwq1mOvBkDq8Yy8mN6nWQ0");
+
     private final RealNodes nodes = RealNodes.of(HOST);
     private final ExampleSite site;
 
@@ -107,6 +118,7 @@ final class RealNodesHostileUserTest {
 
     @Test
     @Order(1)
+    @Tag(Tier.CI)
     void rootCannotBeRedirectedToOtherFolders() {
         site.file("modules/www/module.yaml", MODULE);
         String before = etc();
@@ -123,6 +135,7 @@ final class RealNodesHostileUserTest {
 
     @Test
     @Order(2)
+    @Tag(Tier.CI)
     void gitRunsProgramsOfATreeAsItsOwnerAndADryRunChangesNothing() {
         site.file("modules/www/module.yaml", TREE);
         nodes.shell(HOST, "/usr/bin/rm -rf /srv/www/tree");
@@ -148,6 +161,7 @@ final class RealNodesHostileUserTest {
 
     @Test
     @Order(3)
+    @Tag(Tier.CI)
     void linkInThePathIsRefusedAndItsOwnerIsNamed() {
         site.file("modules/www/module.yaml", "resources:\n  - file: /srv/www/conf/x.conf\n    content: x\n");
         nodes.shell(HOST, "runuser -u www -- ln -s /etc/apt/apt.conf.d /srv/www/conf");
@@ -161,6 +175,7 @@ final class RealNodesHostileUserTest {
 
     @Test
     @Order(4)
+    @Tag(Tier.CI)
     void dryRunDoesNotRevealARootFileThroughAUserLink() {
         site.file("modules/www/module.yaml", "resources:\n  - line: /srv/www/etc/shadow\n    text: x\n");
         nodes.shell(HOST, "runuser -u www -- ln -s /etc /srv/www/etc");
@@ -171,5 +186,32 @@ final class RealNodesHostileUserTest {
         assertThat(result.all())
                 .contains("/srv/www/etc is a link in a folder of www")
                 .doesNotContain("root:");
+    }
+
+    @Test
+    @Order(5)
+    @Tag(Tier.SUBJECT)
+    void groupOfAccountsCannotBeRedirected() {
+        site.file("modules/www/module.yaml", ACCOUNTS);
+        nodes.shell(HOST, """
+            printf '#!/bin/sh\\ncase $* in *ann) /usr/bin/mv /run/armed /run/calls; esac; exec /usr/sbin/useradd "$@"' \\
+              >/usr/local/sbin/useradd
+            chmod 755 /usr/local/sbin/useradd""");
+        // Without the backups of the account files.
+        String state = "/usr/bin/find /etc ! -name '*-' -printf '%p %u %g %m %s\\n' | sort";
+        String before = nodes.shell(HOST, state);
+        for (int call = 1; call <= Sample.size(2, 6, CALLS); call++) {
+            nodes.shell(HOST, """
+                cd /srv/www && /usr/bin/rm -rf ./* .ssh* && mkdir .ssh && echo '# mine' >.ssh/authorized_keys
+                /usr/bin/chown -R www /srv/www; echo %d >/run/armed; /usr/bin/chmod 666 /run/armed
+                """.formatted(call));
+
+            SuilCommand.Result result = site.suil().run("apply", "--confirm", "--all");
+
+            nodes.shell(HOST, "/usr/bin/rm /run/calls; userdel -r ann; userdel -r bob; true");
+            assertThat(nodes.shell(HOST, "readlink /srv/www/.ssh")).isEqualTo("/etc");
+            assertThat(nodes.shell(HOST, state)).as("attacked at call %d", call).isEqualTo(before);
+            assertThat(result.all()).doesNotContain("root:");
+        }
     }
 }

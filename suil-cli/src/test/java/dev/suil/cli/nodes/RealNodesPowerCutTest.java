@@ -25,7 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Cuts the power of a host whose disk loses what was not synced. Each cut is tried in two ways: as it is, and after the
  * file system has written its journal, so that names are on the disk but their content is not.
  */
-@Tag(Tier.CI)
 @Tag(Subject.FAILURES)
 @Needs(hosts = "power-01 disk=512M")
 final class RealNodesPowerCutTest {
@@ -96,6 +95,7 @@ final class RealNodesPowerCutTest {
     }
 
     @ParameterizedTest
+    @Tag(Tier.CI)
     @SampleSource(value = "steps", more = 6)
     void unconfirmedApplyIsUndoneWhole(String event, int passing, boolean journal) throws Exception {
         cutAt(event, passing, journal);
@@ -117,6 +117,7 @@ final class RealNodesPowerCutTest {
     }
 
     @ParameterizedTest
+    @Tag(Tier.CI)
     @SampleSource(value = "stepsOfGroups", few = 1, more = 4)
     void unconfirmedShortcutsAreUndoneWhole(String event, int passing, boolean journal) throws Exception {
         site.file("modules/own/module.yaml", GROUPS);
@@ -129,7 +130,42 @@ final class RealNodesPowerCutTest {
                 .isEqualTo("ann\nbob");
     }
 
+    static Stream<Arguments> stepsOfAccounts() {
+        return Stream.of(both("before useradd", 0), both("after useradd", 0))
+                .flatMap(cuts -> cuts)
+                .map(cut -> Arguments.of(cut.get()[0], cut.get()[2]));
+    }
+
+    @ParameterizedTest
+    @Tag(Tier.SUBJECT)
+    @SampleSource(value = "stepsOfAccounts", few = 1, more = 2)
+    void halfDoneGroupOfAccountsIsUndoneWhole(String moment, boolean journal) throws Exception {
+        String add = moment.startsWith("after") ? "/usr/sbin/useradd \"$@\";" : "";
+        nodes.shell(HOST, """
+            cat >/usr/local/sbin/useradd <<'END'
+            #!/bin/sh
+            case $* in *bob) [ ! -e /run/hold ] || { %s touch /run/held; sleep 600; } ;; esac
+            exec /usr/sbin/useradd "$@"
+            END
+            chmod 755 /usr/local/sbin/useradd; touch /run/hold; sync -f /""".formatted(add));
+        site.file("modules/own/module.yaml", GROUPS);
+        Process suil = site.suil().start(scratch.resolve("out"), ExampleSite.applyArguments("--all"));
+        try {
+            nodes.shell(HOST, "timeout 120 sh -c 'until [ -e /run/held ]; do sleep 0.1; done'");
+            cut(journal);
+        } finally {
+            suil.destroyForcibly().waitFor();
+        }
+
+        assertThat(nodes.shell(HOST, STATE + "; getent passwd bob; ls -d /home/bob 2>/dev/null; true"))
+                .isEqualTo(BEFORE);
+        site.apply("--all");
+        assertThat(nodes.shell(HOST, "stat -c %U /home/ann/.ssh/authorized_keys /home/bob/.ssh/authorized_keys"))
+                .isEqualTo("ann\nbob");
+    }
+
     @Test
+    @Tag(Tier.CI)
     void accountsBeforeAFailedOneAreRecorded() {
         nodes.shell(
                 HOST,
@@ -146,6 +182,7 @@ final class RealNodesPowerCutTest {
     }
 
     @ParameterizedTest
+    @Tag(Tier.CI)
     @ValueSource(booleans = {false, true})
     void changeThatLocksOutIsUndone(boolean journal) throws Exception {
         site.file("modules/own/module.yaml", "resources: [{line: /etc/ssh/sshd_config, text: AllowUsers nobody}]\n");
@@ -156,6 +193,7 @@ final class RealNodesPowerCutTest {
     }
 
     @ParameterizedTest
+    @Tag(Tier.CI)
     @ValueSource(strings = {"{}", "{confirm: no}"})
     void successIsOnTheDisk(String deployment) {
         site.file("data/roles/own.yaml", "modules: [own]\ndeployment: " + deployment + "\n");
