@@ -178,6 +178,40 @@ final class ShortcutsTest extends PruningHost {
     }
 
     @Test
+    void changedFilesInSeveralFoldersShowTheirDiffsAndGoBack() throws IOException {
+        for (String name : NAMES) {
+            Files.createDirectories(host.resolve("tree/" + name).getParent());
+            Files.writeString(host.resolve("tree/" + name), "was" + NAMES.indexOf(name) + "\n");
+        }
+        String tree = "resources: [{directory: HOST/tree, source: tree, notify: load}]\n";
+        module("m", tree + "handlers: {load: {go_back: yes, command: '! grep -q plain HOST/tree/c/plain'}}");
+
+        assertThat(suil(0, "apply --all --dry-run -v")).contains("was0", "was2", "was3", "was5");
+        suil(1, "apply --all --confirm");
+
+        for (String name : NAMES) {
+            assertThat(host.resolve("tree/" + name)).hasContent("was" + NAMES.indexOf(name));
+        }
+    }
+
+    @Test
+    void replacedFilesGetTheirOriginalsBackWhenPruned() throws IOException {
+        for (String name : List.of("a", "b", "c", "d")) {
+            Files.writeString(host.resolve(name), "theirs " + name);
+        }
+        resources("{each: [a, b, c, d], file: 'HOST/{{ item }}', content: mine}");
+        apply();
+        assertThat(host.resolve("d")).hasContent("mine");
+
+        resources();
+        prune();
+
+        for (String name : List.of("a", "b", "c", "d")) {
+            assertThat(host.resolve(name)).hasContent("theirs " + name);
+        }
+    }
+
+    @Test
     void validatorIsNotTakenForAChangedFile() throws IOException {
         resources("{line: HOST/conf, text: a, validate: 'echo %s >>HOST/validated; exit 76'}");
 

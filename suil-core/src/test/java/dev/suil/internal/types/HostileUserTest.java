@@ -237,6 +237,13 @@ class HostileUserTest {
                         home -> new Joined(
                                 new LineResource(edited(home + "/passwd"), "one", null, Anchor.END, false),
                                 new LineResource(edited(home + "/passwd"), "two", null, Anchor.END, false))),
+                work(
+                        "file",
+                        "write in two folders",
+                        file + "; " + tree,
+                        home -> new Joined(
+                                FileResource.of(home + "/passwd", secret, USERS),
+                                FileResource.of(home + "/app/conf/passwd", secret, USERS))),
                 work("link", "make", file, home -> new LinkResource(home + "/passwd", "x", true, USERS)),
                 work("link", "remove", "ln -s x passwd", home -> new LinkResource(home + "/passwd", null, false)),
                 work("directory", "make", "", home -> DirectoryResource.of(home + "/new/conf/deep", USERS)),

@@ -53,6 +53,7 @@ public final class Undo {
                 + StateFolder.functions()
                 + Bundled.script(Undo.class, "originals.sh")
                 + Bundled.script(Undo.class, "absent-paths.sh")
+                + Bundled.script(Undo.class, "queued-files.sh")
                 + Bundled.script(Undo.class, "restore-path.sh")
                 + Bundled.script(Undo.class, "restore-folder.sh")
                 + Bundled.script(Undo.class, "restore-accounts.sh")

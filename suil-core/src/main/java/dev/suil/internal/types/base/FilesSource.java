@@ -9,6 +9,7 @@ import dev.suil.resource.Facts;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -272,10 +273,14 @@ public final class FilesSource implements FactSource<FileKey, FileState> {
 
     static void readDigests(AnswerReader answer, List<FileKey> chunk, Map<FileKey, FileState> states) {
         states.putAll(readRefused(answer, "unreadable ", chunk));
-        for (FileKey key : numbered(answer, answer.next("files"), chunk)) {
+        List<FileKey> files = numbered(answer, answer.next("files"), chunk);
+        Map<FileKey, Bytes> joined = readContents(answer, chunk);
+        for (FileKey key : files) {
             String sum = answer.next();
             String following = answer.peek();
-            Bytes content = null;
+            // If files changed while they were read, a part may belong to its neighbour.
+            Bytes content = joined.get(key);
+            content = content != null && content.sha256().equals(sum) ? content : null;
             if (following != null && following.startsWith("content ")) {
                 content = Bytes.of(decode(answer.next("content ")));
             } else if (following != null && following.startsWith("refused ")) {
@@ -298,6 +303,26 @@ public final class FilesSource implements FactSource<FileKey, FileState> {
                             content,
                             null));
         }
+    }
+
+    /** Reads lines with the number and size of several files, and then all their bytes. */
+    private static Map<FileKey, Bytes> readContents(AnswerReader answer, List<FileKey> chunk) {
+        Map<FileKey, Bytes> contents = new HashMap<>();
+        for (String line = answer.peek(); line != null && line.startsWith("contents "); line = answer.peek()) {
+            String[] words = answer.next("contents ").split("[ :]", -1);
+            try {
+                byte[] all = decode(words[words.length - 1]);
+                for (int i = 0, at = 0; i < words.length - 1; i += 2) {
+                    int end = at + Integer.parseInt(words[i + 1]);
+                    Bytes part = Bytes.of(Arrays.copyOfRange(all, at, Math.min(end, all.length)));
+                    contents.put(chunk.get(Integer.parseInt(words[i])), part);
+                    at = end;
+                }
+            } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+                throw answer.wrong();
+            }
+        }
+        return contents;
     }
 
     private static List<FileKey> numbered(AnswerReader answer, String numbers, List<FileKey> chunk) {

@@ -1,20 +1,26 @@
 # A part of undo.sh: keeps each file as it was before suil first changed it.
-# shellcheck disable=SC2154 # undo.sh sets the variables
+# shellcheck disable=SC2154,SC2034 # undo.sh has the variables
 # shellcheck shell=sh
 
 # Runs a call that saves a file, and keeps that copy if the file is someone else's.
 original() {
   if [ "$kind $1" = 'shortcut file' ] && list_absent "$2"; then return 0; fi
-  item=
+  item='' may_be_original=yes
   "$@"
-  [ -n "$item" ] || return 0
+  may_be_original=no
+  [ -z "$item" ] || [ "$item" = "$queued" ] || take_original "$saved_path"
+}
+take_original() {
   if [ ! -e "$item.new" ]; then
-    [ -f "$item.was" ] && [ ! -L "$item.was" ] && ! is_written "$saved_path" || return 0
-    keep_original "$saved_path" "$item.was" || return 0
+    [ -f "$item.was" ] && [ ! -L "$item.was" ] && ! is_written "$1" || return 0
+    keep_original "$1" "$item.was" || return 0
   fi
-  case $saved_path in *"$nl"*) return 0 ;; esac
+  claim_original "$1"
+}
+claim_original() {
+  case $1 in *"$nl"*) return 0 ;; esac
   : >"$item.original"
-  [ -e "$item.new" ] || claim_path "$saved_path"
+  [ -e "$item.new" ] || claim_path "$1"
 }
 claim_path() {
   add_written "$1"
@@ -25,8 +31,10 @@ claim_path() {
 original_ended() {
   IFS= read -r path <"$item.path"
   if [ "$1" != 0 ]; then
+    take_copy
     ! cmp -s "$item.was" "$path" || release_path
   elif [ ! -e "$item.claimed" ]; then
+    take_copy
     [ -e "$item.new" ] || keep_original "$path" "$item.was" || return 0
     ! suil_is "$path" || claim_path "$path"
   fi

@@ -8,6 +8,7 @@ read_path() {
   else
     path=$(cat "$item.path" && echo .)
     path=${path%.}
+    take_copy
   fi
   above=${path%/*} name=${path##*/}
 }

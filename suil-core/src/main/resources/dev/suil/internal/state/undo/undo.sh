@@ -40,7 +40,7 @@ file() {
     printf '%s' "$missing" >"$item.new"
   else
     copying
-    (copy "$1") || rm -rf "$item.was"
+    queue_file "$1" || (copy "$1") || rm -rf "$item.was"
   fi
 }
 # Sets $missing to the shortest part of the path $1 that does not exist.
@@ -398,7 +398,10 @@ case $1 in
   save)
     operation=$2 kind=$3 item_count=0
     entry='' unflushed='' copied='' saved_path='' saved_entry=''
-    eval "$(cat)"
+    calls=$(cat)
+    open_queue "$calls"
+    eval "$calls"
+    copy_queued
     saved_all
     ;;
   ended) ended "$2" "$3" "${4:-}" ;;

@@ -2,10 +2,11 @@
 # and $left counts down the bytes that remain for diffs.
 # shellcheck shell=sh
 LC_ALL=C; export LC_ALL
+only_root=yes
 suil_line() { base64 | tr -d '\n'; }
 suil_refused() { printf '%s %s\n' "$1" "$(printf %s "$2" | suil_line)"; }
 suil_ways() {
-  k=0
+  k=0 only_root=
   for folder do
     why=$(suil_enter "$folder" 2>&1) || [ $? != 3 ] || suil_refused "refused $k" "$why"
     while [ ! -e "${folder:-/}" ]; do folder=${folder%/*}; done
@@ -42,6 +43,54 @@ suil_states() {
   done
 }
 suil_sums() { for f do sha256sum < "$f" || exit 1; done; }
+# Prints the files one after the other. GNU tar follows no link, even if another user swaps a file.
+suil_joined() {
+  if [ -n "$only_root" ]; then
+    cat "$@"
+  else
+    suil_enter "${run_folder:-/}"
+    tar -cf - --hard-dereference --no-recursion --no-unquote "$@" | tar -xOf -
+  fi
+}
+suil_run() {
+  [ $# -gt 0 ] || return 0
+  text=$({ suil_joined "$@" | base64 | tr -d '\n'; } 2>/dev/null)
+  [ ${#text} = $((4 * ((run_size + 2) / 3))) ] || return 0
+  echo "contents$run $text"
+  sent=$sent$run
+}
+# Sends the content of many files with few processes. Adds " NUMBER:SIZE" to $sent for each.
+suil_contents() {
+  sent='' wanted=0 run='' run_size=0 run_folder=''
+  for k in $there; do
+    read -r sum
+    suil_known "$k:${sum%% *}" || wanted=$((wanted + 1))
+  done <<EOF
+$sums
+EOF
+  [ "$wanted" -ge 4 ] && sizes=$(stat -c %s "$@" 2>/dev/null) || return 0
+  numbers="$there " sizes="$sizes
+" first=yes
+  for f do
+    [ -z "$first" ] || set --
+    numbers=${numbers# }
+    first='' k=${numbers%% *} size=${sizes%%[!0-9]*}
+    numbers=${numbers#"$k"} sizes=${sizes#"$size"?}
+    read -r sum
+    # shellcheck disable=SC2154 # set earlier: $content_limit
+    if suil_known "$k:${sum%% *}" || [ "$size" -gt "$content_limit" ]; then continue; fi
+    if [ "$run_size" -gt 1000000 ] || { [ -z "$only_root" ] && [ "${f%/*}" != "$run_folder" ]; }; then
+      suil_run "$@"
+      run='' run_size=0 run_folder=${f%/*}
+      set --
+    fi
+    run="$run $k:$size" run_size=$((run_size + size)) left=$((left - size))
+    if [ -n "$only_root" ]; then set -- "$@" "$f"; else set -- "$@" "./${f##*/}"; fi
+  done <<EOF
+$sums
+EOF
+  suil_run "$@"
+}
 suil_digests() {
   sum=$1; shift
   k=0; there=
@@ -56,11 +105,12 @@ suil_digests() {
   echo "files$there"
   [ $# -gt 0 ] || return 0
   sums=$($sum "$@") || exit 1
+  suil_contents "$@"
   for k in $there; do
     read -r sum
     sum=${sum%% *}
     echo "$sum"
-    # shellcheck disable=SC2154 # set earlier: $content_limit
+    case $sent in *" $k:"*) shift; continue ;; esac
     if ! suil_known "$k:$sum" && size=$(wc -c < "$1") && [ "$size" -le "$content_limit" ]; then
       if text=$(suil_content "$1" 2>&1); then
         echo "content $text"
