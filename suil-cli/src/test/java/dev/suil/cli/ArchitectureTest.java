@@ -249,6 +249,16 @@ final class ArchitectureTest {
                         .isTrue());
     }
 
+    @ArchTest
+    static final ArchRule codeForOlderReleasesHasOneEntryForPlansAndOneForStoredDigests = noClasses()
+            .that()
+            .resideOutsideOfPackage("..internal.released..")
+            .should()
+            .dependOnClassesThat(describe(
+                    "are inside released",
+                    used -> used.getPackageName().contains(".internal.released")
+                            && !used.getSimpleName().matches("ReleasedPlan|StoredDigests|NotInOlderDigests")));
+
     /** The package directly below {@code dev.suil.internal}; empty for other classes. */
     private static String topLevelPackage(JavaClass type) {
         String name = type.getBaseComponentType().getName();

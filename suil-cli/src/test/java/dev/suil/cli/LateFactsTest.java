@@ -114,6 +114,28 @@ final class LateFactsTest extends PruningHost {
         assertThat(host.resolve("env")).hasContent("TOKEN=" + token());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", ", secret: yes", ", required: yes"})
+    @Tag(Tier.CI)
+    void savedPlanIsRetriedOnceItsFactHasAValue(String options) throws IOException {
+        String plan = folder.resolve("plan.json").toString();
+        String flaky = "{command: 'test ! -e HOST/broken && touch HOST/ran', name: flaky, creates: HOST/ran}";
+        String line = "{line: HOST/lines, text: 'token {{ facts.token }}', match: ^token, create: yes}";
+        items(options, GENERATE, flaky, FILE, line);
+        suil(0, "apply --all --dry-run --out " + plan);
+        Files.createFile(host.resolve("broken"));
+        assertThat(suil(1, "apply --confirm --plan " + plan)).contains("flaky").doesNotContain("no longer matches");
+        Files.delete(host.resolve("broken"));
+
+        items(options, GENERATE, flaky, FILE.replace("TOKEN=", "OTHER="), line);
+        assertThat(suil(1, "apply --confirm --plan " + plan)).contains("no longer matches").doesNotContain("secret");
+        items(options, GENERATE, flaky, FILE, line);
+        suil(0, "apply --confirm --plan " + plan);
+
+        assertThat(host.resolve("env")).hasContent("TOKEN=" + token());
+        assertThat(host.resolve("lines")).hasContent("token " + token());
+    }
+
     @Test
     void hostThatWasNeverReadIsNotMadeUp() throws IOException {
         resources("{file: HOST/a, content: x}");

@@ -1,5 +1,6 @@
 package dev.suil.ssh;
 
+import dev.suil.ssh.internal.released.ReleasedPlan;
 import dev.suil.Directory;
 import dev.suil.PhaseRule;
 import dev.suil.Run;
@@ -11,7 +12,7 @@ import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.internal.git.WorkspaceCommit;
-import dev.suil.ssh.internal.node.plan.PlanWording;
+import dev.suil.ssh.internal.node.NodeDigests;
 import dev.suil.ssh.internal.run.PlannedRun;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,6 +41,7 @@ public final class PlanRecorder implements RunListener {
     private final RunListener inner;
     private final Map<String, List<RunEvent>> events = new HashMap<>();
     private final Map<String, PlannedNode> nodes = new LinkedHashMap<>();
+    private final Map<String, String> messages = new HashMap<>();
     private final Set<String> warnings = new LinkedHashSet<>();
     private @Nullable Directory directory;
     private boolean dryRun;
@@ -75,6 +77,9 @@ public final class PlanRecorder implements RunListener {
             keep(e.node(), e);
         } else if (event instanceof RunEvent.NodePlanned e) {
             keep(e.node(), e);
+            if (e.digests() instanceof NodeDigests digests) {
+                messages.putAll(digests.messages());
+            }
         } else if (event instanceof RunEvent.NodeEnded e) {
             keep(e.node(), e);
             nodes.put(e.node(), node(e));
@@ -114,7 +119,8 @@ public final class PlanRecorder implements RunListener {
 
     /** The plan with only the paths of its overrides. */
     SavedPlan withoutValues() {
-        return recorded(PlanWording.messages(List.copyOf(nodes.values())), PlannedRun::stored);
+        ReleasedPlan.wordingOfOperations(nodes.values()).forEach(messages::putIfAbsent);
+return recorded(messages,  PlannedRun::stored);
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.suil.ssh;
 
+import dev.suil.internal.plan.review.StepDigest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunEvent.ShownChange;
 import java.util.ArrayList;
@@ -118,16 +119,12 @@ public record PlannedNode(
             this(module, resource, place, changes, operations, undecided, digest, null);
         }
 
-        /** The part that the user reviews. The location, title and previews are omitted, because they have no effect. */
+        /** The part that the user reviews. The location, title, previews and names of operations have no effect. */
         private Resource shown() {
             List<ShownChange> bound = changes.stream()
                     .map(one -> new ShownChange(one.what(), one.from(), one.to(), one.diff(), one.secret()))
                     .toList();
-            return new Resource(module, resource, null, bound, operations, undecided, null);
-        }
-
-        private boolean hasSecret() {
-            return changes.stream().anyMatch(ShownChange::secret);
+            return new Resource(module, resource, null, bound, List.of(), undecided, null);
         }
     }
 
@@ -216,31 +213,37 @@ public record PlannedNode(
         return differences.isEmpty() ? hidden(now) : differences;
     }
 
-    /**
-     * Finds steps that look the same but would behave differently. Resources that are changed together share one
-     * digest, so if any of the differing resources contain secrets, only those are reported.
-     */
+    /** Finds steps that look the same but would behave differently. */
     private List<String> hidden(PlannedNode now) {
-        List<Resource> other = new ArrayList<>();
+        List<String> differences = new ArrayList<>();
         for (int i = 0; i < resources.size(); i++) {
-            if (!Objects.equals(resources.get(i).digest(), now.resources.get(i).digest())) {
-                other.add(resources.get(i));
-            }
+            compare(
+                    resources.get(i).resource(),
+                    resources.get(i).digest(),
+                    now.resources.get(i).digest(),
+                    differences);
         }
-        boolean secrets = other.stream().anyMatch(Resource::hasSecret);
-        List<String> differences = new ArrayList<>(other.stream()
-                .filter(resource -> resource.hasSecret() || !secrets)
-                .map(resource -> secrets
-                        ? Messages.text("PlannedNode.otherSecret", resource.resource())
-                        : Messages.text("PlannedNode.otherOperations", resource.resource()))
-                .toList());
         for (int i = 0; i < handlers.size(); i++) {
-            if (!Objects.equals(handlers.get(i).digest(), now.handlers.get(i).digest())) {
-                differences.add(Messages.text(
-                        "PlannedNode.otherHandler", handlers.get(i).handler()));
-            }
+            compare(
+                    "handler " + handlers.get(i).handler(),
+                    handlers.get(i).digest(),
+                    now.handlers.get(i).digest(),
+                    differences);
         }
         return differences;
+    }
+
+    private static void compare(
+            String step, @Nullable String reviewed, @Nullable String now, List<String> differences) {
+        if (!Objects.equals(reviewed, now)) {
+            differences.add(
+                    switch (StepDigest.between(reviewed, now)) {
+                        case COMMAND -> Messages.text("PlannedNode.otherCommand", step);
+                        case SECRET -> Messages.text("PlannedNode.otherSecret", step);
+                        case FIELD -> Messages.text("PlannedNode.otherField", step);
+                        case UNKNOWN -> Messages.text("PlannedNode.otherOperations", step);
+                    });
+        }
     }
 
     /** The visible part of each step, keyed by display name. */

@@ -78,7 +78,13 @@ final class ReleasedTypesTest {
         edit(withReleasedPlan("shown").resolve("plan.json"), "in 14 days", "in 15 days");
         edit(withReleasedPlan("risk").resolve("plan.json"), "the command 'migrate'", "the command 'other'");
         forgetFrozenSteps(workspace(Build.REWORDED, Release.THIRD, "plan").resolve("plan.json"));
+        withReadyModules(create(Build.REWORDED, Release.FIFTH, "ready"), "migrate");
         plan(Build.REWORDED, reworded());
+        for (String command : List.of("migrate", "other")) {
+            Path workspace = create(Build.TODAY, Release.FIFTH, command);
+            withReadyModules(workspace, command);
+            copy(workspace(Build.REWORDED, Release.FIFTH, "ready").resolve("result.json"), workspace.resolve("plan.json"));
+        }
 
         copy(
                 workspace(Build.REWORDED, Release.FOURTH, "state").resolve("result.json"),
@@ -138,6 +144,15 @@ final class ReleasedTypesTest {
     }
 
     @Test
+    void newPlanBindsOnlyTheDataInTheCommandsOfReadyModules() throws IOException {
+        assertThat(steps(result(Build.REWORDED, Release.FIFTH, "ready"))).contains("file /etc/redis/redis.conf", "file /etc/nginx/nginx.conf");
+
+        assertThat(result(Build.TODAY, Release.FIFTH, "migrate").message()).isNull();
+        assertThat(result(Build.TODAY, Release.FIFTH, "other").message())
+                .endsWith("command shop: update would do something else: a command differs, or the data that goes into it");
+    }
+
+    @Test
     void rewordingHidesNoDifference() throws IOException {
         assertThat(result(Build.REWORDED, Release.FOURTH, "field").message()).contains(HTTP);
         assertThat(result(Build.REWORDED, Release.FOURTH, "shown").message()).contains("other.pem");
@@ -159,6 +174,16 @@ final class ReleasedTypesTest {
         Path workspace = create(Build.REWORDED, Release.FOURTH, name);
         copy(Release.FOURTH.file("types/plan.json"), workspace.resolve("plan.json"));
         return workspace;
+    }
+
+    private static void withReadyModules(Path workspace, String command) throws IOException {
+        UpgradedSite.write(workspace.resolve("modules.yaml"), "nginx: {builtin: true}\nredis: {builtin: true}\napp: {builtin: true}\n");
+        UpgradedSite.write(workspace.resolve("data/roles/types.yaml"), """
+                modules: [nginx, redis, app]
+                app:
+                  apps:
+                    shop: {version: '1', url: 'file:///srv/shop.tar', command: bin/shop, before_switch: {update: {command: %s}}}
+                """.formatted(command));
     }
 
     /** A plan of 0.2.0 covers the text of the default validators, the firewall's loader and the database logins. */
@@ -189,7 +214,7 @@ final class ReleasedTypesTest {
         return node.resources().stream().map(PlannedNode.Resource::resource).toList();
     }
 
-    /** A folder for the class path. Each script has one more line, and each message is in capitals and brackets. */
+    /** A folder for the class path. Each script, also in a ready module, has one more line, and each message is in capitals and brackets. */
     private static Path reworded() throws IOException {
         Path reworded = folder.resolve("resources");
         for (String module : List.of("suil-core", "suil-ssh")) {
@@ -202,6 +227,8 @@ final class ReleasedTypesTest {
                             Files.readAllLines(file).stream()
                                     .map(line -> reworded(line) + "\n")
                                     .collect(Collectors.joining()));
+                } else if (file.endsWith("module.yaml")) {
+                    UpgradedSite.write(target, Files.readString(file).replaceAll("(?m)^( *(validate|command): \\|\n)( *)", "$1$3# reworded\n$3"));
                 } else if (file.toString().endsWith(".sh")) {
                     UpgradedSite.write(target, Files.readString(file) + "# reworded\n");
                 }

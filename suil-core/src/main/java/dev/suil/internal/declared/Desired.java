@@ -83,8 +83,13 @@ public record Desired(
      * The operation of a handler, in both renderings.
      *
      * @param goesBack whether its failure makes suil restore the files that notified it, and run it again
+     * @param fields as a {@code module.yaml} states them; null for a handler that is only a script
      */
-    public record Handler(Operation shown, Operation applied, boolean goesBack) {
+    public record Handler(
+            Operation shown,
+            Operation applied,
+            boolean goesBack,
+            @Nullable Map<String, Object> fields) {
 
         public boolean hasSecret() {
             return !shown.script().equals(applied.script())
@@ -163,7 +168,8 @@ public record Desired(
                     new Handler(
                             operation,
                             applied.handlers().getOrDefault(name, operation),
-                            shown.goesBack().getOrDefault(name, BuiltInHandlers.goesBack(name))));
+                            shown.goesBack().getOrDefault(name, BuiltInHandlers.goesBack(name)),
+                            shown.handlerFields().get(name)));
         });
         return new Desired(module, items, handlers, true, false, shown.late());
     }
@@ -204,8 +210,8 @@ public record Desired(
     /** Returns a copy that uses the public rendering as the private one too, so each secret is a digest. */
     public Desired publicly() {
         Map<String, Handler> open = new LinkedHashMap<>();
-        handlers.forEach(
-                (name, handler) -> open.put(name, new Handler(handler.shown(), handler.shown(), handler.goesBack())));
+        handlers.forEach((name, handler) ->
+                open.put(name, new Handler(handler.shown(), handler.shown(), handler.goesBack(), handler.fields())));
         return new Desired(
                 module,
                 resources.stream()

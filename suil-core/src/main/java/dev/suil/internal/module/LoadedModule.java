@@ -125,8 +125,8 @@ public interface LoadedModule {
         return false;
     }
 
-    /** The key or value of the user that {@code output} quotes; always empty unless this is a ready module. */
-    default Optional<UserData.Spot> mentioned(Mapping configuration, String output) {
+    /** What the user has written in {@code configuration}; empty unless this is a ready module. */
+    default Optional<UserData> userData(Mapping configuration) {
         return Optional.empty();
     }
 

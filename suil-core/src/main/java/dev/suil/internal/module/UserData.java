@@ -5,6 +5,7 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
+import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.problem.Problem;
@@ -91,6 +92,30 @@ public final class UserData {
                         .matcher(message)
                         .find())
                 .max(Comparator.comparingInt(spot -> spot.text().length()));
+    }
+
+    /** The keys and values here that are no defaults of suil, in order. */
+    public List<String> written() {
+        List<String> written = new ArrayList<>();
+        addWritten(value, path, written);
+        return written;
+    }
+
+    private void addWritten(Value one, KeyPath at, List<String> written) {
+        if (one instanceof Mapping mapping && mapping.entries().size() > 0) {
+            for (int i = 0; i < mapping.entries().size(); i++) {
+                addWritten(
+                        mapping.entries().value(i), at.child(mapping.entries().key(i)), written);
+            }
+        } else if (one instanceof Sequence list && !list.items().isEmpty()) {
+            for (int i = 0; i < list.items().size(); i++) {
+                addWritten(list.items().get(i), at.child(Integer.toString(i)), written);
+            }
+        } else if (!one.origin().file().startsWith(builtIn)) {
+            written.add(at.toString());
+            written.add(
+                    one instanceof Scalar scalar ? scalar.text() : one instanceof Secret secret ? secret.digest() : "");
+        }
     }
 
     /** Moves a problem from the module's code to the user's data. */

@@ -5,6 +5,7 @@ import com.github.difflib.UnifiedDiffUtils;
 import com.github.difflib.patch.Chunk;
 import com.github.difflib.patch.InsertDelta;
 import com.github.difflib.patch.Patch;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.TextFiles;
 import dev.suil.resource.Bytes;
@@ -49,59 +50,70 @@ public final class ContentDiff {
 
     /** The complete diff of {@code change}. Of a large file, only the first bytes are looked at. */
     public static String whole(Change.Content change) {
+        return of(change).toString();
+    }
+
+    /** Like {@link #whole(Change.Content)}, with the notes in its first line as messages. */
+    public static Message of(Change.Content change) {
         Bytes file = change.toBytes();
         byte @Nullable [] from = change.from();
         if (file == null || file.isInMemory() || file.length() <= COMPARED_BYTES) {
-            return whole(from, change.to());
+            return of(from, change.to());
         }
-        String to = Messages.text("ContentDiff.size", file.length(), file.sha256());
+        Message to = Message.of("ContentDiff.size", file.length(), file.sha256());
         return text(file.head()) == null || (from != null && text(from) == null)
-                ? Messages.text("ContentDiff.binary", about(from), to) + "\n"
-                : Messages.text("ContentDiff.tooLong", about(from), to) + "\n";
+                ? Message.join(Message.of("ContentDiff.binary", about(from), to), "\n")
+                : Message.join(Message.of("ContentDiff.tooLong", about(from), to), "\n");
     }
 
     /** Like {@link #unified}, but never truncated. */
     public static String whole(byte @Nullable [] from, byte[] to) {
+        return of(from, to).toString();
+    }
+
+    private static Message of(byte @Nullable [] from, byte[] to) {
         byte[] before = from == null ? new byte[0] : from;
         @Nullable List<String> old = lines(before);
         @Nullable List<String> fresh = lines(to);
         if (old == null || fresh == null) {
-            return Messages.text("ContentDiff.binary", about(from), about(to)) + "\n";
+            return Message.join(Message.of("ContentDiff.binary", about(from), about(to)), "\n");
         } else if (old.size() + fresh.size() > COMPARED_LINES || before.length + to.length > COMPARED_BYTES) {
-            String note = invisible(old, fresh);
-            return Messages.text("ContentDiff.tooLong", about(from), about(to)) + (note.isEmpty() ? "" : ";") + note
-                    + "\n";
+            Message note = invisible(old, fresh);
+            return Message.join(
+                    Message.of("ContentDiff.tooLong", about(from), about(to)), note.isEmpty() ? "" : ";", note, "\n");
         }
         List<String> diff = UnifiedDiffUtils.generateUnifiedDiff("", "", old, patch(old, fresh), CONTEXT);
         StringBuilder text = new StringBuilder();
         for (String raw : diff.subList(Math.min(2, diff.size()), diff.size())) {
             // The library starts the range of an empty side at line 1; diff starts it at line 0.
             String line = raw.startsWith("@@ ") ? raw.replace("-1,0 ", "-0,0 ").replace("+1,0 ", "+0,0 ") : raw;
-            line += text.isEmpty() ? invisible(old, fresh) : "";
             // Only a last line without a newline contains "\n" here, see lines(). It is shown as diff shows it.
             text.append(line.replace("\n", "\n" + NO_NEWLINE)).append('\n');
         }
-        return text.toString();
+        int heading = text.indexOf("\n");
+        return heading < 0
+                ? Message.join()
+                : Message.join(text.substring(0, heading), invisible(old, fresh), text.substring(heading));
     }
 
     /** Names the differences that a terminal does not show, after a space; empty if there are none. */
-    private static String invisible(List<String> old, List<String> fresh) {
+    private static Message invisible(List<String> old, List<String> fresh) {
         if (old.isEmpty() || fresh.isEmpty()) {
-            return "";
+            return Message.join();
         }
-        List<String> notes = new ArrayList<>();
+        List<Message> notes = new ArrayList<>();
         String before = lineEnds(old);
         String after = lineEnds(fresh);
         if (!before.isEmpty() && !after.isEmpty() && !before.equals(after)) {
-            notes.add(Messages.text("ContentDiff.lineEnds", before, after));
+            notes.add(Message.of("ContentDiff.lineEnds", before, after));
         } else if (before.equals(MIXED) && hasOtherLineEnd(old, fresh)) {
-            notes.add(Messages.text("ContentDiff.someLineEnds"));
+            notes.add(Message.of("ContentDiff.someLineEnds"));
         }
         boolean marked = fresh.get(0).startsWith(TextFiles.BYTE_ORDER_MARK);
         if (marked != old.get(0).startsWith(TextFiles.BYTE_ORDER_MARK)) {
-            notes.add(marked ? Messages.text("ContentDiff.markAdded") : Messages.text("ContentDiff.markRemoved"));
+            notes.add(marked ? Message.of("ContentDiff.markAdded") : Message.of("ContentDiff.markRemoved"));
         }
-        return notes.isEmpty() ? "" : " " + String.join("; ", notes);
+        return notes.isEmpty() ? Message.join() : Message.join(" ", Message.join("; ", notes));
     }
 
     /** {@code LF}, {@code CRLF} or {@link #MIXED}; empty if no line has an end. */
@@ -198,11 +210,10 @@ public final class ContentDiff {
                 : text.toString();
     }
 
-    private static String about(byte @Nullable [] content) {
+    private static CharSequence about(byte @Nullable [] content) {
         if (content == null) {
             return "nothing";
         }
-        return Messages.text(
-                "ContentDiff.size", content.length, Bytes.of(content).sha256());
+        return Message.of("ContentDiff.size", content.length, Bytes.of(content).sha256());
     }
 }

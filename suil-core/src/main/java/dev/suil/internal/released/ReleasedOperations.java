@@ -1,7 +1,7 @@
 package dev.suil.internal.released;
 
+import dev.suil.internal.released.stored.ReleasedText;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.support.text.ReleasedText;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.Effect;

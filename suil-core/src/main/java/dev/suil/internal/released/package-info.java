@@ -1,4 +1,4 @@
-/** Code that exists only for the plans and digests of older releases. It is frozen: its results must never change. */
+/** Code that exists only for what releases up to 0.4.0 stored. It is frozen: nothing new depends on it. */
 @NullMarked
 package dev.suil.internal.released;
 

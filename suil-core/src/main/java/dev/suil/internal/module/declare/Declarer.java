@@ -34,6 +34,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -130,6 +131,14 @@ public final class Declarer {
                 .filter(module -> isTouched(module.name()))
                 .flatMap(module -> Stream.ofNullable(modules.get(module.code())))
                 .toList();
+    }
+
+    /** The code of a module of {@code node}, whether the run includes it or not. */
+    public Optional<LoadedModule> code(Node node, String module) {
+        return node.modules().stream()
+                .filter(one -> one.name().equals(module))
+                .findFirst()
+                .map(one -> modules.get(one.code()));
     }
 
     /** Whether the run includes all modules. */

@@ -5,7 +5,7 @@ import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Secret;
 import dev.suil.internal.declared.LateItem;
-import dev.suil.internal.declared.ValueDigest;
+import dev.suil.internal.support.data.ValueDigest;
 import dev.suil.internal.module.OfflineHost;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.template.PlainValues;

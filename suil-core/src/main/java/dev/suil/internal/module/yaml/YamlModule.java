@@ -213,8 +213,8 @@ record YamlModule(
     }
 
     @Override
-    public Optional<UserData.Spot> mentioned(Mapping configuration, String output) {
-        return UserData.of(folder, configuration).flatMap(data -> data.mentioned(output));
+    public Optional<UserData> userData(Mapping configuration) {
+        return UserData.of(folder, configuration);
     }
 
     @Override

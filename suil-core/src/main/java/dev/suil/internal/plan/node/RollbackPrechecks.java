@@ -7,7 +7,6 @@ import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.state.undo.Undo;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.support.text.Wording;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
@@ -62,11 +61,6 @@ public final class RollbackPrechecks {
         this.family = probe.os().family();
         this.desired = desired;
         this.systemd = "systemd".equals(probe.host().get("init"));
-    }
-
-    /** Whether {@code risk} is about a folder that cannot be saved. */
-    public static boolean isAboutSize(String risk) {
-        return Wording.occurs("RollbackPrechecks.tooLarge", risk);
     }
 
     Set<Fact<?, ?>> reads(Facts known) {

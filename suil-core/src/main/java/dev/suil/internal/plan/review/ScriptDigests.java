@@ -2,8 +2,6 @@ package dev.suil.internal.plan.review;
 
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.plan.Planner;
-import dev.suil.internal.released.ReleasedOperations;
-import dev.suil.internal.support.text.ReleasedText;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.PlannedResource;
@@ -20,26 +18,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** Digests of the scripts, input and users of a plan's operations, with the keys of {@link PlanDigests}. */
+/** Digests of the scripts, input and users of a plan's operations, with the keys of {@link StepDigests}. */
 public final class ScriptDigests {
     private ScriptDigests() {}
 
-    /**
-     * The digests as suil 0.2.0 wrote them into its plans. They covered suil's own scripts, so they are computed with the
-     * scripts of that version.
-     */
-    public static Map<String, String> released(List<Desired> desired, Facts facts, Set<HandlerRef> pending) {
-        return of(desired, facts, pending, ReleasedText::older, ReleasedOperations.OLDER);
-    }
-
-    /** @param own gives the text that counts for a script, which may contain suil's own scripts and messages */
-    static Map<String, String> of(
-            List<Desired> desired,
-            Facts facts,
-            Set<HandlerRef> pending,
-            UnaryOperator<String> own,
-            ReleasedOperations released) {
-        Map<String, String> digests = new TreeMap<>();
+    /** @param form gives the form of a resource's operation that counts, and {@code own} that of each script */
+    public static Map<String, String> of(
+            List<Desired> desired, Facts facts, Set<HandlerRef> pending, UnaryOperator<String> own, UnaryOperator<Operation> form) { Map<String, String> digests = new TreeMap<>();
         // A digest may be invalid where the secret itself is valid. Such a resource is compared by what the plan shows.
         for (ModulePlan module : Planner.plan(
                         desired.stream().map(Desired::publicly).toList(), facts, pending)
@@ -51,7 +36,7 @@ public final class ScriptDigests {
                         resource.with() == null
                                 ? digest(
                                         resource.operations().stream()
-                                                .map(released::of)
+                                                .map(form)
                                                 .toList(),
                                         own)
                                 : digests.getOrDefault(resource.with().toString(), ""));

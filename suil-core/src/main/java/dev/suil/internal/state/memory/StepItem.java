@@ -2,7 +2,8 @@ package dev.suil.internal.state.memory;
 
 import dev.suil.Node;
 import dev.suil.internal.declared.Desired;
-import dev.suil.internal.declared.ValueDigest;
+import dev.suil.internal.support.data.ValueDigest;
+import dev.suil.internal.released.stored.StoredDigests;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.lookup.Environments;
 import dev.suil.internal.types.base.RunAs;
@@ -64,7 +65,7 @@ public record StepItem(
                 declared.with(resource),
                 alone,
                 key,
-                ValueDigest.STABLE.of(content(resource)));
+                StoredDigests.of(content(resource)));
     }
 
     /** The conditions of a command say if it is done. Its variables, such as a new password, do not. */
@@ -74,7 +75,7 @@ public record StepItem(
 
     /** The {@link #version} that 0.2.0 stored for this item. */
     String olderVersion() {
-        return ValueDigest.OLDER.of(content(declared.resource()));
+        return StoredDigests.older(content(declared.resource()));
     }
 
     public static boolean isStep(DeclaredResource declared) {

@@ -1,6 +1,7 @@
 package dev.suil.internal.state.prune;
 
 import dev.suil.internal.declared.Desired;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.account.UserRemoval;
 import dev.suil.internal.types.base.Check;
@@ -354,7 +355,7 @@ public final class Leftovers {
     }
 
     /** What the checkout lacks of the applies that declared a thing whose removal waits. */
-    public Optional<String> newerWork() {
+    public Optional<Message> newerWork() {
         return judged.stream()
                 .filter(Leftover::waits)
                 .map(leftover -> leftover.holding().applied().revisions())

@@ -211,7 +211,7 @@ public final class RemovalOrder {
         }
 
         String define(String name, Operation operation) {
-            handlers.putIfAbsent(name, new Desired.Handler(operation, operation, BuiltInHandlers.goesBack(name)));
+            handlers.putIfAbsent(name, new Desired.Handler(operation, operation, BuiltInHandlers.goesBack(name), null));
             return name;
         }
 

@@ -1,5 +1,6 @@
 package dev.suil.internal.state.prune;
 
+import dev.suil.internal.support.text.Message;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,7 +29,7 @@ public interface Revisions {
      *
      * @param known the revisions that the host remembers
      */
-    default Optional<String> behind(String latest, Set<String> known) {
+    default Optional<Message> behind(String latest, Set<String> known) {
         return Optional.empty();
     }
 

@@ -4,19 +4,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Comparator;
-import java.util.List;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Scripts, templates and other text files in suil's jars. */
 public final class Bundled {
-
-    /** Text is found as it is, and inside one or two shell quotes. */
-    static final int QUOTE_DEPTHS = 3;
 
     private static final String HEADER_END = "# shellcheck shell=sh\n";
     private static final String DIRECTIVE = "# shellcheck disable=";
@@ -42,41 +37,9 @@ public final class Bundled {
         return script;
     }
 
-    /**
-     * Replaces each bundled script that is a part of {@code text}, also inside shell quotes.
-     *
-     * @param instead gets the file name of the script
-     */
-    public static String replacingScripts(String text, UnaryOperator<String> instead) {
-        return text.indexOf('\n') < 0
-                ? text
-                : replacing(
-                        text,
-                        instead,
-                        SCRIPTS.entrySet().stream()
-                                .sorted(Comparator.comparingInt(
-                                        script -> -script.getValue().length()))
-                                .toList());
-    }
-
-    private static String replacing(
-            String text, UnaryOperator<String> instead, List<Map.Entry<String, String>> scripts) {
-        for (Map.Entry<String, String> script : scripts) {
-            for (int depth = 0; depth < QUOTE_DEPTHS; depth++) {
-                String part = quoted(script.getValue(), depth);
-                int at = text.indexOf(part);
-                if (at >= 0) {
-                    return replacing(text.substring(0, at), instead, scripts)
-                            + quoted(instead.apply(script.getKey()), depth)
-                            + replacing(text.substring(at + part.length()), instead, scripts);
-                }
-            }
-        }
-        return text;
-    }
-
-    static String quoted(String text, int depth) {
-        return depth == 0 ? text : quoted(text.replace("'", "'\\''"), depth - 1);
+    /** The scripts that {@link #script} has returned so far, by name. */
+    public static Map<String, String> loaded() {
+        return Collections.unmodifiableMap(SCRIPTS);
     }
 
     /** The part of a script file that {@link #script} returns. */

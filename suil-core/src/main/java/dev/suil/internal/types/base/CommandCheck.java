@@ -1,5 +1,6 @@
 package dev.suil.internal.types.base;
 
+import dev.suil.internal.support.data.DigestedIfSet;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Command;
 import dev.suil.resource.Sh;

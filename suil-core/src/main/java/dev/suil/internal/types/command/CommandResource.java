@@ -8,7 +8,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.CommandCheck;
 import dev.suil.internal.types.base.CommandChecks;
-import dev.suil.internal.types.base.DigestedIfSet;
+import dev.suil.internal.support.data.DigestedIfSet;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.Trees;

@@ -1,5 +1,6 @@
 package dev.suil.internal.types.compose;
 
+import dev.suil.internal.released.stored.NotInOlderDigests;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
@@ -8,7 +9,6 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.GoesBack;
-import dev.suil.internal.types.base.NotInOlderDigests;
 import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.file.FileResource;

@@ -78,6 +78,11 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
     }
 
     @Override
+    public String built() {
+        return system.path() + " " + goal.name() + " " + staged;
+    }
+
+    @Override
     public boolean isPrepared() {
         return !system.equals(BuiltSystem.UNKNOWN);
     }

@@ -13,6 +13,9 @@ public interface PreparedResource extends Resource {
     /** Whether it has been built. Until then it can be checked, but not applied. */
     boolean isPrepared();
 
+    /** What has been built, and how it is activated. A saved plan binds this. */
+    String built();
+
     /** Returns this resource with the options that its module's data sets. */
     PreparedResource configured(Mapping configuration);
 

@@ -1,8 +1,8 @@
 package dev.suil.internal.types.remark;
 
+import dev.suil.internal.released.stored.StoredDigests;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.support.text.ReleasedText;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -50,7 +50,7 @@ public record Assertion(String name, Holds holds, @Nullable Question question, S
     public String key() {
         String asked = question == null
                 ? wanted
-                : ReleasedText.stable(question.command().line());
+                : StoredDigests.covered(question.command().line());
         return name + " " + Bytes.of(asked).sha256().substring(0, 16);
     }
 

@@ -2,8 +2,8 @@ package dev.suil.internal.types.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.internal.released.stored.StoredDigests;
 import dev.suil.internal.support.text.Bundled;
-import dev.suil.internal.support.text.ReleasedText;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
@@ -12,7 +12,7 @@ final class ComposeBootTest {
 
     @Test
     void scriptInTheUsualFolderIsTheReleasedOne() {
-        String released = ReleasedText.stable(
+        String released = StoredDigests.covered(
                 project.controlFunctions() + Bundled.script(ComposeBoot.class, "compose-control.sh"));
 
         assertThat(script(project.control())).isEqualTo(released);

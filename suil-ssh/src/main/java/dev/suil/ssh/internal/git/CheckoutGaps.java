@@ -7,6 +7,7 @@ import dev.suil.internal.revision.FileEntry;
 import dev.suil.internal.revision.FileTree;
 import dev.suil.internal.revision.GitFolder;
 import dev.suil.internal.revision.Revision;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -47,7 +48,7 @@ public final class CheckoutGaps {
     private final Map<String, Path> realFolders = new HashMap<>();
     private final Map<Path, Place> places = new HashMap<>();
     private final Set<Path> repositories = new TreeSet<>();
-    private final Map<String, Optional<String>> older = new HashMap<>();
+    private final Map<String, Optional<Message>> older = new HashMap<>();
     private final Map<Object, Problem> errors = new LinkedHashMap<>();
     private final Map<Object, Problem> warnings = new LinkedHashMap<>();
 
@@ -91,7 +92,7 @@ public final class CheckoutGaps {
     }
 
     /** Names a needed submodule that lacks the commit which the workspace's {@code commit} records for it. */
-    synchronized Optional<String> olderThanIn(String commit) {
+    synchronized Optional<Message> olderThanIn(String commit) {
         return older.computeIfAbsent(commit, any -> {
             try {
                 return commit.matches("[0-9a-f]{40,64}") && !repositories.isEmpty()
@@ -103,7 +104,7 @@ public final class CheckoutGaps {
         });
     }
 
-    private Optional<String> olderThanIn(String commit, @Nullable Path outer) throws GitException, IOException {
+    private Optional<Message> olderThanIn(String commit, @Nullable Path outer) throws GitException, IOException {
         for (Path inner : repositories) {
             if (outer == null || !outer.equals(place(inner.getParent()).repository())) {
                 continue;
@@ -114,12 +115,12 @@ public final class CheckoutGaps {
                 continue;
             }
             if (git.isAncestor(inner, entry[2], "HEAD")) {
-                Optional<String> nested = olderThanIn(entry[2], inner);
+                Optional<Message> nested = olderThanIn(entry[2], inner);
                 if (nested.isPresent()) {
                     return nested;
                 }
             } else if (!new CheckoutHistory(inner).isShallow()) { // a shallow one also lacks earlier commits
-                return Optional.of(Messages.text(
+                return Optional.of(Message.of(
                         "CheckoutGaps.older", relative(real(""), inner), new WorkspaceCommit(entry[2], false)));
             }
         }

@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.git;
 import dev.suil.internal.revision.DiskFolder;
 import dev.suil.internal.revision.Revision;
 import dev.suil.internal.state.prune.Revisions;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.internal.git.GitProgram.GitException;
 import java.io.IOException;
@@ -192,14 +193,14 @@ public final class GitCheckout implements Revisions {
     }
 
     @Override
-    public synchronized Optional<String> behind(String stored, Set<String> known) {
+    public synchronized Optional<Message> behind(String stored, Set<String> known) {
         String latest = stored.split(INSTEAD, -1)[0];
         // No commit says which submodules this checkout's own uncommitted work had.
         boolean own = latest.endsWith("::" + place) || isAmong(head().revision(), List.of(latest));
         return lacking(stored, known).or(() -> own ? Optional.empty() : gaps.olderThanIn(Revisions.commit(latest)));
     }
 
-    private Optional<String> lacking(String stored, Set<String> known) {
+    private Optional<Message> lacking(String stored, Set<String> known) {
         String latest = stored.split(INSTEAD, -1)[0];
         String commit = Revisions.commit(latest);
         try {
@@ -209,13 +210,13 @@ public final class GitCheckout implements Revisions {
                     || isAmended(latest)) {
                 return Optional.empty();
             } else if (!isUncommitted(latest) || !hasCommitOrContent(commit)) {
-                return Optional.of(Messages.text("GitCheckout.behind", shown(latest)));
+                return Optional.of(Message.of("GitCheckout.behind", shown(latest)));
             }
             // A later commit probably has those changes.
             return commit().filter(own -> own.id().equals(commit))
-                    .map(own -> Messages.text("GitCheckout.behindUncommitted", shown(latest)));
+                    .map(own -> Message.of("GitCheckout.behindUncommitted", shown(latest)));
         } catch (GitException e) {
-            return Optional.of(Messages.text("GitCheckout.failed", e.getMessage()));
+            return Optional.of(Message.of("GitCheckout.failed", e.getMessage()));
         }
     }
 

@@ -8,14 +8,12 @@ import dev.suil.resource.Operation;
 import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.RunSettings;
-import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.record.FactsFolder;
 import dev.suil.ssh.internal.remote.ApplyChannel;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -117,11 +115,5 @@ public record RunContext(
     /** Whether the run has stopped starting nodes, because of a failure or an interruption. */
     public boolean isStopped() {
         return stopped.get() || interruption.asked();
-    }
-
-    /** Whether the run applies a plan of suil 0.3.0 or earlier, and must show its steps as that version did. */
-    public boolean appliesOlderPlan() {
-        @Nullable SavedPlan plan = settings.plan();
-        return plan != null && Objects.toString(plan.suil(), "0.2.0").matches("0\\.[23]\\.0");
     }
 }

@@ -122,7 +122,12 @@ final class OperationLog {
     private Optional<String> hint(String module, String reason) {
         return context.declarer().touched(resolved).stream()
                 .filter(loaded -> loaded.name().equals(module))
-                .flatMap(loaded -> resolved.config(module).flatMap(data -> loaded.mentioned(data, reason)).stream())
+                .flatMap(
+                        loaded -> resolved
+                                .config(module)
+                                .flatMap(data -> loaded.userData(data))
+                                .flatMap(data -> data.mentioned(reason))
+                                .stream())
                 .map(spot -> Messages.text("OperationLog.checkData", spot.path(), spot.place()))
                 .findFirst();
     }

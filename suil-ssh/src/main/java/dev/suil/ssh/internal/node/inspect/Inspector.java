@@ -33,6 +33,7 @@ import dev.suil.ssh.internal.node.RunContext;
 import dev.suil.ssh.internal.node.Timeline;
 import dev.suil.ssh.internal.record.LeftoverCache;
 import dev.suil.ssh.internal.record.RecordedMemory;
+import dev.suil.ssh.internal.released.ReleasedPlan;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,7 +56,7 @@ public final class Inspector {
         this.prepared = prepared;
         Declarer built = context.declarer().with(prepared.build()::built);
         // Such a plan was reviewed with the values at the start.
-        this.declarer = context.appliesOlderPlan() ? built : built.withLateFacts(Facts.none());
+        this.declarer = ReleasedPlan.isBefore040(context.settings().plan()) ? built : built.withLateFacts(Facts.none());
         this.modules = new NodeModules(session, declarer, revealer);
     }
 

@@ -4,8 +4,8 @@ import dev.suil.internal.plan.AffectedModules;
 import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.plan.Remarks.Verdict;
 import dev.suil.internal.plan.node.NodePlanner;
+import dev.suil.internal.released.stored.StoredDigests;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.support.text.ReleasedText;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.Titles;
 import dev.suil.resource.Bytes;
@@ -184,7 +184,7 @@ public final class Assertions {
     }
 
     private String digest(String obstacle) {
-        return Bytes.of(session.safe().of(ReleasedText.stable(obstacle))).sha256();
+        return Bytes.of(session.safe().of(StoredDigests.covered(obstacle))).sha256();
     }
 
     private void warn(Verdict verdict) {

@@ -1,6 +1,7 @@
 package dev.suil.ssh.internal.node.plan;
 
 import dev.suil.internal.plan.node.NodePlanner;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.plan.NodePlan;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 public record Consent(NodeSession session, Inspection found, NodePlanner.Result planned) {
 
     /** What the checkout lacks of the applies to the host; empty if it lacks nothing. */
-    private Optional<String> behind() {
+    private Optional<Message> behind() {
         String latest = found.probe().ledger().latest().get(DeploymentReader.workspace(found.node()));
         return Optional.ofNullable(latest)
                 .flatMap(last -> found.scope()
@@ -33,7 +34,7 @@ public record Consent(NodeSession session, Inspection found, NodePlanner.Result 
     }
 
     /** The risks of applying this checkout. A saved plan is refused unless it showed them. */
-    List<String> risks() {
+    List<Message> risks() {
         SavedPlan saved = session.context().settings().plan();
         // Versions before 0.4.0 saved no address, and could not show a return.
         boolean released = saved != null
@@ -44,21 +45,20 @@ public record Consent(NodeSession session, Inspection found, NodePlanner.Result 
                 .toList();
     }
 
-    private List<String> doubted() {
+    private List<Message> doubted() {
         return planned.leftovers().endedAccess().doubted(planned.plan().resources()).entrySet().stream()
-                .map(mistake ->
-                        Messages.text("Consent.doubted", String.join(", ", mistake.getValue()), mistake.getKey()))
+                .map(mistake -> Message.of("Consent.doubted", String.join(", ", mistake.getValue()), mistake.getKey()))
                 .toList();
     }
 
-    private List<String> returning() {
+    private List<Message> returning() {
         return planned
                 .leftovers()
                 .endedAccess()
                 .returning(planned.plan().resources(), planned.facts())
                 .entrySet()
                 .stream()
-                .map(end -> Messages.text(
+                .map(end -> Message.of(
                         "Consent.returns", WorkspaceCommit.ofStored(end.getKey()), String.join(", ", end.getValue())))
                 .toList();
     }
@@ -71,7 +71,7 @@ public record Consent(NodeSession session, Inspection found, NodePlanner.Result 
         }
         List<String> reopened =
                 behind().isPresent() ? planned.leftovers().endedAccess().unrecorded(planned.facts()) : List.of();
-        List<String> returning = returning();
+        List<Message> returning = returning();
         if (!returning.isEmpty()) {
             refuse(String.join("\n", returning), Messages.text("Consent.reopensHint", session.name()));
         } else if (!reopened.isEmpty()) {
@@ -79,7 +79,7 @@ public record Consent(NodeSession session, Inspection found, NodePlanner.Result 
                     Messages.text("Consent.reopens", String.join(", ", reopened)),
                     Messages.text("Consent.reopensHint", session.name()));
         }
-        List<String> doubted = doubted();
+        List<Message> doubted = doubted();
         if (!doubted.isEmpty()) {
             refuse(String.join("\n", doubted), Messages.text("Consent.doubtedHint", session.name()));
         }

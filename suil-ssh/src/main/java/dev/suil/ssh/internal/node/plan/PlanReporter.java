@@ -8,6 +8,8 @@ import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.resolve.NodeCommand;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.state.prune.RemovalOrder;
+import dev.suil.internal.step.Step;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
@@ -26,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -37,8 +40,11 @@ public final class PlanReporter {
 
     private final RunContext context;
     private final ShownChanges shown;
+    private final UnaryOperator<String> wording;
 
-    PlanReporter(RunContext context, ShownChanges shown) {
+    /** @param wording gives the template of each message in a step */
+    PlanReporter(RunContext context, ShownChanges shown, UnaryOperator<String> wording) {
+        this.wording = wording;
         this.context = context;
         this.shown = shown;
     }
@@ -53,7 +59,7 @@ public final class PlanReporter {
      * @param changes whether the run has anything to send, so that the commands of the phase run
      */
     Reported report(
-            Inspection found, NodePlanner.Result result, List<String> behind, boolean changes, boolean afterPending) {
+            Inspection found, NodePlanner.Result result, List<Message> behind, boolean changes, boolean afterPending) {
         Node node = found.node();
         NodePlan plan = result.plan();
         ResolvedRun run = ResolvedRun.of(context.directory());
@@ -61,13 +67,14 @@ public final class PlanReporter {
         Map<String, List<ModulePlan>> plans =
                 plan.modules().stream().collect(Collectors.groupingBy(ModulePlan::module));
         List<String> risks = new ArrayList<>();
-        behind.forEach(risk -> {
+        behind.stream().map(risk -> risk.in(wording)).forEach(risk -> {
             risks.add(CHECKOUT + ": " + risk);
             context.listener().on(new RunEvent.RiskPlanned(node.name(), CHECKOUT, risk));
         });
         plan.modules()
                 .forEach(module -> module.resources().stream()
-                        .flatMap(resource -> resource.risks().stream())
+                        .flatMap(resource -> Step.of(resource).risks().stream())
+                        .map(risk -> risk.in(wording))
                         .distinct()
                         .forEach(risk -> {
                             risks.add(module.module() + ": " + risk);

@@ -1,20 +1,14 @@
 package dev.suil.ssh.internal.node.plan;
 
 import dev.suil.Node;
-import dev.suil.internal.declared.Desired;
 import dev.suil.internal.plan.node.NodePlanner;
-import dev.suil.internal.plan.node.RollbackPrechecks;
-import dev.suil.internal.plan.review.PlanDigests;
-import dev.suil.internal.plan.review.ScriptDigests;
+import dev.suil.internal.plan.review.StepDigests;
 import dev.suil.internal.state.memory.Probe;
+import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.support.text.Wording;
-import dev.suil.internal.types.base.RunAs;
+import dev.suil.internal.types.service.UnitFiles;
 import dev.suil.plan.HandlerRef;
-import dev.suil.plan.ModulePlan;
-import dev.suil.plan.NodePlan;
-import dev.suil.resource.Operation;
 import dev.suil.resource.Resource;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.PlannedNode;
@@ -22,17 +16,18 @@ import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.node.NodeDigests;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeSession;
+import dev.suil.ssh.internal.node.PlanCopies;
 import dev.suil.ssh.internal.node.RunContext;
+import dev.suil.ssh.internal.released.ReleasedPlan;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Compares a node's planned changes with the reviewed plan. */
@@ -44,11 +39,16 @@ final class PlanReview {
     private final Node node;
     private final NodeSession session;
     private final List<RunEvent> reported = new ArrayList<>();
+    private final Map<String, String> reviewedWording;
+    private final Map<String, String> used = new HashMap<>();
 
     PlanReview(NodeSession session, Node node) {
         this.session = session;
         this.context = session.context();
         this.node = node;
+        @Nullable SavedPlan plan = context.settings().plan();
+        this.reviewedWording =
+                plan == null ? Map.of() : ReleasedPlan.is(plan) ? ReleasedPlan.messages(plan) : plan.messages();
     }
 
     /** The context for reporting the changes. It also collects them for {@link #check}. */
@@ -63,6 +63,14 @@ final class PlanReview {
     }
 
     /**
+     * Gives the template of a message in the node's steps. An apply of a saved plan words them as that plan did, so equal
+     * steps read the same.
+     */
+    String wording(String key) {
+        return used.computeIfAbsent(key, any -> reviewedWording.getOrDefault(key, Messages.text(key)));
+    }
+
+    /**
      * Compares the changes. Call this after all of them have been reported.
      *
      * @param hasWork whether there is a change, a handler or a command to run
@@ -70,57 +78,80 @@ final class PlanReview {
      */
     void check(NodePlanner.Result planned, Probe probe, boolean hasWork) throws NodeFailure, TransportException {
         @Nullable SavedPlan plan = context.settings().plan();
-        if (plan == null && !context.settings().dryRun()) {
+        if (plan == null && !(context.settings().dryRun() && hasWork)) {
+            if (context.settings().dryRun()) {
+                announce(Map.of());
+            }
             return;
         }
-        Map<String, String> current =
-                hasWork ? PlanDigests.of(planned.plan(), planned.desired(), planned.facts()) : Map.of();
-        context()
-                .listener()
-                .on(new RunEvent.NodePlanned(
-                        node.name(), current, session.link().address()));
+        StepDigests digests = new StepDigests(node, context.declarer(), planned.desired(), planned.facts());
+        @Nullable
+        ReleasedPlan released = plan != null && ReleasedPlan.is(plan)
+                ? new ReleasedPlan(plan, context, node, planned, probe.pending())
+                : null;
+        announce(!hasWork ? Map.of() : released == null ? digests.of(planned.plan()) : released.digests());
         if (plan == null) {
             return;
         } else if (!hasWork) {
-            requireReached(plan, planned);
+            requireReached(plan, planned, released == null ? digests::mayBeOf : released::mayBeOf);
             return;
         }
-        PlannedNode shown = PlannedNode.of(node.name(), node.phase(), "", null, reported);
-        PlannedNode now = OlderPlan.withoutReloads(shown, shown, false);
-        Optional<PlannedNode> expected = plan.node(node.name())
-                .map(saved -> OlderPlan.withoutReloads(saved, now, OlderPlan.is(plan)))
-                .map(saved -> saved.differences(now).isEmpty() ? saved : new PlanWording(plan).translate(saved, now));
-        Optional<UnfinishedPlan> unfinished =
-                expected.isEmpty() || expected.get().differences(now).isEmpty()
-                        ? Optional.empty()
-                        : UnfinishedPlan.read(session, probe.memory().after());
-        List<String> differences = expected.map(whole ->
-                        unfinished.map(part -> part.rest(whole, now, planned)).orElse(whole))
-                .map(reviewed -> reviewed.differences(
-                        OlderPlan.is(plan)
-                                ? older(plan, planned, probe.pending())
-                                        .asSaved(now, reviewed, risk -> isNew(risk, planned.due()))
-                                : "0.3.0".equals(plan.suil()) ? OlderPlan.withRemovalsAsSaved(now, reviewed) : now))
-                .orElse(List.of(Messages.text("PlanReview.nodeNotInPlan")));
+        PlannedNode now = withoutReload(PlannedNode.of(node.name(), node.phase(), "", null, reported));
+        PlannedNode saved = withoutReload(plan.node(node.name())
+                .orElseThrow(() -> refusal(plan, List.of(Messages.text("PlanReview.nodeNotInPlan")))));
+        PlannedNode whole = released == null ? saved : released.completed(saved, now, this::wording);
+        Optional<UnfinishedPlan> unfinished = whole.differences(now).isEmpty()
+                ? Optional.empty()
+                : UnfinishedPlan.read(session, probe.memory().after());
+        PlannedNode reviewed = unfinished
+                .map(part -> part.rest(whole, now, planned, digests.ofExpressions(planned.plan()), this::wording))
+                .orElse(whole);
+        List<String> differences =
+                reviewed.differences(released == null ? now : released.asSaved(now, reviewed, this::wording));
         if (!differences.isEmpty()) {
-            int more = differences.size() - SHOWN;
-            String hint = Messages.text("PlanReview.newPlanHint");
-            throw new NodeFailure(
-                    FailureCode.PLAN_DIFFERS,
-                    Messages.text(
-                            "PlanReview.nodeNoLongerMatches",
-                            String.join("; ", differences.subList(0, Math.min(SHOWN, differences.size()))),
-                            more > 0 ? Messages.text("PlanReview.more", more) : ""),
-                    StoredFormat.VERSION.equals(plan.suil())
-                            ? hint
-                            : Messages.text("PlanReview.otherVersionHint", hint));
+            throw refusal(plan, differences);
         }
         unfinished.ifPresent(
                 part -> session.notice(NoticeCode.RETRY, Messages.text("PlanReview.resumes", part.time())));
     }
 
+    private void announce(Map<String, String> digests) throws TransportException {
+        // The listener would copy an event that is not safe yet, and leave out its messages.
+        RunEvent.NodePlanned safe = session.safe()
+                .all(new RunEvent.NodePlanned(
+                        node.name(), digests, session.link().address()));
+        context()
+                .listener()
+                .on(new RunEvent.NodePlanned(safe.node(), new NodeDigests(safe.digests(), used), safe.address()));
+    }
+
+    /** No plan binds the reloads of systemd: the host decides on them. */
+    private static PlannedNode withoutReload(PlannedNode plan) {
+        return PlanCopies.of(
+                plan,
+                plan.resources(),
+                plan.handlers().stream()
+                        .filter(one -> !new HandlerRef(one.module(), one.handler()).equals(UnitFiles.RELOAD))
+                        .toList(),
+                plan.risks());
+    }
+
+    private static NodeFailure refusal(SavedPlan plan, List<String> differences) {
+        int more = differences.size() - SHOWN;
+        String hint = Messages.text("PlanReview.newPlanHint");
+        return new NodeFailure(
+                FailureCode.PLAN_DIFFERS,
+                Messages.text(
+                        "PlanReview.nodeNoLongerMatches",
+                        String.join("; ", differences.subList(0, Math.min(SHOWN, differences.size()))),
+                        more > 0 ? Messages.text("PlanReview.more", more) : ""),
+                StoredFormat.VERSION.equals(plan.suil()) ? hint : Messages.text("PlanReview.otherVersionHint", hint));
+    }
+
     /** A host has nothing to do if it is as the plan wants it, but also if this checkout lacks the plan's changes. */
-    private void requireReached(SavedPlan plan, NodePlanner.Result planned) throws NodeFailure, TransportException {
+    private void requireReached(
+            SavedPlan plan, NodePlanner.Result planned, BiPredicate<Resource, @Nullable String> mayBeOf)
+            throws NodeFailure, TransportException {
         Map<String, Resource> declared = new HashMap<>();
         planned.desired()
                 .forEach(module -> module.resources()
@@ -128,8 +159,11 @@ final class PlanReview {
                                 item.id().toString(), item.declared().resource())));
         List<String> lacking = plan.node(node.name()).filter(saved -> saved.address() != null).stream()
                 .flatMap(saved -> saved.resources().stream())
-                .filter(step -> !PlanWording.isRemoval(step)) // nothing declares a leftover
-                .filter(step -> !step.undecided() && !PlanDigests.mayBeOf(declared.get(step.resource()), step.digest()))
+                .filter(step -> !step.resource().startsWith(Removing.TYPE + " ")) // nothing declares a leftover
+                .filter(step -> !step.undecided()
+                        && Optional.ofNullable(declared.get(step.resource()))
+                                .filter(resource -> mayBeOf.test(resource, step.digest()))
+                                .isEmpty())
                 .map(PlannedNode.Resource::resource)
                 .limit(SHOWN)
                 .toList();
@@ -142,49 +176,5 @@ final class PlanReview {
                             ""),
                     Messages.text("PlanReview.notAskedHint"));
         }
-    }
-
-    private static OlderPlan older(SavedPlan plan, NodePlanner.Result planned, Set<HandlerRef> pending) {
-        return new OlderPlan(
-                plan.format(),
-                ScriptDigests.released(planned.desired(), planned.facts(), pending),
-                shownInFull(planned.plan(), planned.desired()));
-    }
-
-    /**
-     * 0.2.0 did not show the risks of removals, of emptied files, of conflicting packages, of large folders, of commands that
-     * are not due yet, and of items with {@code as}.
-     */
-    private static boolean isNew(String risk, NodePlan due) {
-        return RollbackPrechecks.isAboutSize(risk)
-                || Stream.of(
-                                "UnitRemoval.risk",
-                                "FileRisks.emptied",
-                                "PackageRemoval.risk",
-                                "PackageRemoval.displaced",
-                                "PackageRemoval.lost",
-                                "PackageResource.displaces")
-                        .anyMatch(key -> Wording.occurs(key, risk))
-                || due.resources().stream()
-                        .filter(resource -> !(resource.declared().resource() instanceof RunAs))
-                        .flatMap(resource -> resource.risks().stream())
-                        .noneMatch(risk::endsWith);
-    }
-
-    /** The built-in handlers, and the resources whose content is sent as a stream: a plan shows its digest. */
-    private static Set<String> shownInFull(NodePlan plan, List<Desired> desired) {
-        Set<String> steps = new HashSet<>();
-        for (ModulePlan module : plan.modules()) {
-            module.resources().stream()
-                    .filter(resource -> resource.operations().stream()
-                            .map(Operation::inputBytes)
-                            .anyMatch(input -> input != null && !input.isInMemory()))
-                    .forEach(resource -> steps.add(resource.id().toString()));
-            module.handlers().stream()
-                    .filter(handler ->
-                            Desired.handler(desired, handler.handler()).isEmpty())
-                    .forEach(handler -> steps.add("handler " + handler.handler()));
-        }
-        return steps;
     }
 }

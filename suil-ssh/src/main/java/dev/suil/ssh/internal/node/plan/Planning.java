@@ -56,7 +56,8 @@ public final class Planning {
         PlanReporter.Reported reported = new PlanReporter(
                         review.context(),
                         new ShownChanges(
-                                context, session.safe(), found.probe().memory().secrets(), planned))
+                                context, session.safe(), found.probe().memory().secrets(), planned, review::wording),
+                        review::wording)
                 .report(found, planned, consent.risks(), !work.isEmpty(), afterPending);
         Assertions assertions = new Assertions(session, found, planned);
         Assertions.Judgement judged;

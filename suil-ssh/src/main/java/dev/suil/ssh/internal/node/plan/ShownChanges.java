@@ -4,10 +4,11 @@ import dev.suil.internal.plan.ContentDiff;
 import dev.suil.internal.plan.node.MaskedDiff;
 import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.plan.node.OldSecrets;
+import dev.suil.internal.step.Step;
+import dev.suil.internal.step.StepChange;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.account.AuthorizedKeyResource;
 import dev.suil.internal.types.base.BuiltInResource;
-import dev.suil.plan.PlannedChange;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Change;
 import dev.suil.resource.Resource;
@@ -15,12 +16,14 @@ import dev.suil.resource.ResourceId;
 import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.internal.node.RunContext;
 import dev.suil.ssh.internal.node.SafeText;
+import dev.suil.ssh.internal.released.ReleasedPlan;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Makes the changes of one node's plan safe to show and to record. */
@@ -33,13 +36,20 @@ final class ShownChanges {
     private final Set<String> hadSecret;
     private final Set<ResourceId> due;
     private final boolean allDiffs;
+    private final UnaryOperator<String> wording;
     private final Map<String, Long> spent = new HashMap<>();
 
     record Both(List<ShownChange> reported, List<ShownChange> recorded) {}
 
-    ShownChanges(RunContext context, SafeText safe, Set<String> hadSecret, NodePlanner.Result result) {
+    ShownChanges(
+            RunContext context,
+            SafeText safe,
+            Set<String> hadSecret,
+            NodePlanner.Result result,
+            UnaryOperator<String> wording) {
         this.safe = safe;
-        this.hadSecret = context.appliesOlderPlan()
+        this.wording = wording;
+        this.hadSecret = ReleasedPlan.isBefore040(context.settings().plan())
                 ? hadSecret
                 : OldSecrets.withNeighbours(hadSecret, result.desired(), result.plan());
         this.due = result.due().resources().stream().map(PlannedResource::id).collect(Collectors.toSet());
@@ -51,7 +61,7 @@ final class ShownChanges {
         boolean room = spent.getOrDefault(item, 0L) < BUDGET;
         List<ShownChange> reported = new ArrayList<>();
         List<ShownChange> recorded = new ArrayList<>();
-        for (PlannedChange planned : resource.changes()) {
+        for (StepChange planned : Step.of(resource).changes()) {
             ShownChange one = shown(resource, planned, room || allDiffs);
             String diff = one.diff() == null
                     ? null
@@ -64,23 +74,25 @@ final class ShownChanges {
         return new Both(all, all.equals(recorded) ? all : List.copyOf(recorded));
     }
 
-    private ShownChange shown(PlannedResource resource, PlannedChange planned, boolean withDiff) {
+    private ShownChange shown(PlannedResource resource, StepChange planned, boolean withDiff) {
         Resource declared = resource.declared().resource();
-        if (planned.change() instanceof Change.Content content) {
+        Change change = planned.view(wording);
+        if (change instanceof Change.Content content) {
             if (planned.secret() || hadSecret.contains(resource.id().toString())) {
                 return new ShownChange(content.what(), null, null, null, true, MaskedDiff.of(declared, content));
             }
             // Redact now. The record may truncate the diff in the middle of a secret, which redaction would then miss.
-            String diff = withDiff ? safe.of(ContentDiff.whole(content)) : Messages.text("ShownChanges.leftOut");
+            String diff =
+                    withDiff ? safe.of(ContentDiff.of(content).in(wording)) : Messages.text("ShownChanges.leftOut");
             return new ShownChange(content.what(), null, null, diff, false);
         }
-        Change.Attribute attribute = (Change.Attribute) planned.change();
+        Change.Attribute attribute = (Change.Attribute) change;
         if (planned.secret()) {
             return new ShownChange(attribute.what(), null, null, null, true);
         }
         String preview = !due.contains(resource.id())
                 ? Messages.text("ShownChanges.holds")
-                : Messages.text("Change.unknown").equals(attribute.from()) ? MaskedDiff.ofUnread(declared) : null;
+                : planned.from() != null && planned.from().is("Change.unknown") ? MaskedDiff.ofUnread(declared) : null;
         if (attribute.to() != null && BuiltInResource.innermost(declared) instanceof AuthorizedKeyResource keys) {
             preview = keys.optionsOfShown(attribute.to())
                     .map(options -> "@@\n+" + options + "\n")

@@ -3,12 +3,16 @@ package dev.suil.ssh.internal.node.plan;
 import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.plan.node.NodePlanner;
+import dev.suil.internal.step.Step;
+import dev.suil.internal.support.text.Message;
+import dev.suil.plan.HandlerRef;
 import dev.suil.resource.Bytes;
 import dev.suil.ssh.LogEntry;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.NodeLink;
 import dev.suil.ssh.internal.node.NodeSession;
+import dev.suil.ssh.internal.node.PlanCopies;
 import dev.suil.ssh.internal.remote.StateFiles;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -67,10 +73,22 @@ public final class UnfinishedPlan {
      * The same goes for a new risk, such as the loss of the default site that a package has brought.
      *
      * @param plan the plan that {@code now} shows
+     * @param expressions the digests that its steps had if they waited for a fact. Only these bind such a step
      */
-    PlannedNode rest(PlannedNode reviewed, PlannedNode now, NodePlanner.Result plan) {
+    PlannedNode rest(
+            PlannedNode reviewed,
+            PlannedNode now,
+            NodePlanner.Result plan,
+            Map<String, String> expressions,
+            UnaryOperator<String> wording) {
+        Set<@Nullable String> saved = new HashSet<>();
+        reviewed.resources().forEach(step -> saved.add(step.digest()));
+        reviewed.handlers().forEach(handler -> saved.add(handler.digest()));
+        Predicate<String> wasLate = step -> saved.contains(expressions.getOrDefault(step, ""));
         Map<String, PlannedNode.Resource> needed = new HashMap<>();
-        now.resources().forEach(step -> needed.put(step.resource(), step));
+        now.resources().stream()
+                .filter(step -> !wasLate.test(step.resource()))
+                .forEach(step -> needed.put(step.resource(), step));
         List<PlannedNode.Resource> steps = new ArrayList<>();
         Set<String> affected = new HashSet<>();
         boolean sideEffects = false;
@@ -85,14 +103,13 @@ public final class UnfinishedPlan {
                 affected.add(step.resource());
             }
             PlannedNode.Resource shown = !plain || affected.contains(step.resource()) ? current : step;
-            steps.add(new PlannedNode.Resource(
-                    step.module(),
-                    step.resource(),
-                    step.place(),
-                    shown.changes(),
-                    shown.operations(),
-                    current.undecided(),
-                    step.digest()));
+            steps.add(PlanCopies.of(step, shown.changes(), current.undecided(), step.digest()));
+        }
+        for (int i = 0; i < now.resources().size(); i++) {
+            PlannedNode.Resource step = now.resources().get(i);
+            if (wasLate.test(step.resource())) {
+                steps.add(Math.min(i, steps.size()), step);
+            }
         }
         return new PlannedNode(
                 reviewed.name(),
@@ -106,25 +123,29 @@ public final class UnfinishedPlan {
                         .toList(),
                 steps,
                 now.handlers().stream()
-                        .flatMap(handler -> reviewed.handlers().stream()
-                                .filter(old -> old.module().equals(handler.module())
-                                        && old.handler().equals(handler.handler()))
-                                .limit(1))
+                        .flatMap(handler ->
+                                wasLate.test("handler " + new HandlerRef(handler.module(), handler.handler()))
+                                        ? Stream.of(handler)
+                                        : reviewed.handlers().stream()
+                                                .filter(old -> old.module().equals(handler.module())
+                                                        && old.handler().equals(handler.handler()))
+                                                .limit(1))
                         .toList(),
-                Stream.concat(reviewed.risks().stream(), risks(plan, affected)).toList());
+                Stream.concat(reviewed.risks().stream(), risks(plan, affected).map(risk -> risk.in(wording)))
+                        .toList());
     }
 
     /** The risks of these steps, and those that their modules declare. */
-    private static Stream<String> risks(NodePlanner.Result plan, Set<String> steps) {
+    private static Stream<Message> risks(NodePlanner.Result plan, Set<String> steps) {
         return plan.plan().modules().stream()
                 .flatMap(module -> module.resources().stream()
                         .filter(step -> steps.contains(step.id().toString()))
                         .flatMap(step -> Stream.concat(
-                                step.risks().stream(),
+                                Step.of(step).risks().stream(),
                                 plan.desired().stream()
                                         .filter(desired -> desired.module().equals(module.module()))
                                         .flatMap(desired -> Remarks.risks(desired, plan.facts()).stream())))
-                        .map(risk -> module.module() + ": " + risk));
+                        .map(risk -> Message.join(module.module(), ": ", risk)));
     }
 
     /** An apply that was cut off lists what it had planned. */

@@ -1,4 +1,4 @@
-package dev.suil.internal.types.base;
+package dev.suil.internal.released.stored;
 
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;

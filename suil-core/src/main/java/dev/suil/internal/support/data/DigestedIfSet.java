@@ -1,4 +1,4 @@
-package dev.suil.internal.types.base;
+package dev.suil.internal.support.data;
 
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;

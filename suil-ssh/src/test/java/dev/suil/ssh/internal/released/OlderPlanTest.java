@@ -1,4 +1,4 @@
-package dev.suil.ssh.internal.node.plan;
+package dev.suil.ssh.internal.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,12 +1,9 @@
-package dev.suil.ssh.internal.node.plan;
+package dev.suil.ssh.internal.released;
 
 import dev.suil.internal.state.prune.RemovalOrder;
 import dev.suil.internal.state.prune.Removing;
-import dev.suil.internal.support.text.Wording;
-import dev.suil.internal.types.service.UnitFiles;
-import dev.suil.plan.HandlerRef;
 import dev.suil.ssh.PlannedNode;
-import dev.suil.ssh.SavedPlan;
+import dev.suil.ssh.internal.node.PlanCopies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,12 +11,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Translates a plan of suil 0.2.0, whose digests cover scripts, into today's terms. */
-public final class OlderPlan {
+final class OlderPlan {
     /** The types whose scripts changed between the formats 1 and 2. A plan shows all that they do. */
     private static final Pattern CORRECTED =
             Pattern.compile("(certificate|mount|service|firewall|hostname|timezone|locale|repository"
@@ -33,14 +29,10 @@ public final class OlderPlan {
      * @param scripts the digests that 0.2.0 would compute now, for the steps that it would plan
      * @param shownInFull more steps that format 1 sent in another way: large files and built-in handlers
      */
-    public OlderPlan(int format, Map<String, String> scripts, Set<String> shownInFull) {
+    OlderPlan(int format, Map<String, String> scripts, Set<String> shownInFull) {
         this.firstFormat = format == 1;
         this.scripts = scripts;
         this.shownInFull = shownInFull;
-    }
-
-    public static boolean is(SavedPlan plan) {
-        return plan.format() == 1 || "0.2.0".equals(plan.suil());
     }
 
     /**
@@ -49,13 +41,9 @@ public final class OlderPlan {
      *
      * @param newRisks the risks that it did not know
      */
-    public PlannedNode asSaved(PlannedNode now, PlannedNode reviewed, Predicate<String> newRisks) {
-        return new PlannedNode(
-                now.name(),
-                now.phase(),
-                now.result(),
-                now.message(),
-                now.commands(),
+    PlannedNode asSaved(PlannedNode now, PlannedNode reviewed, Predicate<String> newRisks) {
+        return PlanCopies.of(
+                now,
                 removalsAsSaved(
                         now.resources().stream()
                                 .filter(step -> !stopsServices(step.resource()))
@@ -74,55 +62,7 @@ public final class OlderPlan {
 
     /** Returns {@code now} as 0.3.0 would have saved it. That version closed the accounts of services first, like those of people. */
     static PlannedNode withRemovalsAsSaved(PlannedNode now, PlannedNode reviewed) {
-        return new PlannedNode(
-                now.name(),
-                now.phase(),
-                now.result(),
-                now.message(),
-                now.commands(),
-                removalsAsSaved(now.resources(), reviewed),
-                now.handlers(),
-                now.risks());
-    }
-
-    /**
-     * Returns {@code plan} without the reloads of systemd, which no plan binds. Up to 0.4.0 they were steps: the last
-     * operation of a removal, and a handler of the module {@code app}.
-     *
-     * @param other the plan that it is compared with
-     * @param byScripts whether its digests cover the scripts, and so these operations
-     */
-    static PlannedNode withoutReloads(PlannedNode plan, PlannedNode other, boolean byScripts) {
-        String reload = UnitFiles.reload().summary();
-        Set<String> others =
-                other.handlers().stream().map(PlannedNode.Handler::handler).collect(Collectors.toSet());
-        return new PlannedNode(
-                plan.name(),
-                plan.phase(),
-                plan.result(),
-                plan.message(),
-                plan.commands(),
-                plan.resources().stream()
-                        .map(step -> !step.resource().startsWith(Removing.TYPE + " ")
-                                        || !step.operations().contains(reload)
-                                ? step
-                                : new PlannedNode.Resource(
-                                        step.module(),
-                                        step.resource(),
-                                        step.place(),
-                                        step.changes(),
-                                        step.operations().stream()
-                                                .filter(one -> !one.equals(reload))
-                                                .toList(),
-                                        step.undecided(),
-                                        byScripts ? null : step.digest()))
-                        .toList(),
-                plan.handlers().stream()
-                        .filter(one -> !new HandlerRef(one.module(), one.handler()).equals(UnitFiles.RELOAD))
-                        .filter(one ->
-                                !one.handler().equals(UnitFiles.RELOAD_OF_APP.name()) || others.contains(one.handler()))
-                        .toList(),
-                plan.risks());
+        return PlanCopies.of(now, removalsAsSaved(now.resources(), reviewed), now.handlers(), now.risks());
     }
 
     /** Puts the removals at their places in the saved plan. */
@@ -149,8 +89,7 @@ public final class OlderPlan {
 
     /** 0.2.0 stopped the services of a package as a part of its removal. */
     private static boolean stopsServices(String step) {
-        String name = step.substring(step.indexOf(' ') + 1);
-        return step.startsWith(Removing.TYPE + " ") && Wording.starts("PackageServices.going", name);
+        return step.startsWith(Removing.TYPE + " services of ");
     }
 
     /** A handler that only removals notify has moved with them, or runs once where it ran twice. */

@@ -1,4 +1,4 @@
-package dev.suil.internal.plan.review;
+package dev.suil.internal.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.suil.internal.support.text;
+package dev.suil.internal.released.stored;
 
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,8 +1,5 @@
-package dev.suil.internal.declared;
+package dev.suil.internal.support.data;
 
-import dev.suil.internal.support.text.ReleasedText;
-import dev.suil.internal.types.base.DigestedIfSet;
-import dev.suil.internal.types.base.NotInOlderDigests;
 import dev.suil.resource.Bytes;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
@@ -12,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -21,16 +19,10 @@ import org.jspecify.annotations.Nullable;
  * and saved plans store it.
  *
  * @param strings gives the part of each string that counts
- * @param older whether records have only their components of 0.2.0
+ * @param skipped tells the components of a record that do not count
  */
-public record ValueDigest(UnaryOperator<String> strings, boolean older) {
-    public static final ValueDigest EXACT = new ValueDigest(UnaryOperator.identity(), false);
-
-    /** For what a host stores. It stays the same if a script or a message of suil is edited. */
-    public static final ValueDigest STABLE = new ValueDigest(ReleasedText::stable, false);
-
-    /** What 0.2.0 stored in place of {@link #STABLE}. */
-    public static final ValueDigest OLDER = new ValueDigest(ReleasedText::older, true);
+public record ValueDigest(UnaryOperator<String> strings, Predicate<RecordComponent> skipped) {
+    public static final ValueDigest EXACT = new ValueDigest(UnaryOperator.identity(), component -> false);
 
     public String of(@Nullable Object value) {
         String text;
@@ -63,7 +55,7 @@ public record ValueDigest(UnaryOperator<String> strings, boolean older) {
     private List<@Nullable Object> components(Record record) {
         List<@Nullable Object> values = new ArrayList<>();
         for (RecordComponent component : record.getClass().getRecordComponents()) {
-            if (older && component.isAnnotationPresent(NotInOlderDigests.class)) {
+            if (skipped.test(component)) {
                 continue;
             }
             Method accessor = component.getAccessor();

@@ -1,10 +1,14 @@
-package dev.suil.internal.support.text;
+package dev.suil.internal.released.stored;
 
+import java.util.Set;
+import dev.suil.internal.support.text.Bundled;
+import dev.suil.internal.support.text.Messages;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +16,7 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,29 +29,22 @@ import java.util.zip.ZipInputStream;
  * be edited. The archives in {@code /dev/suil/released} never change.
  */
 public final class ReleasedText {
+    /** Text is found as it is, and inside one or two shell quotes. */
+    private static final int QUOTE_DEPTHS = 3;
+
     private static final String FOLDER = "/dev/suil/released/";
     private static final String OLDER_SCRIPTS = "scripts-0.2.0.zip";
     private static final Map<String, Map<String, String>> ARCHIVES = new ConcurrentHashMap<>();
     private static final Map<String, String> MODULE_SCRIPTS = new ConcurrentHashMap<>();
     private static final Pattern WROTE_VARIABLES =
             Pattern.compile("suil_wrote_module=[\\w.-]+ suil_wrote_comments=\"[\\w #|,.:;()/-]*\"\n");
-    /** The lines that the {@code validate} of sshd_config did not have in 0.4.0. */
-    private static final List<String> ADDED_TO_SSHD = List.of("""
-            export sshd_settings=''
-            # Debian's service makes this folder, but may not run yet.
-            [ ! -e /etc/default/ssh ] || mkdir -p -m 755 /run/sshd
-            """, """
-            [ ! -e $main ] || [ "$(os_login json <$main)" = "$(os_login json <%s)" ] ||
-              { echo "the sections of Google's OS Login in $main have just changed: apply again" >&2; exit 1; }
-            """);
-
     private static final Map<String, String> DIGESTED =
             properties(Bundled.text(ReleasedText.class, FOLDER + "digested.properties"));
 
     private ReleasedText() {}
 
     /** The form of {@code text} that a host's digests cover. It has the scripts of 0.3.0, and none that came later. */
-    public static String stable(String text) {
+    static String stable(String text) {
         return withScripts("scripts-0.3.0.zip", text);
     }
 
@@ -62,7 +60,7 @@ public final class ReleasedText {
 
     /** The form of {@code text} that the digests of a saved plan cover. */
     public static String withoutScripts(String text) {
-        return withMessages(Bundled.replacingScripts(withModuleScripts(text), name -> ""));
+        return withMessages(replacingScripts(withModuleScripts(text), name -> ""));
     }
 
     /** The messages of the plans up to 0.3.0, which do not list their own. */
@@ -70,8 +68,15 @@ public final class ReleasedText {
         return properties(Objects.requireNonNull(archive("messages-0.3.0.zip").get("messages.properties")));
     }
 
+    /** Today's templates of the messages that may be a part of the strings, by key. */
+    public static Map<String, String> usedIn(Set<String> strings) {
+        return (strings.isEmpty() ? Set.<String>of() : Messages.keys()).stream()
+                .filter(key -> strings.stream().anyMatch(MessageTemplate.of(Messages.text(key))::occursIn))
+                .collect(Collectors.toMap(key -> key, Messages::text));
+    }
+
     private static String withScripts(String archive, String text) {
-        return withMessages(Bundled.replacingScripts(withModuleScripts(text), name -> {
+        return withMessages(replacingScripts(withModuleScripts(text), name -> {
             String file = archive(archive).get(name);
             file = file == null ? archive(OLDER_SCRIPTS).get(name) : file; // it was the same in both releases
             return file == null ? "" : Bundled.sent(name, file);
@@ -87,12 +92,9 @@ public final class ReleasedText {
         for (Map.Entry<String, String> old : archive("module-scripts-0.4.0.zip").entrySet()) {
             String now = MODULE_SCRIPTS.computeIfAbsent(
                     old.getKey(), name -> Bundled.text(ReleasedText.class, "/dev/suil/modules/" + name));
-            for (int depth = 0; depth < Bundled.QUOTE_DEPTHS; depth++) {
-                restored = restored.replace(Bundled.quoted(now, depth), Bundled.quoted(old.getValue(), depth));
+            for (int depth = 0; depth < QUOTE_DEPTHS; depth++) {
+                restored = restored.replace(quoted(now, depth), quoted(old.getValue(), depth));
             }
-        }
-        for (String added : ADDED_TO_SSHD) {
-            restored = restored.replace(added, "");
         }
         return restored;
     }
@@ -101,8 +103,8 @@ public final class ReleasedText {
         String restored = text;
         for (Map.Entry<String, String> message : DIGESTED.entrySet()) {
             String now = Messages.text(message.getKey());
-            for (int depth = 0; depth < Bundled.QUOTE_DEPTHS && !now.equals(message.getValue()); depth++) {
-                restored = replace(restored, MessageTemplate.of(Bundled.quoted(now, depth)), message.getValue());
+            for (int depth = 0; depth < QUOTE_DEPTHS && !now.equals(message.getValue()); depth++) {
+                restored = replace(restored, MessageTemplate.of(quoted(now, depth)), message.getValue());
                 if (!now.contains("'")) {
                     break;
                 }

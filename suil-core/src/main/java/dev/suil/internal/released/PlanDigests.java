@@ -1,11 +1,11 @@
-package dev.suil.internal.plan.review;
+package dev.suil.internal.released;
 
+import dev.suil.internal.released.stored.ReleasedText;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.declared.LateItem;
-import dev.suil.internal.declared.ValueDigest;
-import dev.suil.internal.released.ReleasedOperations;
+import dev.suil.internal.support.data.ValueDigest;
+import dev.suil.internal.plan.review.ScriptDigests;
 import dev.suil.internal.state.prune.Removing;
-import dev.suil.internal.support.text.ReleasedText;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.prepared.PreparedResource;
 import dev.suil.plan.HandlerRef;
@@ -23,14 +23,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Digests of what the steps of a plan do. They tell apart plans that look the same, such as two versions of a command.
+ * The digests that the plans of 0.3.0 and 0.4.0 have for their steps. They tell apart plans that look the same, such as two versions of a command.
  * They come from the public rendering, so a secret counts by the digest of its ciphertext.
  *
  * <p>A step of a built-in type is bound by its type, target, values and content, so that suil's scripts can be
  * corrected. The scripts of users and of custom types are bound by their text.
  */
 public final class PlanDigests {
-    private static final ValueDigest VALUES = new ValueDigest(ReleasedText::withoutScripts, false);
+    private static final ValueDigest VALUES = new ValueDigest(ReleasedText::withoutScripts, component -> false);
 
     private PlanDigests() {}
 
@@ -61,7 +61,7 @@ public final class PlanDigests {
         }
         if (!byText.isEmpty()) {
             Map<String, String> texts = ScriptDigests.of(
-                    desired, facts, Set.of(), ReleasedText::withoutScripts, ReleasedOperations.WITHOUT_SCRIPTS);
+                    desired, facts, Set.of(), ReleasedText::withoutScripts, ReleasedOperations.WITHOUT_SCRIPTS::of);
             texts.keySet().retainAll(byText);
             digests.putAll(texts);
         }
@@ -76,6 +76,14 @@ public final class PlanDigests {
                                     (step, own) -> digest(List.of(own, item.source())))));
         }
         return digests;
+    }
+
+    /**
+     * The digests as suil 0.2.0 wrote them into its plans. They covered suil's own scripts, so they are computed with the
+     * scripts of that version.
+     */
+    public static Map<String, String> ofScripts(List<Desired> desired, Facts facts, Set<HandlerRef> pending) {
+        return ScriptDigests.of(desired, facts, pending, ReleasedText::older, ReleasedOperations.OLDER::of);
     }
 
     /** False if a step with this digest leads to another state than {@code resource}, or nothing is declared. */

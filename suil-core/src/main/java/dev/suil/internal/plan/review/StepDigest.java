@@ -1,0 +1,44 @@
+package dev.suil.internal.plan.review;
+
+import dev.suil.internal.support.data.ValueDigest;
+import dev.suil.resource.Bytes;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The digest of one step in a saved plan. Of its 64 digits, 48 bind the step. Eight are a checksum of its commands and
+ * eight one of its secrets, so that a refusal can say which of them differ.
+ */
+public record StepDigest(Object others, Object commands, Object secrets) {
+    private static final String PREFIX = "sha256:";
+    private static final int COMMANDS = PREFIX.length() + 48;
+    private static final int SECRETS = COMMANDS + 8;
+
+    public enum Difference {
+        COMMAND,
+        SECRET,
+        FIELD,
+        /** Several parts differ, or a release up to 0.4.0 made one of the digests. */
+        UNKNOWN
+    }
+
+    String text() {
+        String ofCommands = ValueDigest.EXACT.of(commands);
+        String whole = Bytes.of(ValueDigest.EXACT.of(others) + ofCommands).sha256();
+        return PREFIX
+                + whole.substring(0, 48)
+                + ofCommands.substring(0, 8)
+                + ValueDigest.EXACT.of(secrets).substring(0, 8);
+    }
+
+    /** Tells why two digests differ. */
+    public static Difference between(@Nullable String one, @Nullable String other) {
+        if (one == null || other == null) {
+            return Difference.UNKNOWN;
+        }
+        boolean sameCommands = one.regionMatches(COMMANDS, other, COMMANDS, 8);
+        if (one.regionMatches(SECRETS, other, SECRETS, 8)) {
+            return sameCommands ? Difference.FIELD : Difference.COMMAND;
+        }
+        return sameCommands ? Difference.SECRET : Difference.UNKNOWN;
+    }
+}
