@@ -45,7 +45,7 @@ final class PlanRefusalsTest extends PruningHost {
     void editWithoutAnEffectIsAccepted() throws IOException {
         module("m", MODULE);
         suil(0, "apply --all --dry-run --out plan.json");
-        write("modules/m/templates/conf", "one");
+        write("modules/m/templates/conf", "{{ 'one' -}}");
         module("m", "# moved\n" + MODULE.replace("first", "second").replace("content: one", "template: conf"));
 
         suil(0, "apply --plan plan.json --confirm");

@@ -1,6 +1,5 @@
 package dev.suil.ssh;
 
-import dev.suil.ssh.internal.released.ReleasedPlan;
 import dev.suil.Directory;
 import dev.suil.PhaseRule;
 import dev.suil.Run;
@@ -13,6 +12,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.internal.git.WorkspaceCommit;
 import dev.suil.ssh.internal.node.NodeDigests;
+import dev.suil.ssh.internal.released.ReleasedPlan;
 import dev.suil.ssh.internal.run.PlannedRun;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -120,7 +120,7 @@ public final class PlanRecorder implements RunListener {
     /** The plan with only the paths of its overrides. */
     SavedPlan withoutValues() {
         ReleasedPlan.wordingOfOperations(nodes.values()).forEach(messages::putIfAbsent);
-return recorded(messages,  PlannedRun::stored);
+        return recorded(messages, PlannedRun::stored);
     }
 
     /**

@@ -83,7 +83,9 @@ final class ReleasedTypesTest {
         for (String command : List.of("migrate", "other")) {
             Path workspace = create(Build.TODAY, Release.FIFTH, command);
             withReadyModules(workspace, command);
-            copy(workspace(Build.REWORDED, Release.FIFTH, "ready").resolve("result.json"), workspace.resolve("plan.json"));
+            copy(
+                    workspace(Build.REWORDED, Release.FIFTH, "ready").resolve("result.json"),
+                    workspace.resolve("plan.json"));
         }
 
         copy(
@@ -145,11 +147,13 @@ final class ReleasedTypesTest {
 
     @Test
     void newPlanBindsOnlyTheDataInTheCommandsOfReadyModules() throws IOException {
-        assertThat(steps(result(Build.REWORDED, Release.FIFTH, "ready"))).contains("file /etc/redis/redis.conf", "file /etc/nginx/nginx.conf");
+        assertThat(steps(result(Build.REWORDED, Release.FIFTH, "ready")))
+                .contains("file /etc/redis/redis.conf", "file /etc/nginx/nginx.conf");
 
         assertThat(result(Build.TODAY, Release.FIFTH, "migrate").message()).isNull();
         assertThat(result(Build.TODAY, Release.FIFTH, "other").message())
-                .endsWith("command shop: update would do something else: a command differs, or the data that goes into it");
+                .endsWith(
+                        "command shop: update would do something else: a command differs, or the data that goes into it");
     }
 
     @Test
@@ -177,7 +181,9 @@ final class ReleasedTypesTest {
     }
 
     private static void withReadyModules(Path workspace, String command) throws IOException {
-        UpgradedSite.write(workspace.resolve("modules.yaml"), "nginx: {builtin: true}\nredis: {builtin: true}\napp: {builtin: true}\n");
+        UpgradedSite.write(
+                workspace.resolve("modules.yaml"),
+                "modules: {nginx: {builtin: true}, redis: {builtin: true}, app: {builtin: true}}\n");
         UpgradedSite.write(workspace.resolve("data/roles/types.yaml"), """
                 modules: [nginx, redis, app]
                 app:
@@ -228,7 +234,10 @@ final class ReleasedTypesTest {
                                     .map(line -> reworded(line) + "\n")
                                     .collect(Collectors.joining()));
                 } else if (file.endsWith("module.yaml")) {
-                    UpgradedSite.write(target, Files.readString(file).replaceAll("(?m)^( *(validate|command): \\|\n)( *)", "$1$3# reworded\n$3"));
+                    UpgradedSite.write(
+                            target,
+                            Files.readString(file)
+                                    .replaceAll("(?m)^( *(validate|command): \\|\n)( *)", "$1$3# reworded\n$3"));
                 } else if (file.toString().endsWith(".sh")) {
                     UpgradedSite.write(target, Files.readString(file) + "# reworded\n");
                 }

@@ -1,11 +1,11 @@
 package dev.suil.internal.released;
 
-import dev.suil.internal.released.stored.ReleasedText;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.declared.LateItem;
-import dev.suil.internal.support.data.ValueDigest;
 import dev.suil.internal.plan.review.ScriptDigests;
+import dev.suil.internal.released.stored.ReleasedText;
 import dev.suil.internal.state.prune.Removing;
+import dev.suil.internal.support.data.ValueDigest;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.prepared.PreparedResource;
 import dev.suil.plan.HandlerRef;

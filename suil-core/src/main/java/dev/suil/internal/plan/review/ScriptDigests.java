@@ -24,7 +24,12 @@ public final class ScriptDigests {
 
     /** @param form gives the form of a resource's operation that counts, and {@code own} that of each script */
     public static Map<String, String> of(
-            List<Desired> desired, Facts facts, Set<HandlerRef> pending, UnaryOperator<String> own, UnaryOperator<Operation> form) { Map<String, String> digests = new TreeMap<>();
+            List<Desired> desired,
+            Facts facts,
+            Set<HandlerRef> pending,
+            UnaryOperator<String> own,
+            UnaryOperator<Operation> form) {
+        Map<String, String> digests = new TreeMap<>();
         // A digest may be invalid where the secret itself is valid. Such a resource is compared by what the plan shows.
         for (ModulePlan module : Planner.plan(
                         desired.stream().map(Desired::publicly).toList(), facts, pending)
@@ -35,10 +40,7 @@ public final class ScriptDigests {
                         resource.id().toString(),
                         resource.with() == null
                                 ? digest(
-                                        resource.operations().stream()
-                                                .map(form)
-                                                .toList(),
-                                        own)
+                                        resource.operations().stream().map(form).toList(), own)
                                 : digests.getOrDefault(resource.with().toString(), ""));
             }
             module.handlers()

@@ -5,10 +5,10 @@ import dev.suil.data.Origin;
 import dev.suil.data.Secret;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.declared.LateItem;
-import dev.suil.internal.support.data.ValueDigest;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.state.prune.Removing;
+import dev.suil.internal.support.data.ValueDigest;
 import dev.suil.internal.template.PlainValues;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.prepared.PreparedResource;
@@ -155,7 +155,8 @@ public final class StepDigests {
             parts.others.add(prepared.built());
         } else if (!(inner instanceof BuiltInResource)) {
             if (scripts == null) {
-                scripts = ScriptDigests.of(desired, facts, Set.of(), UnaryOperator.identity(), UnaryOperator.identity());
+                scripts =
+                        ScriptDigests.of(desired, facts, Set.of(), UnaryOperator.identity(), UnaryOperator.identity());
             }
             parts.others.add(scripts.getOrDefault(resource.id().toString(), ""));
         }

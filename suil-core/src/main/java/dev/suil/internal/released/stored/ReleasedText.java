@@ -1,6 +1,5 @@
 package dev.suil.internal.released.stored;
 
-import java.util.Set;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import java.io.ByteArrayInputStream;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
@@ -70,9 +70,10 @@ public final class ReleasedText {
 
     /** Today's templates of the messages that may be a part of the strings, by key. */
     public static Map<String, String> usedIn(Set<String> strings) {
-        return (strings.isEmpty() ? Set.<String>of() : Messages.keys()).stream()
-                .filter(key -> strings.stream().anyMatch(MessageTemplate.of(Messages.text(key))::occursIn))
-                .collect(Collectors.toMap(key -> key, Messages::text));
+        return (strings.isEmpty() ? Set.<String>of() : Messages.keys())
+                .stream()
+                        .filter(key -> strings.stream().anyMatch(MessageTemplate.of(Messages.text(key))::occursIn))
+                        .collect(Collectors.toMap(key -> key, Messages::text));
     }
 
     private static String withScripts(String archive, String text) {

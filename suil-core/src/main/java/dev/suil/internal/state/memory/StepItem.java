@@ -2,10 +2,10 @@ package dev.suil.internal.state.memory;
 
 import dev.suil.Node;
 import dev.suil.internal.declared.Desired;
-import dev.suil.internal.support.data.ValueDigest;
 import dev.suil.internal.released.stored.StoredDigests;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.lookup.Environments;
+import dev.suil.internal.support.data.ValueDigest;
 import dev.suil.internal.types.base.RunAs;
 import dev.suil.internal.types.command.CommandResource;
 import dev.suil.resource.DeclaredResource;

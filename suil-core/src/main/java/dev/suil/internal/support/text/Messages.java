@@ -1,15 +1,15 @@
 package dev.suil.internal.support.text;
 
-import java.util.Collections;
-import java.util.Set;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -98,10 +98,10 @@ public final class Messages {
     }
 
     public static Set<String> keys() {
-return Collections.unmodifiableSet(Texts.LINES.keySet());
-}
+        return Collections.unmodifiableSet(Texts.LINES.keySet());
+    }
 
-/** Returns the message for {@code key}, with the values in place of {@code {0}}, {@code {1}} and so on. */
+    /** Returns the message for {@code key}, with the values in place of {@code {0}}, {@code {1}} and so on. */
     public static String text(String key, @Nullable Object... values) {
         return filled(Texts.of(key), values);
     }

@@ -2,12 +2,12 @@ package dev.suil.internal.types.file;
 
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
+import dev.suil.internal.support.data.DigestedIfSet;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
-import dev.suil.internal.support.data.DigestedIfSet;
 import dev.suil.internal.types.base.Effect;
 import dev.suil.internal.types.base.FileScripts;
 import dev.suil.internal.types.base.FileState;

@@ -2,10 +2,10 @@ package dev.suil.internal.types.file;
 
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepChange.Aspect;
+import dev.suil.internal.support.data.DigestedIfSet;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.TextFiles;
-import dev.suil.internal.support.data.DigestedIfSet;
 import dev.suil.internal.types.base.Effect;
 import dev.suil.internal.types.base.FileBatch;
 import dev.suil.internal.types.base.FileContent;

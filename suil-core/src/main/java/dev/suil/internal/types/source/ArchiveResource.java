@@ -2,12 +2,12 @@ package dev.suil.internal.types.source;
 
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
+import dev.suil.internal.support.data.DigestedIfSet;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
-import dev.suil.internal.support.data.DigestedIfSet;
 import dev.suil.internal.types.base.Fetched;
 import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.FileState;

@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.released;
 
-import java.util.Collection;
 import dev.suil.Node;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.module.LoadedModule;
@@ -24,6 +23,7 @@ import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.internal.node.PlanCopies;
 import dev.suil.ssh.internal.node.RunContext;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
