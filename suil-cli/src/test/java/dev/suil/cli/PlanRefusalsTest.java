@@ -17,7 +17,7 @@ final class PlanRefusalsTest extends PruningHost {
     private static final String MODULE = """
             resources:
               - {directory: HOST/shared}
-              - {file: HOST/conf, content: one, validate: test -s %s, notify: tell, title: first}
+              - {file: HOST/conf, content: "one\\n", validate: test -s %s, notify: tell, title: first}
               - {command: cat >HOST/ran, name: run, creates: HOST/ran, stdin: input, environment: {A: b}}
             handlers: {tell: {command: touch HOST/told, chdir: HOST}}
             """;
@@ -30,7 +30,7 @@ final class PlanRefusalsTest extends PruningHost {
             stdin: input | stdin: other | command run would do something else: a field
             {A: b}       | {A: c}       | command run would do something else: a field
             chdir: HOST  | chdir: /     | handler tell would do something else: a field
-            content: one | content: two | file HOST/conf would be changed differently
+            one          | two          | file HOST/conf would be changed differently
             """)
     void editIsRefusedWithItsReason(String reviewed, String other, String reason) throws IOException {
         module("m", MODULE);
@@ -45,8 +45,8 @@ final class PlanRefusalsTest extends PruningHost {
     void editWithoutAnEffectIsAccepted() throws IOException {
         module("m", MODULE);
         suil(0, "apply --all --dry-run --out plan.json");
-        write("modules/m/templates/conf", "{{ 'one' -}}");
-        module("m", "# moved\n" + MODULE.replace("first", "second").replace("content: one", "template: conf"));
+        write("modules/m/templates/conf", "one");
+        module("m", "# moved\n" + MODULE.replace("first", "second").replace("content: \"one\\n\"", "template: conf"));
 
         suil(0, "apply --plan plan.json --confirm");
 

@@ -100,6 +100,43 @@ public final class ReleasedText {
         return restored;
     }
 
+    /**
+     * Replaces each bundled script that is a part of {@code text}, also inside shell quotes.
+     *
+     * @param instead gets the file name of the script
+     */
+    private static String replacingScripts(String text, UnaryOperator<String> instead) {
+        return text.indexOf('\n') < 0
+                ? text
+                : replacing(
+                        text,
+                        instead,
+                        Bundled.loaded().entrySet().stream()
+                                .sorted(Comparator.comparingInt(
+                                        script -> -script.getValue().length()))
+                                .toList());
+    }
+
+    private static String replacing(
+            String text, UnaryOperator<String> instead, List<Map.Entry<String, String>> scripts) {
+        for (Map.Entry<String, String> script : scripts) {
+            for (int depth = 0; depth < QUOTE_DEPTHS; depth++) {
+                String part = quoted(script.getValue(), depth);
+                int at = text.indexOf(part);
+                if (at >= 0) {
+                    return replacing(text.substring(0, at), instead, scripts)
+                            + quoted(instead.apply(script.getKey()), depth)
+                            + replacing(text.substring(at + part.length()), instead, scripts);
+                }
+            }
+        }
+        return text;
+    }
+
+    private static String quoted(String text, int depth) {
+        return depth == 0 ? text : quoted(text.replace("'", "'\\''"), depth - 1);
+    }
+
     private static String withMessages(String text) {
         String restored = text;
         for (Map.Entry<String, String> message : DIGESTED.entrySet()) {
