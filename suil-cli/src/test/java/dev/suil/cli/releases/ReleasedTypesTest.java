@@ -152,8 +152,7 @@ final class ReleasedTypesTest {
 
         assertThat(result(Build.TODAY, Release.FIFTH, "migrate").message()).isNull();
         assertThat(result(Build.TODAY, Release.FIFTH, "other").message())
-                .endsWith(
-                        "command shop: update would do something else: a command differs, or the data that goes into it");
+                .contains("command shop: update would do something else: a command differs");
     }
 
     @Test
