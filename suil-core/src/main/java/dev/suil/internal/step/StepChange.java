@@ -53,6 +53,10 @@ public record StepChange(
         return of(Aspect.OTHER, what, from, to);
     }
 
+    public static StepChange flag(Aspect aspect, String what, boolean wanted) {
+        return of(aspect, what, Boolean.toString(!wanted), Boolean.toString(wanted));
+    }
+
     /** The resource's thing is created or removed. */
     public static StepChange presence(CharSequence what, boolean wanted) {
         return wanted ? of(Aspect.CREATION, what, "absent", "present") : of(Aspect.REMOVAL, what, "present", "absent");

@@ -8,6 +8,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.Partial;
+import dev.suil.internal.types.base.Parts;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -17,7 +18,6 @@ import dev.suil.resource.Operation;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType.BadResource;
 import dev.suil.resource.Sh;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -57,17 +57,6 @@ public record OpenRcServiceResource(
         return Footprint.of(Claim.unit(service).removed(UnitRemoval.stated(service, running, enabled, null)));
     }
 
-    /** A desired property of the service, and the operation that sets it. */
-    private record Step(Aspect aspect, String what, boolean wanted, boolean is, Operation operation) {
-        boolean differs() {
-            return wanted != is;
-        }
-
-        StepChange change() {
-            return StepChange.of(aspect, what, Boolean.toString(is), Boolean.toString(wanted));
-        }
-    }
-
     @Override
     public List<Need> needs() {
         return Boolean.TRUE.equals(running) || Boolean.TRUE.equals(enabled)
@@ -82,24 +71,26 @@ public record OpenRcServiceResource(
     @Override
     public Work work(Facts facts, boolean force) {
         OpenRcService is = facts.get(OpenRcServices.of(service));
-        List<Step> steps = new ArrayList<>();
+        Parts parts = new Parts(facts, force);
         // This comes first because it may fail, in which case the service is not enabled either.
         if (running != null) {
-            steps.add(new Step(Aspect.ACTIVITY, "running", running, is.running(), start(running)));
+            parts.step(
+                    running != is.running(),
+                    StepChange.flag(Aspect.ACTIVITY, "running", running),
+                    start(running),
+                    Map.of());
         }
         if (enabled != null) {
-            steps.add(new Step(Aspect.OTHER, "enabled", enabled, is.enabled(), enable(enabled)));
+            parts.step(
+                    enabled != is.enabled(),
+                    StepChange.flag(Aspect.OTHER, "enabled", enabled),
+                    enable(enabled),
+                    Map.of());
         }
-        List<Operation> operations = steps.stream()
-                .filter(step -> force || step.differs())
-                .map(Step::operation)
-                .toList();
-        if (operations.isEmpty()) {
-            return Work.nothing();
-        }
-        List<StepChange> changes =
-                steps.stream().filter(Step::differs).map(Step::change).toList();
-        return new Work(changes, operations, Map.of(OpenRcServices.of(service), after(is)), true);
+        Work work = parts.plan();
+        return work.isNothing()
+                ? work
+                : new Work(work.changes(), work.operations(), Map.of(OpenRcServices.of(service), after(is)), true);
     }
 
     private OpenRcService after(OpenRcService is) {

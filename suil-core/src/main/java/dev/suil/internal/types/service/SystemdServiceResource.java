@@ -1,6 +1,7 @@
 package dev.suil.internal.types.service;
 
 import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.StepChange.Aspect;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AllOrNothing;
@@ -141,16 +142,19 @@ public record SystemdServiceResource(
         }
         Steps steps = new Steps(before, force);
         if (masked != null && !masked) {
-            steps.step("masked", false, steps.unit.masked(), "unmask", is -> with(is, "loaded", "disabled"));
+            steps.step(
+                    Aspect.OTHER, "masked", false, steps.unit.masked(), "unmask", is -> with(is, "loaded", "disabled"));
         }
         // This comes first because it may fail, in which case the unit is not enabled either.
         if (running != null) {
             boolean differs = running ? !before.works(facts) : before.running();
-            steps.step("running", running, differs, running ? "start" : "stop", this::startedOrStopped);
+            steps.step(
+                    Aspect.ACTIVITY, "running", running, differs, running ? "start" : "stop", this::startedOrStopped);
         }
         if (enabled != null) {
             boolean differs = enabled ? !steps.unit.enabled() && !steps.unit.fixed() : steps.unit.mayBeEnabled();
             steps.step(
+                    Aspect.OTHER,
                     "enabled",
                     enabled,
                     differs,
@@ -162,7 +166,7 @@ public record SystemdServiceResource(
         }
         if (masked != null && masked) {
             // This is last because masking does not stop a unit, and a masked unit cannot be disabled.
-            steps.step("masked", true, !steps.unit.masked(), "mask", is -> with(is, "masked", "masked"));
+            steps.step(Aspect.OTHER, "masked", true, !steps.unit.masked(), "mask", is -> with(is, "masked", "masked"));
         }
         if (steps.operations.isEmpty()) {
             return Work.nothing();
@@ -203,13 +207,15 @@ public record SystemdServiceResource(
             this.force = force;
         }
 
-        void step(String what, boolean wanted, boolean differs, String verb, UnaryOperator<SystemdUnit> after) {
+        void step(
+                Aspect aspect,
+                String what,
+                boolean wanted,
+                boolean differs,
+                String verb,
+                UnaryOperator<SystemdUnit> after) {
             if (differs) {
-                changes.add(StepChange.of(
-                        verb.matches("start|stop") ? StepChange.Aspect.ACTIVITY : StepChange.Aspect.OTHER,
-                        what,
-                        Boolean.toString(!wanted),
-                        Boolean.toString(wanted)));
+                changes.add(StepChange.flag(aspect, what, wanted));
                 unit = after.apply(unit);
             }
             if (differs || force) {
