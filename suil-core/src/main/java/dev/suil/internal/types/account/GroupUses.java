@@ -2,8 +2,8 @@ package dev.suil.internal.types.account;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -13,25 +13,22 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** What still needs a group. It searches the local disks, which can take long. */
-final class GroupUses implements FactSource<String, GroupUses.Uses> {
+final class GroupUses extends BuiltInSource<String, GroupUses.Uses> {
 
     /** The script prints no more files than this. */
     static final int MOST_FILES = 100;
 
     private static final GroupUses INSTANCE = new GroupUses();
 
-    private GroupUses() {}
+    private GroupUses() {
+        super("group.uses");
+    }
 
     /** @param primary the users whose primary group it is */
     record Uses(List<String> members, List<String> primary, List<String> files) {}
 
     static Fact<String, Uses> of(String group) {
         return new Fact<>(INSTANCE, group);
-    }
-
-    @Override
-    public String name() {
-        return "group.uses";
     }
 
     @Override

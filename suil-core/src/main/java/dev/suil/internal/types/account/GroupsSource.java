@@ -1,8 +1,8 @@
 package dev.suil.internal.types.account;
 
 import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -11,11 +11,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Groups in {@code /etc/group}, by name. */
-public final class GroupsSource implements FactSource<String, GroupsSource.Group> {
+public final class GroupsSource extends BuiltInSource<String, GroupsSource.Group> {
 
     public static final GroupsSource INSTANCE = new GroupsSource();
 
-    private GroupsSource() {}
+    private GroupsSource() {
+        super("group");
+    }
 
     /**
      * A group.
@@ -31,11 +33,6 @@ public final class GroupsSource implements FactSource<String, GroupsSource.Group
     /** The fact for the group {@code name}. */
     public static Fact<String, Group> of(String name) {
         return new Fact<>(INSTANCE, name);
-    }
-
-    @Override
-    public String name() {
-        return "group";
     }
 
     @Override

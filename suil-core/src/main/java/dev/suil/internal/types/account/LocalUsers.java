@@ -2,8 +2,8 @@ package dev.suil.internal.types.account;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,16 +14,13 @@ import java.util.Map;
  * All users in {@code /etc/passwd}, with {@code name}, {@code uid}, {@code gid}, {@code home}, {@code shell} and
  * {@code password} (whether the user has a valid password). The password itself never leaves the host.
  */
-public final class LocalUsers implements FactSource<String, List<Map<String, Object>>> {
+public final class LocalUsers extends BuiltInSource<String, List<Map<String, Object>>> {
 
     /** The only fact that this source provides. */
     public static final Fact<String, List<Map<String, Object>>> ALL = new Fact<>(new LocalUsers(), "all");
 
-    private LocalUsers() {}
-
-    @Override
-    public String name() {
-        return "users";
+    private LocalUsers() {
+        super("users");
     }
 
     @Override
@@ -51,10 +48,5 @@ public final class LocalUsers implements FactSource<String, List<Map<String, Obj
         }
         answer.end();
         return Map.of("all", users);
-    }
-
-    @Override
-    public Object shown(List<Map<String, Object>> value) {
-        return value;
     }
 }

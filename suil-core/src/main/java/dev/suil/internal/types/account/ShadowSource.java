@@ -2,8 +2,8 @@ package dev.suil.internal.types.account;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
@@ -13,11 +13,13 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Reads password and account expiry, and whether a password is locked. The password itself never leaves the node. */
-public final class ShadowSource implements FactSource<String, ShadowSource.Entry> {
+public final class ShadowSource extends BuiltInSource<String, ShadowSource.Entry> {
 
     public static final ShadowSource INSTANCE = new ShadowSource();
 
-    private ShadowSource() {}
+    private ShadowSource() {
+        super("shadow");
+    }
 
     /** The state of a password. */
     public enum Password {
@@ -68,11 +70,6 @@ public final class ShadowSource implements FactSource<String, ShadowSource.Entry
     /** The fact for the user {@code name}. */
     public static Fact<String, Entry> of(String name) {
         return new Fact<>(INSTANCE, name);
-    }
-
-    @Override
-    public String name() {
-        return "shadow";
     }
 
     @Override

@@ -2,10 +2,10 @@ package dev.suil.internal.types.account;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.internal.types.base.OtherUsers;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import dev.suil.resource.Sh;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -13,14 +13,16 @@ import java.util.List;
 import java.util.Map;
 
 /** Files in users' {@code .ssh} folders, by names such as {@code ~ann/.ssh/authorized_keys}. */
-public final class SshFiles implements FactSource<String, SshFiles.Content> {
+public final class SshFiles extends BuiltInSource<String, SshFiles.Content> {
 
     public static final SshFiles INSTANCE = new SshFiles();
 
     /** The largest file that is read, in bytes. */
     public static final int LIMIT = 256 * 1024;
 
-    private SshFiles() {}
+    private SshFiles() {
+        super("ssh");
+    }
 
     /**
      * The content of a file; empty if the file does not exist.
@@ -37,11 +39,6 @@ public final class SshFiles implements FactSource<String, SshFiles.Content> {
     /** The fact for the file {@code name} in a user's {@code .ssh} folder. */
     public static Fact<String, Content> of(String user, String name) {
         return new Fact<>(INSTANCE, "~" + user + "/.ssh/" + name);
-    }
-
-    @Override
-    public String name() {
-        return "ssh";
     }
 
     @Override

@@ -2,8 +2,8 @@ package dev.suil.internal.types.account;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import dev.suil.resource.Sh;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,14 +12,16 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** What runs, or will run, in the name of a user who is to be removed. */
-public final class UserActivity implements FactSource<String, UserActivity.Activity> {
+public final class UserActivity extends BuiltInSource<String, UserActivity.Activity> {
 
     public static final UserActivity INSTANCE = new UserActivity();
 
     /** The shell functions that the read and the removal share. */
     static final String FUNCTIONS = Bundled.script(UserActivity.class, "user-processes.sh");
 
-    private UserActivity() {}
+    private UserActivity() {
+        super("activity");
+    }
 
     /**
      * @param sharing the other users with the same ID. If there are any, no processes or units are listed
@@ -35,11 +37,6 @@ public final class UserActivity implements FactSource<String, UserActivity.Activ
 
     static Fact<String, Activity> of(String name) {
         return new Fact<>(INSTANCE, name);
-    }
-
-    @Override
-    public String name() {
-        return "activity";
     }
 
     @Override

@@ -2,9 +2,9 @@ package dev.suil.internal.types.account;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.internal.types.base.Ident;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
@@ -22,11 +22,13 @@ import org.jspecify.annotations.Nullable;
  * looked up in the host's directory service. The content of {@code /etc/shadow} never leaves the node, only its digest
  * does.
  */
-public final class UsersSource implements FactSource<UserKey, UserAccount> {
+public final class UsersSource extends BuiltInSource<UserKey, UserAccount> {
 
     public static final UsersSource INSTANCE = new UsersSource();
 
-    private UsersSource() {}
+    private UsersSource() {
+        super("user");
+    }
 
     /** The fact for a user. {@code password} adds the password digest. */
     public static Fact<UserKey, UserAccount> of(String name, boolean password) {
@@ -36,11 +38,6 @@ public final class UsersSource implements FactSource<UserKey, UserAccount> {
     /** The known facts for a user, each changed by {@code change}. */
     public static Map<Fact<?, ?>, Object> known(String name, Facts facts, UnaryOperator<UserAccount> change) {
         return facts.known(List.of(of(name, false), of(name, true)), change);
-    }
-
-    @Override
-    public String name() {
-        return "user";
     }
 
     @Override

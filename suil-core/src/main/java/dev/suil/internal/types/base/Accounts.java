@@ -2,7 +2,6 @@ package dev.suil.internal.types.base;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -15,11 +14,13 @@ import org.jspecify.annotations.Nullable;
  * Users and groups as programs find them, by name or by number. Accounts from a directory service are included; the
  * service is queried only for accounts that the host's own files do not have.
  */
-public final class Accounts implements FactSource<Accounts.Key, Accounts.Entry> {
+public final class Accounts extends BuiltInSource<Accounts.Key, Accounts.Entry> {
 
     public static final Accounts INSTANCE = new Accounts();
 
-    private Accounts() {}
+    private Accounts() {
+        super("account");
+    }
 
     /** The kind of an account. */
     public enum Kind {
@@ -74,11 +75,6 @@ public final class Accounts implements FactSource<Accounts.Key, Accounts.Entry> 
         }
         predicted.put(of(kind, name), entry);
         return predicted;
-    }
-
-    @Override
-    public String name() {
-        return "account";
     }
 
     @Override

@@ -2,7 +2,6 @@ package dev.suil.internal.types.base;
 
 import dev.suil.resource.Command;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import dev.suil.resource.Sh;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,11 +11,13 @@ import java.util.Map;
  * Answers yes-or-no questions, such as the conditions of a command resource. The output of a command is discarded, and
  * its standard input is empty.
  */
-public final class CommandChecks implements FactSource<CommandCheck, Boolean> {
+public final class CommandChecks extends BuiltInSource<CommandCheck, Boolean> {
 
     public static final CommandChecks INSTANCE = new CommandChecks();
 
-    private CommandChecks() {}
+    private CommandChecks() {
+        super("command");
+    }
 
     /** Asks if {@code path} exists. */
     public static Fact<CommandCheck, Boolean> exists(String path) {
@@ -31,11 +32,6 @@ public final class CommandChecks implements FactSource<CommandCheck, Boolean> {
     /** Asks if {@code command}, run as root, exits with status 0. */
     public static Fact<CommandCheck, Boolean> succeeds(Command command) {
         return new Fact<>(INSTANCE, new CommandCheck.Succeeds(command, null));
-    }
-
-    @Override
-    public String name() {
-        return "command";
     }
 
     @Override
@@ -70,11 +66,6 @@ public final class CommandChecks implements FactSource<CommandCheck, Boolean> {
     @Override
     public boolean dependsOnAnything() {
         return true;
-    }
-
-    @Override
-    public Object shown(Boolean value) {
-        return value;
     }
 
     private static String test(CommandCheck check) {

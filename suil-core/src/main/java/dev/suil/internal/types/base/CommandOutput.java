@@ -5,7 +5,6 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Command;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactException;
-import dev.suil.resource.FactSource;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The output of read-only commands. A command that fails has no output. A command that times out or prints too much is
  * an error, since its complete output is unknown.
  */
-public final class CommandOutput implements FactSource<Command, CommandOutput.Output> {
+public final class CommandOutput extends BuiltInSource<Command, CommandOutput.Output> {
 
     public static final CommandOutput INSTANCE = new CommandOutput();
 
@@ -36,7 +35,9 @@ public final class CommandOutput implements FactSource<Command, CommandOutput.Ou
         public static final Output NONE = new Output(null);
     }
 
-    private CommandOutput() {}
+    private CommandOutput() {
+        super("output");
+    }
 
     /** The fact for what {@code command} prints. */
     public static Fact<Command, Output> of(Command command) {
@@ -46,11 +47,6 @@ public final class CommandOutput implements FactSource<Command, CommandOutput.Ou
     /** The fact for the last lines of the error output of {@code command}. */
     public static Fact<Command, Output> errorsOf(Command command) {
         return of(new Command(List.of(command.isolated() + " 2>&1 >/dev/null | tail -n 3 | cut -c 1-300"), true));
-    }
-
-    @Override
-    public String name() {
-        return "output";
     }
 
     @Override

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Files in the same folder that a plan shows as one operation. Saved plans bind which files those are. */
+/** Files in the same folder that a plan shows as one operation. The expected plans in users' module tests name it. */
 public record FileBatch(List<PlacedFile> files) implements Batch {
 
     /** The maximum total size in bytes, since the files are kept in memory. */

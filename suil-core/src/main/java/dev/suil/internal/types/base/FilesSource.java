@@ -4,7 +4,6 @@ import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.FileState.Type;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * name: a name may contain a line break, and {@code sha256sum} escapes some names. The script first prints the numbers
  * of the existing paths, and the answers follow in that order.
  */
-public final class FilesSource implements FactSource<FileKey, FileState> {
+public final class FilesSource extends BuiltInSource<FileKey, FileState> {
 
     public static final FilesSource INSTANCE = new FilesSource();
 
@@ -43,7 +42,9 @@ public final class FilesSource implements FactSource<FileKey, FileState> {
 
     private static final int CHUNK = 100;
 
-    private FilesSource() {}
+    private FilesSource() {
+        super("file");
+    }
 
     /** The fact for everything except the content of {@code path}. */
     public static Fact<FileKey, FileState> attributes(String path) {
@@ -118,11 +119,6 @@ public final class FilesSource implements FactSource<FileKey, FileState> {
             }
         }
         return below;
-    }
-
-    @Override
-    public String name() {
-        return "file";
     }
 
     @Override

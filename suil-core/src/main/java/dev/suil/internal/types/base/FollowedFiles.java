@@ -2,7 +2,6 @@ package dev.suil.internal.types.base;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import dev.suil.resource.Sh;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,11 +11,13 @@ import java.util.Map;
  * Reads files, following links. A state's {@code target} is the resolved path. Links that another user can change are
  * refused.
  */
-public final class FollowedFiles implements FactSource<FileKey, FileState> {
+public final class FollowedFiles extends BuiltInSource<FileKey, FileState> {
 
     public static final FollowedFiles INSTANCE = new FollowedFiles();
 
-    private FollowedFiles() {}
+    private FollowedFiles() {
+        super("followed");
+    }
 
     /** The fact for everything except the content of the file that {@code path} resolves to. */
     public static Fact<FileKey, FileState> attributes(String path) {
@@ -26,11 +27,6 @@ public final class FollowedFiles implements FactSource<FileKey, FileState> {
     /** The fact for the file that {@code path} resolves to, with its digest but not its content. */
     public static Fact<FileKey, FileState> digest(String path) {
         return new Fact<>(INSTANCE, FilesSource.digest(path).key());
-    }
-
-    @Override
-    public String name() {
-        return "followed";
     }
 
     @Override

@@ -3,7 +3,6 @@ package dev.suil.internal.types.base;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Need;
 import dev.suil.resource.Sh;
@@ -17,13 +16,15 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** What keeps even root from changing a path: an attribute of {@code chattr}, or a read-only file system. */
-public final class Locks implements FactSource<String, Locks.Lock> {
+public final class Locks extends BuiltInSource<String, Locks.Lock> {
 
     public static final Locks INSTANCE = new Locks();
 
     private static final int CHUNK = 500;
 
-    private Locks() {}
+    private Locks() {
+        super("lock");
+    }
 
     /** The state of one path. */
     public enum Lock {
@@ -97,11 +98,6 @@ public final class Locks implements FactSource<String, Locks.Lock> {
             case APPEND_ONLY -> Messages.text("Locks.appendOnly", path);
             case READ_ONLY -> Messages.text("Locks.readOnly", path);
         };
-    }
-
-    @Override
-    public String name() {
-        return "lock";
     }
 
     @Override

@@ -2,7 +2,6 @@ package dev.suil.internal.types.base;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -11,20 +10,17 @@ import java.util.List;
 import java.util.Map;
 
 /** The mount points at or under a path. They must not be entered when a directory is changed or removed. */
-public final class MountPoints implements FactSource<String, List<String>> {
+public final class MountPoints extends BuiltInSource<String, List<String>> {
 
     public static final MountPoints INSTANCE = new MountPoints();
 
-    private MountPoints() {}
+    private MountPoints() {
+        super("mount points");
+    }
 
     /** The fact for the mount points at or under {@code path}. */
     public static Fact<String, List<String>> in(String path) {
         return new Fact<>(INSTANCE, path);
-    }
-
-    @Override
-    public String name() {
-        return "mount points";
     }
 
     @Override
@@ -48,11 +44,6 @@ public final class MountPoints implements FactSource<String, List<String>> {
             points.put(key, List.copyOf(found));
         }
         answer.end();
-        return points;
-    }
-
-    @Override
-    public Object shown(List<String> points) {
         return points;
     }
 }

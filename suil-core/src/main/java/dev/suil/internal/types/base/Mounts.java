@@ -2,7 +2,6 @@ package dev.suil.internal.types.base;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -12,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Checks if an {@code /etc/fstab} entry is mounted at its path, or in use if it is a swap area. */
-public final class Mounts implements FactSource<Mounts.Key, Mounts.State> {
+public final class Mounts extends BuiltInSource<Mounts.Key, Mounts.State> {
 
     public static final Mounts INSTANCE = new Mounts();
 
@@ -21,7 +20,9 @@ public final class Mounts implements FactSource<Mounts.Key, Mounts.State> {
 
     private static final Pattern OCTAL = Pattern.compile("\\\\([0-3][0-7]{2})");
 
-    private Mounts() {}
+    private Mounts() {
+        super("mount");
+    }
 
     /**
      * Asks what is mounted at a path.
@@ -76,11 +77,6 @@ public final class Mounts implements FactSource<Mounts.Key, Mounts.State> {
         return OCTAL.matcher(field)
                 .replaceAll(
                         octal -> Matcher.quoteReplacement(String.valueOf((char) Integer.parseInt(octal.group(1), 8))));
-    }
-
-    @Override
-    public String name() {
-        return "mount";
     }
 
     @Override

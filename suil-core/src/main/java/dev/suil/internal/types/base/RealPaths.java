@@ -2,18 +2,19 @@ package dev.suil.internal.types.base;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import dev.suil.resource.Sh;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /** Where paths lead, through links and through a home such as {@code ~ann}. They need not exist. */
-public final class RealPaths implements FactSource<String, RealPaths.Names> {
+public final class RealPaths extends BuiltInSource<String, RealPaths.Names> {
 
     public static final RealPaths INSTANCE = new RealPaths();
 
-    private RealPaths() {}
+    private RealPaths() {
+        super("real paths");
+    }
 
     /**
      * @param expanded the path with the user's home in place of {@code ~NAME}
@@ -23,11 +24,6 @@ public final class RealPaths implements FactSource<String, RealPaths.Names> {
 
     public static Fact<String, Names> of(String path) {
         return new Fact<>(INSTANCE, path);
-    }
-
-    @Override
-    public String name() {
-        return "real paths";
     }
 
     @Override

@@ -2,7 +2,6 @@ package dev.suil.internal.types.base;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Mode;
 import dev.suil.resource.Sh;
@@ -14,7 +13,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The content of directories, at any depth. Links and other file systems are not entered. */
-public final class Trees implements FactSource<Trees.Key, Trees.Entries> {
+public final class Trees extends BuiltInSource<Trees.Key, Trees.Entries> {
 
     public static final Trees INSTANCE = new Trees();
 
@@ -23,7 +22,9 @@ public final class Trees implements FactSource<Trees.Key, Trees.Entries> {
 
     private static final String PRIVILEGED = "privileged ";
 
-    private Trees() {}
+    private Trees() {
+        super("tree");
+    }
 
     /** The key of a fact about a directory whose files are not known one by one. */
     public interface Filled {}
@@ -138,11 +139,6 @@ public final class Trees implements FactSource<Trees.Key, Trees.Entries> {
 
     private static boolean overlap(String one, String other) {
         return (one + "/").startsWith(other + "/") || (other + "/").startsWith(one + "/");
-    }
-
-    @Override
-    public String name() {
-        return "tree";
     }
 
     @Override

@@ -2,7 +2,6 @@ package dev.suil.internal.types.base;
 
 import dev.suil.internal.statefolder.StateFolder;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import dev.suil.resource.Trigger;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -10,11 +9,13 @@ import java.util.List;
 import java.util.Map;
 
 /** The trigger values with which commands last succeeded. The host keeps them as salted digests. */
-public final class Triggers implements FactSource<String, Triggers.Recorded> {
+public final class Triggers extends BuiltInSource<String, Triggers.Recorded> {
 
     public static final Triggers INSTANCE = new Triggers();
 
-    private Triggers() {}
+    private Triggers() {
+        super("trigger");
+    }
 
     /**
      * The digest of a trigger value, as the host keeps it.
@@ -46,11 +47,6 @@ public final class Triggers implements FactSource<String, Triggers.Recorded> {
     /** The fact for the value with which the command {@code name} last succeeded. */
     public static Fact<String, Recorded> of(String name) {
         return new Fact<>(INSTANCE, name);
-    }
-
-    @Override
-    public String name() {
-        return "trigger";
     }
 
     @Override

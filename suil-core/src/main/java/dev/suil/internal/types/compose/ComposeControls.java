@@ -2,7 +2,7 @@ package dev.suil.internal.types.compose;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
-import dev.suil.resource.FactSource;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -10,11 +10,13 @@ import java.util.List;
 import java.util.Map;
 
 /** Where the script of an application's unit is. {@code SUIL_NODE_STATE} can move it, and only the host knows that. */
-final class ComposeControls implements FactSource<String, ComposeControls.Control> {
+final class ComposeControls extends BuiltInSource<String, ComposeControls.Control> {
 
     static final ComposeControls INSTANCE = new ComposeControls();
 
-    private ComposeControls() {}
+    private ComposeControls() {
+        super("compose.control");
+    }
 
     /**
      * @param folder the state folder of the application
@@ -24,11 +26,6 @@ final class ComposeControls implements FactSource<String, ComposeControls.Contro
         String path() {
             return folder + "/control";
         }
-    }
-
-    @Override
-    public String name() {
-        return "compose.control";
     }
 
     @Override

@@ -2,7 +2,7 @@ package dev.suil.internal.types.compose;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
-import dev.suil.resource.FactSource;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Reads which of the files that a compose file refers to have changed since the last apply. */
-final class ComposeInputs implements FactSource<ComposeInputs.Key, ComposeInputs.Found> {
+final class ComposeInputs extends BuiltInSource<ComposeInputs.Key, ComposeInputs.Found> {
 
     static final ComposeInputs INSTANCE = new ComposeInputs();
 
@@ -40,11 +40,8 @@ final class ComposeInputs implements FactSource<ComposeInputs.Key, ComposeInputs
         }
     }
 
-    private ComposeInputs() {}
-
-    @Override
-    public String name() {
-        return "compose files";
+    private ComposeInputs() {
+        super("compose files");
     }
 
     @Override

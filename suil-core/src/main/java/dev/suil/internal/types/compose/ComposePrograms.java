@@ -2,23 +2,20 @@ package dev.suil.internal.types.compose;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.internal.types.compose.ComposeLimit.Program;
-import dev.suil.resource.FactSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /** Reads which compose program an application gets. That is slow, so only a file with a {@link ComposeLimit} asks. */
-final class ComposePrograms implements FactSource<ComposeStates.Key, Program> {
+final class ComposePrograms extends BuiltInSource<ComposeStates.Key, Program> {
 
     static final ComposePrograms INSTANCE = new ComposePrograms();
 
-    private ComposePrograms() {}
-
-    @Override
-    public String name() {
-        return "compose program";
+    private ComposePrograms() {
+        super("compose program");
     }
 
     @Override

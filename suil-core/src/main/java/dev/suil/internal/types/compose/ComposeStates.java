@@ -2,10 +2,10 @@ package dev.suil.internal.types.compose;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.internal.types.compose.ComposeState.Applied;
 import dev.suil.internal.types.compose.ComposeState.Engine;
 import dev.suil.internal.types.compose.ComposeState.Service;
-import dev.suil.resource.FactSource;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Reads applications of containers. It asks only the engine, because compose programs are slow to start. */
-final class ComposeStates implements FactSource<ComposeStates.Key, ComposeState> {
+final class ComposeStates extends BuiltInSource<ComposeStates.Key, ComposeState> {
 
     static final ComposeStates INSTANCE = new ComposeStates();
 
@@ -26,11 +26,8 @@ final class ComposeStates implements FactSource<ComposeStates.Key, ComposeState>
         }
     }
 
-    private ComposeStates() {}
-
-    @Override
-    public String name() {
-        return "compose";
+    private ComposeStates() {
+        super("compose");
     }
 
     @Override

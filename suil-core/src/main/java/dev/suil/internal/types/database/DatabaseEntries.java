@@ -3,9 +3,9 @@ package dev.suil.internal.types.database;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactException;
-import dev.suil.resource.FactSource;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Reads users and databases from database servers. One process per server runs all queries. */
-public final class DatabaseEntries implements FactSource<DatabaseEntries.Question, DatabaseEntries.Entry> {
+public final class DatabaseEntries extends BuiltInSource<DatabaseEntries.Question, DatabaseEntries.Entry> {
 
     public static final DatabaseEntries INSTANCE = new DatabaseEntries();
 
@@ -111,7 +111,9 @@ public final class DatabaseEntries implements FactSource<DatabaseEntries.Questio
         }
     }
 
-    private DatabaseEntries() {}
+    private DatabaseEntries() {
+        super("database");
+    }
 
     /** Predicts the facts for missing servers after an operation that may install them. */
     public static Map<Fact<?, ?>, Object> unsettled(Facts facts) {
@@ -122,11 +124,6 @@ public final class DatabaseEntries implements FactSource<DatabaseEntries.Questio
             }
         }
         return unsettled;
-    }
-
-    @Override
-    public String name() {
-        return "database";
     }
 
     @Override

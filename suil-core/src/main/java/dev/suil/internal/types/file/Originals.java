@@ -5,12 +5,12 @@ import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AnswerReader;
 import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.internal.types.base.Effect;
 import dev.suil.internal.types.base.NewContent;
 import dev.suil.internal.types.base.Validators;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Sh;
 import java.util.Base64;
@@ -20,11 +20,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The files that a host kept when suil first replaced them. Their content is never shown. */
-public final class Originals implements FactSource<String, Originals.Original> {
+public final class Originals extends BuiltInSource<String, Originals.Original> {
 
     public static final Originals INSTANCE = new Originals();
 
-    private Originals() {}
+    private Originals() {
+        super("original");
+    }
 
     /**
      * @param sha256 null if the host has no original
@@ -48,11 +50,6 @@ public final class Originals implements FactSource<String, Originals.Original> {
                         attributes.or("0600"),
                         Validators.of(path, null))
                 .operation(Messages.text("Originals.restore", path));
-    }
-
-    @Override
-    public String name() {
-        return "original";
     }
 
     @Override

@@ -2,8 +2,8 @@ package dev.suil.internal.types.network;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import dev.suil.resource.Sh;
 import java.io.ByteArrayInputStream;
 import java.security.GeneralSecurityException;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * The first certificate in a file, and whether a key belongs to it. The host sends nothing else from the file, since it
  * may also contain the key.
  */
-public final class Certificates implements FactSource<Certificates.Key, Certificates.Certificate> {
+public final class Certificates extends BuiltInSource<Certificates.Key, Certificates.Certificate> {
 
     public static final Certificates INSTANCE = new Certificates();
 
@@ -36,7 +36,9 @@ public final class Certificates implements FactSource<Certificates.Key, Certific
 
     private static final int SECONDS_OF_A_DAY = 86_400;
 
-    private Certificates() {}
+    private Certificates() {
+        super("certificate");
+    }
 
     /**
      * Asks for a certificate.
@@ -93,11 +95,6 @@ public final class Certificates implements FactSource<Certificates.Key, Certific
     /** The fact for the certificate at {@code path}; {@code key} is the path of its key, or empty. */
     public static Fact<Key, Certificate> of(String path, String key) {
         return new Fact<>(INSTANCE, new Key(path, key));
-    }
-
-    @Override
-    public String name() {
-        return "certificate";
     }
 
     @Override

@@ -2,8 +2,8 @@ package dev.suil.internal.types.network;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -12,12 +12,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** The ports on which programs wait for other hosts, and the rule files that decide who reaches them. */
-public final class FirewallPorts implements FactSource<String, FirewallPorts.Ports> {
+public final class FirewallPorts extends BuiltInSource<String, FirewallPorts.Ports> {
 
     /** The only fact that this source provides. */
     static final Fact<String, Ports> ALL = new Fact<>(new FirewallPorts(), "all");
 
-    private FirewallPorts() {}
+    private FirewallPorts() {
+        super("ports");
+    }
 
     /**
      * @param listening such as {@code 8080/tcp}
@@ -37,11 +39,6 @@ public final class FirewallPorts implements FactSource<String, FirewallPorts.Por
         Ports with(Map<String, String> otherRules) {
             return new Ports(listening, otherRules, published, bridges);
         }
-    }
-
-    @Override
-    public String name() {
-        return "ports";
     }
 
     @Override

@@ -1,8 +1,8 @@
 package dev.suil.internal.types.network;
 
 import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import dev.suil.resource.Facts;
 import java.util.List;
 import java.util.Map;
@@ -12,11 +12,13 @@ import java.util.stream.Collectors;
  * The ports that declared containers publish. A resource reads one such fact for each port, so that the firewall knows
  * it before the container runs. The host is asked nothing.
  */
-public final class PlannedPorts implements FactSource<String, Boolean> {
+public final class PlannedPorts extends BuiltInSource<String, Boolean> {
 
     private static final PlannedPorts INSTANCE = new PlannedPorts();
 
-    private PlannedPorts() {}
+    private PlannedPorts() {
+        super("ports.planned");
+    }
 
     /** @param ports such as {@code 8080/tcp} or {@code 8000-8010/udp} */
     public static Fact<String, Boolean> of(String ports) {
@@ -28,11 +30,6 @@ public final class PlannedPorts implements FactSource<String, Boolean> {
                 .filter(fact -> fact.source() == INSTANCE)
                 .map(fact -> String.valueOf(fact.key()))
                 .toList();
-    }
-
-    @Override
-    public String name() {
-        return "ports.planned";
     }
 
     @Override
@@ -48,10 +45,5 @@ public final class PlannedPorts implements FactSource<String, Boolean> {
         }
         answer.end();
         return keys.stream().distinct().collect(Collectors.toMap(key -> key, key -> true));
-    }
-
-    @Override
-    public Object shown(Boolean planned) {
-        return planned;
     }
 }

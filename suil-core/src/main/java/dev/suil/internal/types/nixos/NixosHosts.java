@@ -2,8 +2,8 @@ package dev.suil.internal.types.nixos;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * The systems on a NixOS host, and the store paths that it still needs for the desired system. The key is the desired
  * system.
  */
-public final class NixosHosts implements FactSource<BuiltSystem, NixosHosts.Systems> {
+public final class NixosHosts extends BuiltInSource<BuiltSystem, NixosHosts.Systems> {
 
     public static final NixosHosts INSTANCE = new NixosHosts();
 
@@ -70,15 +70,12 @@ public final class NixosHosts implements FactSource<BuiltSystem, NixosHosts.Syst
         }
     }
 
-    private NixosHosts() {}
+    private NixosHosts() {
+        super("nixos");
+    }
 
     public static Fact<BuiltSystem, Systems> of(BuiltSystem wanted) {
         return new Fact<>(INSTANCE, wanted);
-    }
-
-    @Override
-    public String name() {
-        return "nixos";
     }
 
     @Override

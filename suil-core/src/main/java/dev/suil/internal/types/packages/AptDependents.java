@@ -2,8 +2,8 @@ package dev.suil.internal.types.packages;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,11 +11,13 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** The packages that apt would remove along with the given installed packages. apt simulates the removal. */
-public final class AptDependents implements FactSource<AptDependents.Key, AptDependents.Names> {
+public final class AptDependents extends BuiltInSource<AptDependents.Key, AptDependents.Names> {
 
     public static final AptDependents INSTANCE = new AptDependents();
 
-    private AptDependents() {}
+    private AptDependents() {
+        super("package.apt-dependents");
+    }
 
     /**
      * Identifies a removal.
@@ -48,11 +50,6 @@ public final class AptDependents implements FactSource<AptDependents.Key, AptDep
     /** The packages that need one of {@code names}, and the dependencies that no package needs after the removal. */
     public static Fact<Key, Names> withUnneeded(List<String> names) {
         return new Fact<>(INSTANCE, new Key(names, true));
-    }
-
-    @Override
-    public String name() {
-        return "package.apt-dependents";
     }
 
     @Override

@@ -2,8 +2,8 @@ package dev.suil.internal.types.packages;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
@@ -18,14 +18,16 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Packages on Debian and related systems. One dpkg listing covers all packages. */
-public final class AptPackages implements FactSource<AptKey, PackageStatus> {
+public final class AptPackages extends BuiltInSource<AptKey, PackageStatus> {
 
     public static final AptPackages INSTANCE = new AptPackages();
 
     private static final Set<String> CONFIGURED = Set.of("installed", "triggers-awaited", "triggers-pending");
     private static final Set<String> HALF = Set.of("half-installed", "unpacked", "half-configured");
 
-    private AptPackages() {}
+    private AptPackages() {
+        super("package.apt");
+    }
 
     /** The fact for a package. {@code candidate} adds the version in the host's own index that apt would install. */
     public static Fact<AptKey, PackageStatus> of(String name, boolean candidate) {
@@ -41,11 +43,6 @@ public final class AptPackages implements FactSource<AptKey, PackageStatus> {
             }
         }
         return unsettled;
-    }
-
-    @Override
-    public String name() {
-        return "package.apt";
     }
 
     @Override

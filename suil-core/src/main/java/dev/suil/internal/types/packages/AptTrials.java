@@ -4,10 +4,10 @@ import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Need;
 import dev.suil.resource.Resource;
@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
  *
  * <p>A simulation takes half a second, so it is asked for only after a first plan has shown what is to be installed.
  */
-public final class AptTrials implements FactSource<AptTrials.Key, AptTrials.Outcome> {
+public final class AptTrials extends BuiltInSource<AptTrials.Key, AptTrials.Outcome> {
 
     public static final AptTrials INSTANCE = new AptTrials();
 
@@ -34,7 +34,9 @@ public final class AptTrials implements FactSource<AptTrials.Key, AptTrials.Outc
             Pattern.compile("/etc/apt(/.*)?|/var/lib/(apt|dpkg)/.*|.*/(Packages[.a-z0-9]*|(In)?Release)|.*[.]deb");
     private static final Pattern SOURCE_PACKAGE = Pattern.compile("keyring|release|repo|source|\\bapt\\b|debian");
 
-    private AptTrials() {}
+    private AptTrials() {
+        super("package.apt-trial");
+    }
 
     /**
      * @param words the names, with their versions if they have any
@@ -141,11 +143,6 @@ public final class AptTrials implements FactSource<AptTrials.Key, AptTrials.Outc
         return (plan.unforeseen() && !known)
                 || plan.predicted().keySet().stream().anyMatch(Needs::bringsFiles)
                 || claims.stream().map(Claim::name).anyMatch(SOURCE_FILE.asMatchPredicate());
-    }
-
-    @Override
-    public String name() {
-        return "package.apt-trial";
     }
 
     @Override

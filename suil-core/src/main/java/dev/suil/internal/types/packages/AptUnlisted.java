@@ -2,8 +2,8 @@ package dev.suil.internal.types.packages;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import dev.suil.resource.Facts;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -16,11 +16,13 @@ import java.util.stream.Collectors;
  * True if apt does not know a package: the package is not installed, and the index exists but does not contain it. The
  * index is not searched for installed packages, to save time.
  */
-public final class AptUnlisted implements FactSource<String, Boolean> {
+public final class AptUnlisted extends BuiltInSource<String, Boolean> {
 
     public static final AptUnlisted INSTANCE = new AptUnlisted();
 
-    private AptUnlisted() {}
+    private AptUnlisted() {
+        super("package.apt-unlisted");
+    }
 
     /** The fact for a package, with a name that apt accepts. */
     public static Fact<String, Boolean> of(String name) {
@@ -32,11 +34,6 @@ public final class AptUnlisted implements FactSource<String, Boolean> {
         return facts.all().stream()
                 .filter(fact -> fact.source() == INSTANCE)
                 .collect(Collectors.toMap(fact -> fact, fact -> false));
-    }
-
-    @Override
-    public String name() {
-        return "package.apt-unlisted";
     }
 
     @Override
@@ -58,10 +55,5 @@ public final class AptUnlisted implements FactSource<String, Boolean> {
         Map<String, Boolean> answers = new LinkedHashMap<>();
         keys.forEach(key -> answers.put(key, unlisted.contains(key)));
         return answers;
-    }
-
-    @Override
-    public Object shown(Boolean value) {
-        return value;
     }
 }

@@ -2,8 +2,8 @@ package dev.suil.internal.types.packages;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import dev.suil.resource.Facts;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -11,13 +11,15 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Why apt cannot fetch a new index. It is asked only after that has failed. */
-final class AptUpdateErrors implements FactSource<String, String> {
+final class AptUpdateErrors extends BuiltInSource<String, String> {
 
     static final Fact<String, String> FACT = new Fact<>(new AptUpdateErrors(), "errors");
 
     private static final Pattern OF_KEY = Pattern.compile("NO_PUBKEY|EXPKEYSIG|REVKEYSIG|Missing key|Signing key");
 
-    private AptUpdateErrors() {}
+    private AptUpdateErrors() {
+        super("package.apt-update");
+    }
 
     static boolean occurred(Facts facts) {
         return facts.all().stream()
@@ -39,11 +41,6 @@ final class AptUpdateErrors implements FactSource<String, String> {
     }
 
     @Override
-    public String name() {
-        return "package.apt-update";
-    }
-
-    @Override
     public String script(List<String> keys) {
         return AptIndex.read() + Bundled.script(AptUpdateErrors.class, "apt-update-errors.sh");
     }
@@ -56,10 +53,5 @@ final class AptUpdateErrors implements FactSource<String, String> {
                         .strip()
                         .replaceAll("://[^/\\s]*@", "://")
                         .replaceAll("\\s+", " "));
-    }
-
-    @Override
-    public Object shown(String errors) {
-        return errors;
     }
 }

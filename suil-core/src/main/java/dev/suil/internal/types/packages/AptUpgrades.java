@@ -3,8 +3,8 @@ package dev.suil.internal.types.packages;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -13,11 +13,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Simulates an upgrade of all packages with apt. It removes no package that another one needs. */
-public final class AptUpgrades implements FactSource<AptUpgrades.Key, PackageUpgrades> {
+public final class AptUpgrades extends BuiltInSource<AptUpgrades.Key, PackageUpgrades> {
 
     public static final AptUpgrades INSTANCE = new AptUpgrades();
 
-    private AptUpgrades() {}
+    private AptUpgrades() {
+        super("package.apt-upgrades");
+    }
 
     /**
      * Identifies a simulation.
@@ -34,11 +36,6 @@ public final class AptUpgrades implements FactSource<AptUpgrades.Key, PackageUpg
 
     public static Fact<Key, PackageUpgrades> of(@Nullable Long age, boolean autoremove) {
         return new Fact<>(INSTANCE, new Key(age, autoremove));
-    }
-
-    @Override
-    public String name() {
-        return "package.apt-upgrades";
     }
 
     @Override

@@ -2,8 +2,8 @@ package dev.suil.internal.types.packages;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Sh;
 import java.util.LinkedHashMap;
@@ -16,11 +16,13 @@ import java.util.stream.Collectors;
  * only for this answer, since the version may have been published later. Installing updates the index too. The answer
  * is also true if no index can be fetched, or if the index does not contain the package at all.
  */
-public final class AptVersions implements FactSource<AptVersions.Key, Boolean> {
+public final class AptVersions extends BuiltInSource<AptVersions.Key, Boolean> {
 
     public static final AptVersions INSTANCE = new AptVersions();
 
-    private AptVersions() {}
+    private AptVersions() {
+        super("package.apt-version");
+    }
 
     /** @param version as a module declares it; may end with {@code *} */
     public record Key(String name, String version) {
@@ -39,11 +41,6 @@ public final class AptVersions implements FactSource<AptVersions.Key, Boolean> {
         return facts.all().stream()
                 .filter(fact -> fact.source() == INSTANCE)
                 .collect(Collectors.toMap(fact -> fact, fact -> true));
-    }
-
-    @Override
-    public String name() {
-        return "package.apt-version";
     }
 
     @Override
@@ -71,10 +68,5 @@ public final class AptVersions implements FactSource<AptVersions.Key, Boolean> {
         }
         answer.end();
         return known;
-    }
-
-    @Override
-    public Object shown(Boolean value) {
-        return value;
     }
 }

@@ -2,8 +2,8 @@ package dev.suil.internal.types.packages;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -12,18 +12,15 @@ import java.util.stream.Collectors;
  * True if dpkg was interrupted. It then refuses all work until the unfinished packages are configured. If dpkg is
  * running at this moment, it was not interrupted.
  */
-public final class DpkgInterrupted implements FactSource<String, Boolean> {
+public final class DpkgInterrupted extends BuiltInSource<String, Boolean> {
 
     public static final DpkgInterrupted INSTANCE = new DpkgInterrupted();
 
     /** The only fact that this source provides. */
     public static final Fact<String, Boolean> FACT = new Fact<>(INSTANCE, "dpkg");
 
-    private DpkgInterrupted() {}
-
-    @Override
-    public String name() {
-        return "package.dpkg-interrupted";
+    private DpkgInterrupted() {
+        super("package.dpkg-interrupted");
     }
 
     @Override
@@ -41,10 +38,5 @@ public final class DpkgInterrupted implements FactSource<String, Boolean> {
         };
         answer.end();
         return keys.stream().collect(Collectors.toMap(key -> key, key -> interrupted));
-    }
-
-    @Override
-    public Object shown(Boolean value) {
-        return value;
     }
 }

@@ -2,7 +2,7 @@ package dev.suil.internal.types.remark;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
-import dev.suil.resource.FactSource;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The replies to questions. Several are asked at the same time, because each mostly waits for a service. */
-public final class Replies implements FactSource<Question, Replies.Reply> {
+public final class Replies extends BuiltInSource<Question, Replies.Reply> {
 
     static final Replies INSTANCE = new Replies();
 
@@ -27,11 +27,8 @@ public final class Replies implements FactSource<Question, Replies.Reply> {
         public static final Reply NONE = new Reply(false, List.of());
     }
 
-    private Replies() {}
-
-    @Override
-    public String name() {
-        return "reply";
+    private Replies() {
+        super("reply");
     }
 
     @Override

@@ -2,8 +2,8 @@ package dev.suil.internal.types.removal;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.resource.Command;
-import dev.suil.resource.FactSource;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,18 +13,15 @@ import java.util.Map;
  * Runs the {@code exists} functions of custom types. Programs report "not there" and "cannot ask" with any status, so
  * the answer includes the error output. That output is never shown or stored.
  */
-final class ExistsAnswers implements FactSource<Command, ExistsAnswers.Reply> {
+final class ExistsAnswers extends BuiltInSource<Command, ExistsAnswers.Reply> {
 
     static final ExistsAnswers INSTANCE = new ExistsAnswers();
 
-    private ExistsAnswers() {}
+    private ExistsAnswers() {
+        super("exists");
+    }
 
     record Reply(int status, String errors) {}
-
-    @Override
-    public String name() {
-        return "exists";
-    }
 
     @Override
     public String script(List<Command> keys) {

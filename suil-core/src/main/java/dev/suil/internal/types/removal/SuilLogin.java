@@ -3,8 +3,8 @@ package dev.suil.internal.types.removal;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import dev.suil.resource.Facts;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -13,12 +13,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** How suil itself is logged in, so that pruning does not take that away. */
-public final class SuilLogin implements FactSource<String, SuilLogin.Session> {
+public final class SuilLogin extends BuiltInSource<String, SuilLogin.Session> {
 
     /** The only fact that this source provides. */
     public static final Fact<String, Session> FACT = new Fact<>(new SuilLogin(), "own");
 
-    private SuilLogin() {}
+    private SuilLogin() {
+        super("login");
+    }
 
     /**
      * @param logged whether the log of sshd has this login
@@ -47,11 +49,6 @@ public final class SuilLogin implements FactSource<String, SuilLogin.Session> {
     /** The verdict on a thing that this login may need. */
     public static Verdict refusal() {
         return Verdict.keep(Messages.text("SuilLogin.needed"));
-    }
-
-    @Override
-    public String name() {
-        return "login";
     }
 
     @Override

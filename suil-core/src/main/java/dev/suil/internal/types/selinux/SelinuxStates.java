@@ -2,8 +2,8 @@ package dev.suil.internal.types.selinux;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import dev.suil.resource.Sh;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The booleans, ports and file contexts of SELinux. */
-final class SelinuxStates implements FactSource<SelinuxStates.Question, SelinuxStates.State> {
+final class SelinuxStates extends BuiltInSource<SelinuxStates.Question, SelinuxStates.State> {
 
     static final SelinuxStates INSTANCE = new SelinuxStates();
 
@@ -39,7 +39,9 @@ final class SelinuxStates implements FactSource<SelinuxStates.Question, SelinuxS
         static final State DISABLED = new State(false, true, true, "", "", "");
     }
 
-    private SelinuxStates() {}
+    private SelinuxStates() {
+        super("selinux");
+    }
 
     static Fact<Question, State> of(SelinuxKey key, String type) {
         return new Fact<>(INSTANCE, new Question(key, type));
@@ -53,11 +55,6 @@ final class SelinuxStates implements FactSource<SelinuxStates.Question, SelinuxS
     /** Defines {@code suil_read}, which needs {@link #local}. */
     static String reading() {
         return Bundled.script(SelinuxStates.class, "selinux-read.sh");
-    }
-
-    @Override
-    public String name() {
-        return "selinux";
     }
 
     @Override

@@ -2,8 +2,8 @@ package dev.suil.internal.types.service;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -16,14 +16,16 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** What units and programs need on a host: other units, accounts, paths, and the packages of those paths. */
-public final class Dependencies implements FactSource<String, Dependencies.Found> {
+public final class Dependencies extends BuiltInSource<String, Dependencies.Found> {
 
     private static final Dependencies INSTANCE = new Dependencies();
 
     /** The files and packages of all running services. The {@link Tie#word} is the unit. */
     public static final Fact<String, Found> RUNNING = of("running");
 
-    private Dependencies() {}
+    private Dependencies() {
+        super("dependencies");
+    }
 
     /** @param name the unit's own name, which differs for an alias; empty for a program */
     public record Found(String name, List<Tie> ties) {}
@@ -40,11 +42,6 @@ public final class Dependencies implements FactSource<String, Dependencies.Found
     /** @param key {@code unit NAME} or {@code program NAME} */
     public static Fact<String, Found> of(String key) {
         return new Fact<>(INSTANCE, key);
-    }
-
-    @Override
-    public String name() {
-        return "dependencies";
     }
 
     @Override

@@ -1,8 +1,8 @@
 package dev.suil.internal.types.service;
 
 import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** OpenRC services by name, such as {@code nginx}. They are read from OpenRC's service and runlevel lists. */
-public final class OpenRcServices implements FactSource<String, OpenRcService> {
+public final class OpenRcServices extends BuiltInSource<String, OpenRcService> {
 
     public static final OpenRcServices INSTANCE = new OpenRcServices();
 
@@ -28,16 +28,13 @@ public final class OpenRcServices implements FactSource<String, OpenRcService> {
     private static final String BETWEEN = "-- runlevels";
     private static final String END = "-- end";
 
-    private OpenRcServices() {}
+    private OpenRcServices() {
+        super("service.openrc");
+    }
 
     /** The fact for the service with this name. */
     public static Fact<String, OpenRcService> of(String service) {
         return new Fact<>(INSTANCE, service);
-    }
-
-    @Override
-    public String name() {
-        return "service.openrc";
     }
 
     @Override

@@ -2,8 +2,8 @@ package dev.suil.internal.types.service;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
@@ -14,11 +14,13 @@ import java.util.List;
 import java.util.Map;
 
 /** Reads systemd units by full name, such as {@code nginx.service}. One {@code systemctl show} reads all of them. */
-public final class SystemdUnits implements FactSource<String, SystemdUnit> {
+public final class SystemdUnits extends BuiltInSource<String, SystemdUnit> {
 
     public static final SystemdUnits INSTANCE = new SystemdUnits();
 
-    private SystemdUnits() {}
+    private SystemdUnits() {
+        super("service.systemd");
+    }
 
     /** The fact for the unit with this full name. */
     public static Fact<String, SystemdUnit> of(String unit) {
@@ -34,11 +36,6 @@ public final class SystemdUnits implements FactSource<String, SystemdUnit> {
             }
         }
         return unsettled;
-    }
-
-    @Override
-    public String name() {
-        return "service.systemd";
     }
 
     @Override

@@ -3,8 +3,8 @@ package dev.suil.internal.types.source;
 import dev.suil.internal.statefolder.StateFolder;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.internal.types.base.OtherUsers;
-import dev.suil.resource.FactSource;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -13,13 +13,15 @@ import java.util.List;
 import java.util.Map;
 
 /** Compares a folder with the list of suil's {@link OwnFiles}. */
-public final class FolderContents implements FactSource<FolderContents.Key, FolderContents.Content> {
+public final class FolderContents extends BuiltInSource<FolderContents.Key, FolderContents.Content> {
     public static final FolderContents INSTANCE = new FolderContents();
 
     /** The host prints no more names than this. */
     static final int MOST = 100;
 
-    private FolderContents() {}
+    private FolderContents() {
+        super("folder content");
+    }
 
     /**
      * @param last the file in the folder that names its version
@@ -35,11 +37,6 @@ public final class FolderContents implements FactSource<FolderContents.Key, Fold
     public record Content(String version, boolean listed, List<String> others) {
         static final Content ABSENT = new Content("absent", false, List.of());
         static final Content EMPTY = new Content("empty", false, List.of());
-    }
-
-    @Override
-    public String name() {
-        return "folder content";
     }
 
     @Override

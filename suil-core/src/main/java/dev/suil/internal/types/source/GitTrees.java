@@ -2,9 +2,9 @@ package dev.suil.internal.types.source;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.internal.types.base.OtherUsers;
 import dev.suil.internal.types.base.Trees;
-import dev.suil.resource.FactSource;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -16,11 +16,13 @@ import org.jspecify.annotations.Nullable;
  * Git work trees. The remote repository is queried only on request. git runs programs that the tree's configuration
  * names, so it runs as the user who owns the tree.
  */
-public final class GitTrees implements FactSource<GitTrees.Key, GitTrees.Tree> {
+public final class GitTrees extends BuiltInSource<GitTrees.Key, GitTrees.Tree> {
 
     public static final GitTrees INSTANCE = new GitTrees();
 
-    private GitTrees() {}
+    private GitTrees() {
+        super("git");
+    }
 
     /**
      * Identifies a tree and a version.
@@ -76,11 +78,6 @@ public final class GitTrees implements FactSource<GitTrees.Key, GitTrees.Tree> {
         public boolean exists() {
             return !head.isEmpty() || !url.isEmpty();
         }
-    }
-
-    @Override
-    public String name() {
-        return "git";
     }
 
     @Override

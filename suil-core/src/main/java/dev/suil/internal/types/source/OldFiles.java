@@ -4,9 +4,9 @@ import dev.suil.internal.statefolder.StateFolder;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.internal.types.base.OtherUsers;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.FactSource;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
@@ -19,11 +19,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The unchanged files of earlier archives that the last archive of a folder lacks. */
-final class OldFiles implements FactSource<OldFiles.Key, OldFiles.Found> {
+final class OldFiles extends BuiltInSource<OldFiles.Key, OldFiles.Found> {
 
     static final OldFiles INSTANCE = new OldFiles();
 
-    private OldFiles() {}
+    private OldFiles() {
+        super("old files");
+    }
 
     /** @param exact whether to read every old file, as its removal does */
     record Key(String path, boolean exact) {
@@ -62,11 +64,6 @@ final class OldFiles implements FactSource<OldFiles.Key, OldFiles.Found> {
                 .collect(Collectors.joining());
         return Operation.of(Messages.text("OldFiles.remove", folder), StateFolder.reading(script))
                 .withInput(Bytes.of(spared));
-    }
-
-    @Override
-    public String name() {
-        return "old files";
     }
 
     @Override

@@ -1,8 +1,8 @@
 package dev.suil.internal.types.system;
 
 import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * The {@code update-alternatives} link groups on Debian and RPM systems. The key is a group name, such as
  * {@code editor}.
  */
-public final class Alternatives implements FactSource<String, Alternatives.Group> {
+public final class Alternatives extends BuiltInSource<String, Alternatives.Group> {
 
     public static final Alternatives INSTANCE = new Alternatives();
 
@@ -50,16 +50,13 @@ public final class Alternatives implements FactSource<String, Alternatives.Group
         }
     }
 
-    private Alternatives() {}
+    private Alternatives() {
+        super("alternatives");
+    }
 
     /** The fact for the link group {@code name}. */
     public static Fact<String, Group> of(String name) {
         return new Fact<>(INSTANCE, name);
-    }
-
-    @Override
-    public String name() {
-        return "alternatives";
     }
 
     @Override

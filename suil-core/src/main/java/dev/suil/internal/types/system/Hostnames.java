@@ -2,22 +2,24 @@ package dev.suil.internal.types.system;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
 /** The hostname of a node. */
-public final class Hostnames implements FactSource<String, Hostnames.Names> {
+public final class Hostnames extends BuiltInSource<String, Hostnames.Names> {
 
     public static final Hostnames INSTANCE = new Hostnames();
 
     /** The only fact that this source provides. */
     public static final Fact<String, Names> FACT = new Fact<>(INSTANCE, "hostname");
 
-    private Hostnames() {}
+    private Hostnames() {
+        super("hostname");
+    }
 
     /**
      * The configured and current hostnames.
@@ -27,11 +29,6 @@ public final class Hostnames implements FactSource<String, Hostnames.Names> {
      * @param kernel the current name
      */
     public record Names(String file, String kernel) {}
-
-    @Override
-    public String name() {
-        return "hostname";
-    }
 
     @Override
     public String script(List<String> keys) {

@@ -1,8 +1,8 @@
 package dev.suil.internal.types.system;
 
 import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,20 +11,17 @@ import java.util.Map;
 import java.util.Set;
 
 /** Checks if locales can be used, by name: {@code de_DE.UTF-8}. One listing covers all locales. */
-public final class Locales implements FactSource<String, Boolean> {
+public final class Locales extends BuiltInSource<String, Boolean> {
 
     public static final Locales INSTANCE = new Locales();
 
-    private Locales() {}
+    private Locales() {
+        super("locale");
+    }
 
     /** Asks if {@code locale} can be used. */
     public static Fact<String, Boolean> of(String locale) {
         return new Fact<>(INSTANCE, locale);
-    }
-
-    @Override
-    public String name() {
-        return "locale";
     }
 
     @Override
@@ -59,10 +56,5 @@ public final class Locales implements FactSource<String, Boolean> {
         return name.substring(0, dot)
                 + set.toLowerCase(Locale.ROOT).replace("-", "")
                 + (at < 0 ? "" : name.substring(at));
-    }
-
-    @Override
-    public Object shown(Boolean value) {
-        return value;
     }
 }

@@ -2,8 +2,8 @@ package dev.suil.internal.types.system;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.Map;
 
 /** The other names that {@code /etc/fstab} has for a swap file or device: its UUID, its label or a link. */
-final class SwapNames implements FactSource<String, SwapNames.Names> {
+final class SwapNames extends BuiltInSource<String, SwapNames.Names> {
 
     static final SwapNames INSTANCE = new SwapNames();
 
-    private SwapNames() {}
+    private SwapNames() {
+        super("swap-names");
+    }
 
     /** @param names as they are written in {@code /etc/fstab} */
     public record Names(List<String> names) {
@@ -24,11 +26,6 @@ final class SwapNames implements FactSource<String, SwapNames.Names> {
 
     static Fact<String, Names> of(String path) {
         return new Fact<>(INSTANCE, path);
-    }
-
-    @Override
-    public String name() {
-        return "swap-names";
     }
 
     @Override

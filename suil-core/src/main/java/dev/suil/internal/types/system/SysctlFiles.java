@@ -2,8 +2,8 @@ package dev.suil.internal.types.system;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** What the host's files say about kernel settings. */
-final class SysctlFiles implements FactSource<String, SysctlFiles.Values> {
+final class SysctlFiles extends BuiltInSource<String, SysctlFiles.Values> {
 
     static final SysctlFiles INSTANCE = new SysctlFiles();
 
@@ -19,7 +19,9 @@ final class SysctlFiles implements FactSource<String, SysctlFiles.Values> {
 
     private static final Pattern LINE = Pattern.compile("(/.*?\\.conf):\\s*-?([^=]*)=(.*)", Pattern.DOTALL);
 
-    private SysctlFiles() {}
+    private SysctlFiles() {
+        super("sysctl-files");
+    }
 
     /** @param bySetting the last value in each file, by the setting's name with dots only */
     public record Values(Map<String, Map<String, String>> bySetting) {
@@ -39,11 +41,6 @@ final class SysctlFiles implements FactSource<String, SysctlFiles.Values> {
         private static String name(String file) {
             return file.substring(file.lastIndexOf('/') + 1);
         }
-    }
-
-    @Override
-    public String name() {
-        return "sysctl-files";
     }
 
     @Override

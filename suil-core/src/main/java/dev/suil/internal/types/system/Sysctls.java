@@ -2,19 +2,21 @@ package dev.suil.internal.types.system;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactSource;
 import dev.suil.resource.Sh;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /** Settings of the running kernel, by path under {@code /proc/sys}, such as {@code vm/swappiness}. */
-public final class Sysctls implements FactSource<String, Sysctls.Setting> {
+public final class Sysctls extends BuiltInSource<String, Sysctls.Setting> {
 
     public static final Sysctls INSTANCE = new Sysctls();
 
-    private Sysctls() {}
+    private Sysctls() {
+        super("sysctl");
+    }
 
     /**
      * A kernel setting.
@@ -31,11 +33,6 @@ public final class Sysctls implements FactSource<String, Sysctls.Setting> {
     /** The fact for the setting at {@code path} under {@code /proc/sys}. */
     public static Fact<String, Setting> of(String path) {
         return new Fact<>(INSTANCE, path);
-    }
-
-    @Override
-    public String name() {
-        return "sysctl";
     }
 
     @Override

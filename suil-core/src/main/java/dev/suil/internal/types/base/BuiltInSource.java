@@ -1,0 +1,23 @@
+package dev.suil.internal.types.base;
+
+import dev.suil.resource.FactSource;
+import org.jspecify.annotations.Nullable;
+
+/** A source of suil itself. Its answers are shown as they are, unless it overrides {@link #shown}. */
+public abstract class BuiltInSource<K, V> implements FactSource<K, V> {
+    private final String name;
+
+    protected BuiltInSource(String name) {
+        this.name = name;
+    }
+
+    @Override
+    public final String name() {
+        return name;
+    }
+
+    @Override
+    public @Nullable Object shown(V value) {
+        return value;
+    }
+}
