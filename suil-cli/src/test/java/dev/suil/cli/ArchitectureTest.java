@@ -49,6 +49,9 @@ final class ArchitectureTest {
             "importing",
             "open");
 
+    /** They serve the first apply to a host of format 0 or 1. */
+    private static final String FOR_OLDER_HOSTS = "UpgradeWarnings|NewlyReadFiles|RecordedMemory";
+
     private static final String NIXOS = "dev\\.suil\\.internal\\..*\\.(Nixos|BuiltSystem).*";
 
     /** Classes in java.net that only name a location or load classes. They do not connect to anything by themselves. */
@@ -257,7 +260,8 @@ final class ArchitectureTest {
             .dependOnClassesThat(describe(
                     "are inside released",
                     used -> used.getPackageName().contains(".internal.released")
-                            && !used.getSimpleName().matches("ReleasedPlan|StoredDigests|NotInOlderDigests")));
+                            && !used.getSimpleName()
+                                    .matches("ReleasedPlan|StoredDigests|NotInOlderDigests|" + FOR_OLDER_HOSTS)));
 
     /** The package directly below {@code dev.suil.internal}; empty for other classes. */
     private static String topLevelPackage(JavaClass type) {

@@ -2,17 +2,36 @@ package dev.suil.internal.types;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.internal.step.Step;
+import dev.suil.internal.step.Work;
+import dev.suil.internal.support.text.Message;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.TypeCases.Case;
+import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.resource.Change;
+import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests expected plans. Each case has a name, a resource, facts, the changes as text, and the operation summaries. */
 class PlanCasesTest {
+
+    /** The parts of suil's messages that have several words. */
+    private static final List<String> PHRASES = Messages.keys().stream()
+            .flatMap(key -> Stream.of(Messages.text(key).split("\\{\\d}", -1)))
+            .filter(words -> words.strip().length() > 10 && words.strip().contains(" "))
+            .toList();
 
     static List<Case> cases() {
         return TypeCases.collect(TypeCases::plans);
@@ -24,6 +43,54 @@ class PlanCasesTest {
         Plan plan = expected.resource().plan(Facts.of(expected.facts()), false);
         assertThat(plan.changes().stream().map(PlanCasesTest::text)).containsExactlyElementsOf(expected.changes());
         assertThat(plan.operations().stream().map(Operation::summary)).containsExactlyElementsOf(expected.operations());
+    }
+
+    @Test
+    void changesTellTheKindOfStep() {
+        Map<String, Set<Step.Kind>> kinds = new TreeMap<>();
+        for (Case one : cases()) {
+            Work work = BuiltInResource.workOf(one.resource(), Facts.of(one.facts()), false);
+            Step step = new Step(
+                    new DeclaredResource(one.resource(), List.of(), null),
+                    work.changes(),
+                    work.operations(),
+                    null,
+                    List.of(),
+                    false,
+                    Set.of(),
+                    work.risks());
+            assertThat(Step.of(step.view())).isSameAs(step);
+            if (!work.isNothing()) {
+                kinds.computeIfAbsent(step.id().type(), type -> new TreeSet<>()).add(step.kind());
+            }
+        }
+
+        assertThat(List.of("file", "directory", "link", "user", "package"))
+                .allSatisfy(type -> assertThat(kinds.get(type))
+                        .as(type)
+                        .containsExactly(Step.Kind.CREATE, Step.Kind.CHANGE, Step.Kind.REMOVE));
+        assertThat(kinds.get("command")).containsExactly(Step.Kind.RUN);
+        assertThat(kinds.get("service")).containsExactly(Step.Kind.CHANGE);
+    }
+
+    /** A saved plan could not follow a new wording of a message that was printed into another text. */
+    @ParameterizedTest
+    @MethodSource("cases")
+    void messagesStayKeysAndValues(Case one) {
+        Work work = BuiltInResource.workOf(one.resource(), Facts.of(one.facts()), false);
+
+        Stream.concat(
+                        work.risks().stream(),
+                        work.changes().stream().flatMap(change -> Stream.of(change.what(), change.from(), change.to())))
+                .filter(Objects::nonNull)
+                .forEach(text ->
+                        assertThat(PHRASES).noneMatch(phrase -> plain(text).anyMatch(part -> part.contains(phrase))));
+    }
+
+    private static Stream<String> plain(Object text) {
+        return text instanceof Message message
+                ? message.values().stream().flatMap(PlanCasesTest::plain)
+                : Stream.of((String) text);
     }
 
     private static String text(Change change) {

@@ -1,4 +1,4 @@
-/** Code that exists only for the saved plans of releases up to 0.4.0. It is frozen: newer plans need none of it. */
+/** Code that exists only for the saved plans and the hosts of releases up to 0.4.0. It is frozen. */
 @NullMarked
 package dev.suil.ssh.internal.released;
 

@@ -32,7 +32,7 @@ import dev.suil.ssh.internal.node.NodeStart;
 import dev.suil.ssh.internal.node.RunContext;
 import dev.suil.ssh.internal.node.Timeline;
 import dev.suil.ssh.internal.record.LeftoverCache;
-import dev.suil.ssh.internal.record.RecordedMemory;
+import dev.suil.ssh.internal.released.RecordedMemory;
 import dev.suil.ssh.internal.released.ReleasedPlan;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.suil.ssh.internal.node.plan;
 
 import dev.suil.SuilException;
-import dev.suil.internal.check.UpgradeWarnings;
 import dev.suil.internal.host.SimulatedHost;
 import dev.suil.internal.plan.node.NodePlanner;
+import dev.suil.internal.released.UpgradeWarnings;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.support.text.Messages;
@@ -23,6 +23,7 @@ import dev.suil.ssh.internal.node.inspect.HostObstacles;
 import dev.suil.ssh.internal.node.inspect.Inspection;
 import dev.suil.ssh.internal.node.once.NodeSteps;
 import dev.suil.ssh.internal.record.LeftoverCache;
+import dev.suil.ssh.internal.released.NewlyReadFiles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

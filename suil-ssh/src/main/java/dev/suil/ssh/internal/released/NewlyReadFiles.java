@@ -1,4 +1,4 @@
-package dev.suil.ssh.internal.node.plan;
+package dev.suil.ssh.internal.released;
 
 import dev.suil.Node;
 import dev.suil.internal.resolve.ResolvedRun;
@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * Asks for a reviewed plan if files that an older release skipped can change a host that it applied last. It asks only
  * once, because the next apply stores the current format on the host.
  */
-final class NewlyReadFiles {
+public final class NewlyReadFiles {
 
     /** The last format of the releases that skipped these files. */
     private static final int LAST_SKIPPING = 1;
@@ -33,7 +33,7 @@ final class NewlyReadFiles {
      * @param format the format of the host's state
      * @throws NodeFailure if the run would apply such a change without a reviewed plan
      */
-    static void check(RunContext context, Node node, long format, NodePlan plan) throws NodeFailure {
+    public static void check(RunContext context, Node node, long format, NodePlan plan) throws NodeFailure {
         if (format < 0 || format > LAST_SKIPPING || plan.isEmpty()) {
             return;
         }

@@ -1,4 +1,4 @@
-package dev.suil.ssh.internal.record;
+package dev.suil.ssh.internal.released;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import dev.suil.internal.state.memory.HostMemory;
 import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.ssh.NodeRecord;
+import dev.suil.ssh.internal.record.RunFolders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package dev.suil.internal.check;
+package dev.suil.internal.released;
 
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.module.LoadedModule;
