@@ -253,7 +253,7 @@ final class ArchitectureTest {
     }
 
     @ArchTest
-    static final ArchRule codeForOlderReleasesHasOneEntryForPlansAndOneForStoredDigests = noClasses()
+    static final ArchRule codeForOlderReleasesHasOnlyTheseEntries = noClasses()
             .that()
             .resideOutsideOfPackage("..internal.released..")
             .should()
@@ -261,7 +261,8 @@ final class ArchitectureTest {
                     "are inside released",
                     used -> used.getPackageName().contains(".internal.released")
                             && !used.getSimpleName()
-                                    .matches("ReleasedPlan|StoredDigests|NotInOlderDigests|" + FOR_OLDER_HOSTS)));
+                                    .matches("ReleasedPlan|StoredDigests|NotInOlderDigests|HostEdits|"
+                                            + FOR_OLDER_HOSTS)));
 
     /** The package directly below {@code dev.suil.internal}; empty for other classes. */
     private static String topLevelPackage(JavaClass type) {

@@ -1,13 +1,17 @@
 package dev.suil.internal.released;
 
+import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.account.KeysEdit;
 import dev.suil.internal.types.base.FileEdit;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.internal.types.edit.Anchor;
 import dev.suil.internal.types.edit.BlockEdit;
+import dev.suil.internal.types.edit.IniSection;
 import dev.suil.internal.types.edit.LineEdit;
 import dev.suil.internal.types.edit.LineRewrite;
+import dev.suil.internal.types.edit.OneLineEdit;
 import dev.suil.internal.types.edit.ReplaceEdit;
+import dev.suil.internal.types.edit.SectionEdit;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Sh;
 import java.util.ArrayList;
@@ -15,7 +19,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The edits as the host's shell made them. No digest covers the script for a section, which came later. */
+/** The edits as the host's shell made them. */
 final class ReleasedEdits {
 
     /** Separates the parts of a {@code sed} command. */
@@ -26,6 +30,8 @@ final class ReleasedEdits {
     static String script(FileEdit edit, UnaryOperator<String> gone) {
         if (edit instanceof LineEdit line) {
             return line(line);
+        } else if (edit instanceof SectionEdit section) {
+            return section(section, gone);
         } else if (edit instanceof BlockEdit block) {
             return block(block, gone);
         } else if (edit instanceof LineRewrite rewrite) {
@@ -43,7 +49,9 @@ final class ReleasedEdits {
     }
 
     static @Nullable Bytes input(FileEdit edit) {
-        if (edit instanceof LineEdit line) {
+        if (edit instanceof SectionEdit section) {
+            return input(section.line());
+        } else if (edit instanceof LineEdit line) {
             return line.text() == null ? null : Bytes.of(line.text() + "\n");
         } else if (edit instanceof BlockEdit block && block.content() != null) {
             List<String> lines = new ArrayList<>(TextLines.of(block.content()).lines());
@@ -58,6 +66,25 @@ final class ReleasedEdits {
                     + replace.match() + END + escaped(replace.text()) + END + "g\n");
         }
         return edit instanceof KeysEdit keys ? keys.input() : Bytes.of("");
+    }
+
+    private static String section(SectionEdit edit, UnaryOperator<String> gone) {
+        OneLineEdit line = edit.line();
+        String match = line.match();
+        String grep =
+                match == null ? "-F -x -f \"$in\"" : (line.search().plain() ? "-F" : "-E") + " -e " + Sh.quote(match);
+        return "any_header=" + Sh.quote(IniSection.ANY) + " own_header="
+                + Sh.quote(edit.section().pattern())
+                + " new_header="
+                + Sh.quote(
+                        line instanceof LineEdit && !edit.removes()
+                                ? edit.section().header()
+                                : "")
+                + " drops_header=" + edit.dropsHeader()
+                + " which=" + (edit.removes() ? "all" : line.search().first() ? "first" : "last")
+                + "\nsuil_has_line() { grep -q " + grep + " \"$old\"; }\n"
+                + "suil_edit_line() {\n" + script(line, gone) + "}\n"
+                + Bundled.script(ReleasedEdits.class, "line-section.sh");
     }
 
     private static String escaped(String text) {

@@ -26,7 +26,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The operations with which suil 0.2.0 to 0.4.0 wrote paths. Their scripts are only digested, and never run. */
+/** The operations with which suil 0.2.0 to 0.4.0 wrote paths.  */
 public final class ReleasedOperations {
 
     /** For the digests of 0.2.0, which cover all scripts. */

@@ -12,6 +12,7 @@ import dev.suil.internal.host.Sections;
 import dev.suil.internal.module.declare.AppliedModules;
 import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.module.load.ModuleLoader;
+import dev.suil.internal.released.HostEdits;
 import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.secret.Identities;
@@ -170,8 +171,8 @@ public final class ShellPlanner {
                 PlanEdits.each(
                         plan,
                         resource -> unknown.containsKey(resource.id())
-                                ? Step.of(resource).asUndecided().view()
-                                : resource),
+                                ? HostEdits.in(Step.of(resource).asUndecided().view())
+                                : HostEdits.in(resource)),
                 plan.forgotten(),
                 Stream.concat(result.narrowed().stream(), plan.problems().stream())
                         .toList(),

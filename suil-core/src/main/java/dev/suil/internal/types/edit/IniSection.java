@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** A section of an INI file. A file can have it several times. */
-record IniSection(String name) {
+public record IniSection(String name) {
     private static final String START = "^(\uFEFF)?[[:space:]]*";
     private static final String END = "[[:space:]]*(([#;]|//).*)?$";
 
     /** An {@link Ere} for the header of any section. */
-    private static final String ANY = START + "[[]+[^]]+[]]+" + END;
+    public static final String ANY = START + "[[]+[^]]+[]]+" + END;
 
     static final Predicate<String> IS_HEADER = Ere.finding("section", ANY);
     static final Predicate<String> HAS_TEXT = Ere.finding("section", "[^[:space:]]");
@@ -25,7 +25,7 @@ record IniSection(String name) {
         }
     }
 
-    IniSection {
+    public IniSection {
         if (name.isEmpty()
                 || !name.equals(name.strip())
                 || name.chars().anyMatch(c -> c == '[' || c == ']' || c < ' ')) {
@@ -33,12 +33,12 @@ record IniSection(String name) {
         }
     }
 
-    String header() {
+    public String header() {
         return "[" + name + "]";
     }
 
     /** An {@link Ere} for its header. */
-    private String pattern() {
+    public String pattern() {
         return START + "[[][[:space:]]*" + name.replaceAll("[\\\\.*+?(){|^$]", "\\\\$0") + "[[:space:]]*[]]" + END;
     }
 

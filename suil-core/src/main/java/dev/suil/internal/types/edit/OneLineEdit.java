@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The edit of a {@code line}, which searches the lines that it changes. */
-interface OneLineEdit extends FileEdit {
+public interface OneLineEdit extends FileEdit {
     @Nullable
     String text();
 

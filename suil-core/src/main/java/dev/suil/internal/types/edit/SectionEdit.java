@@ -12,9 +12,9 @@ import java.util.List;
  *
  * @param dropsHeader true to remove the header too if the section is then empty
  */
-record SectionEdit(IniSection section, OneLineEdit line, boolean dropsHeader) implements FileEdit {
+public record SectionEdit(IniSection section, OneLineEdit line, boolean dropsHeader) implements FileEdit {
 
-    SectionEdit {
+    public SectionEdit {
         dropsHeader &= line.removes();
         String text = line.text();
         if (text != null

@@ -9,13 +9,16 @@ import dev.suil.plan.PlannedResource;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Change;
+import dev.suil.resource.Operation;
 import dev.suil.resource.Sh;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.SuilRun;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -52,6 +55,30 @@ final class PlanEqualsDryRunTest extends WorkspaceFixture {
         }
         module();
         dryRun(Run.all());
+    }
+
+    @Test
+    void programRunsTheEditsOfAFileThatACommandWrites() throws IOException, InterruptedException {
+        Path file = root.resolve("edited");
+        write(
+                "modules/m/module.yaml",
+                "resources:",
+                "- {command: \"printf '[a]\\\\nk=1\\\\n[b]\\\\nk=1\\\\nold\\\\n' >>" + file + "\", triggers: 1}",
+                "- {line: " + file + ", section: b, match: ^k=, text: k=2, create: yes}",
+                "- {block: " + file + ", content: inside, marker: '# {mark}', create: yes}");
+
+        for (Operation operation : open().plan(Run.node("a"), "a", this::shell, List.of())
+                .modules()
+                .get(0)
+                .operations()) {
+            Process shell = new ProcessBuilder("sh", "-ec", operation.script()).start();
+            try (OutputStream input = shell.getOutputStream()) {
+                input.write(Objects.requireNonNullElse(operation.input(), new byte[0]));
+            }
+            assertThat(shell.waitFor()).as(operation.summary()).isZero();
+        }
+
+        assertThat(file).hasContent("[a]\nk=1\n[b]\nk=2\nold\n# BEGIN\ninside\n# END\n");
     }
 
     @ParameterizedTest
