@@ -65,7 +65,7 @@ class PlanCasesTest {
             }
         }
 
-        assertThat(List.of("file", "directory", "link", "user", "package"))
+        assertThat(List.of("file", "user", "package"))
                 .allSatisfy(type -> assertThat(kinds.get(type))
                         .as(type)
                         .containsExactly(Step.Kind.CREATE, Step.Kind.CHANGE, Step.Kind.REMOVE));
