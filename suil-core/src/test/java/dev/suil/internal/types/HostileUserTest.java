@@ -242,8 +242,8 @@ class HostileUserTest {
                         "write in two folders",
                         file + "; " + tree,
                         home -> new Joined(
-                                FileResource.of(home + "/passwd", secret, USERS),
-                                FileResource.of(home + "/app/conf/passwd", secret, USERS))),
+                                FileResource.of(home + "/passwd", Bytes.of("new"), USERS),
+                                FileResource.of(home + "/app/conf/passwd", Bytes.of("new"), USERS))),
                 work("link", "make", file, home -> new LinkResource(home + "/passwd", "x", true, USERS)),
                 work("link", "remove", "ln -s x passwd", home -> new LinkResource(home + "/passwd", null, false)),
                 work("directory", "make", "", home -> DirectoryResource.of(home + "/new/conf/deep", USERS)),

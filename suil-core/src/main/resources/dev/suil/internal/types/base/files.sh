@@ -55,7 +55,7 @@ suil_joined() {
 suil_run() {
   [ $# -gt 0 ] || return 0
   text=$({ suil_joined "$@" | base64 | tr -d '\n'; } 2>/dev/null)
-  [ ${#text} = $((4 * ((run_size + 2) / 3))) ] || return 0
+  [ ${#text} = $((4 * ((run_size + 2) / 3))) ] || { left=$((left + run_size)); return 0; }
   echo "contents$run $text"
   sent=$sent$run
 }

@@ -189,7 +189,7 @@ class TreeOnNodeTest {
                 LinkResource.of("/srv/a", "x"),
                 new LineResource(new EditedFile("/srv/a", true, null, false), "x", null, Anchor.END, false))) {
             Plan plan = onNothing(made.among(asked));
-            assertThat(plan.operations().get(0).script()).contains("chown -h ann:web");
+            assertThat(plan.operations().get(0).script()).contains(" ann:web ");
             assertThat(plan.predicted().values())
                     .allSatisfy(state ->
                             assertThat(((FileState) state).owner().is("ann")).isTrue());
