@@ -49,7 +49,7 @@ final class RealNodesHostileUserTest {
             for program in cat chown chgrp chmod cp find ln mkdir mktemp mv rm rmdir; do
               cat >/usr/local/sbin/$program <<END
             #!/bin/sh
-            read -r n </run/calls 2>/dev/null && echo \\$((n - 1)) >/run/calls && [ \\$n = 1 ] &&
+            [ -w /run/calls ] && read -r n </run/calls && echo \\$((n - 1)) >/run/calls && [ \\$n = 1 ] &&
               \\$([ -w /etc ] && echo runuser -u www --) /bin/sh /srv/strike </dev/null >/dev/null 2>&1
             exec /usr/bin/$program "\\$@"
             END
@@ -203,13 +203,13 @@ final class RealNodesHostileUserTest {
         for (int call = 1; call <= Sample.size(2, 6, CALLS); call++) {
             nodes.shell(HOST, """
                 cd /srv/www && /usr/bin/rm -rf ./* .ssh* && mkdir .ssh && echo '# mine' >.ssh/authorized_keys
-                /usr/bin/chown -R www /srv/www; echo %d >/run/armed; /usr/bin/chmod 666 /run/armed
+                /usr/bin/chown -R www /srv/www; echo %d >/run/armed; /usr/bin/chown www /run/armed
                 """.formatted(call));
 
             SuilCommand.Result result = site.suil().run("apply", "--confirm", "--all");
 
             nodes.shell(HOST, "/usr/bin/rm /run/calls; userdel -r ann; userdel -r bob; true");
-            assertThat(nodes.shell(HOST, "readlink /srv/www/.ssh")).isEqualTo("/etc");
+            assertThat(nodes.shell(HOST, "readlink /srv/www/.ssh; true")).as("call %d: %s", call, result.all()).isEqualTo("/etc");
             assertThat(nodes.shell(HOST, state)).as("attacked at call %d", call).isEqualTo(before);
             assertThat(result.all()).doesNotContain("root:");
         }
