@@ -209,7 +209,9 @@ final class RealNodesHostileUserTest {
             SuilCommand.Result result = site.suil().run("apply", "--confirm", "--all");
 
             nodes.shell(HOST, "/usr/bin/rm /run/calls; userdel -r ann; userdel -r bob; true");
-            assertThat(nodes.shell(HOST, "readlink /srv/www/.ssh; true")).as("call %d: %s", call, result.all()).isEqualTo("/etc");
+            assertThat(nodes.shell(HOST, "readlink /srv/www/.ssh; true"))
+                    .as("call %d: %s", call, result.all())
+                    .isEqualTo("/etc");
             assertThat(nodes.shell(HOST, state)).as("attacked at call %d", call).isEqualTo(before);
             assertThat(result.all()).doesNotContain("root:");
         }
