@@ -84,7 +84,7 @@ public final class ReleasedText {
         }));
     }
 
-    /** Gives the commands of ready modules the scripts of 0.4.0. An empty one did not exist. */
+    /** Gives the commands of ready modules the scripts of 0.4.0. */
     private static String withModuleScripts(String text) {
         if (!text.contains("# shellcheck shell=sh")) {
             return text;
