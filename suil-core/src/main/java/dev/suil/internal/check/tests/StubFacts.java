@@ -10,6 +10,7 @@ import dev.suil.internal.support.data.Truth;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.Ident;
 import dev.suil.resource.Bytes;
@@ -246,15 +247,16 @@ final class StubFacts {
         static final Ident ROOT = new Ident("root", 0L);
 
         static AnswerShape of(FactSource<?, ?> source) {
-            for (Type face : source.getClass().getGenericInterfaces()) {
-                if (face instanceof ParameterizedType given
-                        && given.getRawType() == FactSource.class
-                        && given.getActualTypeArguments()[1] instanceof Class<?> type) {
-                    return ofType(type);
-                } else if (face instanceof ParameterizedType given
-                        && given.getRawType() == FactSource.class
-                        && given.getActualTypeArguments()[1] instanceof ParameterizedType type) {
-                    return ofType((Class<?>) type.getRawType());
+            List<Type> parents = new ArrayList<>(List.of(source.getClass().getGenericInterfaces()));
+            parents.add(source.getClass().getGenericSuperclass());
+            for (Type parent : parents) {
+                if (parent instanceof ParameterizedType given
+                        && (given.getRawType() == FactSource.class || given.getRawType() == BuiltInSource.class)) {
+                    Type answer = given.getActualTypeArguments()[1];
+                    if ((answer instanceof ParameterizedType generic ? generic.getRawType() : answer)
+                            instanceof Class<?> type) {
+                        return ofType(type);
+                    }
                 }
             }
             throw new IllegalArgumentException(Messages.text("StubFacts.sourceNeedsOutput", source.name()));
