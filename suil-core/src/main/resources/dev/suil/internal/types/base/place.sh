@@ -64,10 +64,13 @@ suil_pin_here() {
   [ $# -gt 0 ] || return 0
   mkdir -m 700 was
   pinned=./was
-  ! ln -- "$@" was/ 2>/dev/null || return 0
+  ! why=$(exec ln -- "$@" was/ 2>&1) || return 0
   # A file that cannot be linked may be a mount point, or immutable. It must not fail after later files are in place.
   [ -z "$cut_off" ] || [ -n "$only" ] || exit 1
-  suil_own .. || suil_fail "${1#../} cannot be changed safely in this folder of $(stat -c %U ..): declare it with 'as'"
+  if ! suil_own ..; then
+    printf '%s\n' "$why" >&2
+    suil_fail "${1#../} cannot be changed safely in this folder of $(stat -c %U ..): declare it with 'as'"
+  fi
   pinned=..
 }
 suil_set_aside() {
