@@ -148,7 +148,7 @@ final class ReleasedTypesTest {
     @Test
     void newPlanBindsOnlyTheDataInTheCommandsOfReadyModules() throws IOException {
         assertThat(steps(result(Build.REWORDED, Release.FIFTH, "ready")))
-                .contains("file /etc/redis/redis.conf", "file /etc/nginx/nginx.conf");
+                .contains("file /etc/redis/redis.conf", "file /etc/nginx/nginx.conf", "note /srv/note");
 
         assertThat(result(Build.TODAY, Release.FIFTH, "migrate").message()).isNull();
         assertThat(result(Build.TODAY, Release.FIFTH, "other").message())
@@ -182,9 +182,27 @@ final class ReleasedTypesTest {
     private static void withReadyModules(Path workspace, String command) throws IOException {
         UpgradedSite.write(
                 workspace.resolve("modules.yaml"),
-                "modules: {nginx: {builtin: true}, redis: {builtin: true}, app: {builtin: true}}\n");
+                "modules: {nginx: {builtin: true}, redis: {builtin: true}, app: {builtin: true}, notes: {}}\n");
+        UpgradedSite.write(workspace.resolve("modules/notes/Notes.java"), """
+                import dev.suil.module.Resources;
+                import dev.suil.resource.*;
+                import java.util.Set;
+
+                public final class Notes implements dev.suil.module.Module<Notes.Configuration> {
+                    public record Configuration() {}
+
+                    record Note(String path) implements Resource {
+                        public ResourceId id() { return new ResourceId("note", path); }
+                        public Set<Fact<?, ?>> reads() { return HostFiles.line(path, "a").reads(); }
+                        public Plan plan(Facts facts, boolean force) { return HostFiles.line(path, "a").plan(facts, force); }
+                    }
+
+                    public Class<Configuration> configuration() { return Configuration.class; }
+                    public void declare(Configuration configuration, Resources resources) { resources.add(new Note("/srv/note")); }
+                }
+                """);
         UpgradedSite.write(workspace.resolve("data/roles/types.yaml"), """
-                modules: [nginx, redis, app]
+                modules: [nginx, redis, app, notes]
                 app:
                   apps:
                     shop: {version: '1', url: 'file:///srv/shop.tar', command: bin/shop, before_switch: {update: {command: %s}}}

@@ -11,6 +11,8 @@ import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.support.data.ValueDigest;
 import dev.suil.internal.template.PlainValues;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Effect;
+import dev.suil.internal.types.base.FolderScripts;
 import dev.suil.internal.types.prepared.PreparedResource;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
@@ -18,6 +20,7 @@ import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Facts;
+import dev.suil.resource.HostFiles;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
@@ -32,7 +35,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -155,8 +157,12 @@ public final class StepDigests {
             parts.others.add(prepared.built());
         } else if (!(inner instanceof BuiltInResource)) {
             if (scripts == null) {
-                scripts =
-                        ScriptDigests.of(desired, facts, Set.of(), UnaryOperator.identity(), UnaryOperator.identity());
+                scripts = ScriptDigests.of(
+                        desired,
+                        facts,
+                        Set.of(),
+                        script -> script.replace(FolderScripts.STAGE, ""),
+                        StepDigests::asData);
             }
             parts.others.add(scripts.getOrDefault(resource.id().toString(), ""));
         }
@@ -180,6 +186,14 @@ public final class StepDigests {
                     handler.hasSecret());
         });
         return parts.digest();
+    }
+
+    /** A custom type can pass on the operations of {@link HostFiles}, whose scripts are suil's. */
+    private static Operation asData(Operation operation) {
+        List<? extends Effect> effects = Effect.in(operation);
+        return effects.isEmpty()
+                ? operation
+                : new Operation("", ValueDigest.EXACT.of(effects), null, null, operation.user(), null, null);
     }
 
     private static ResourceId thing(Resource resource) {

@@ -155,7 +155,8 @@ public final class PathScript {
             String name = staged(one.path());
             if (name.contains("/")) {
                 continue;
-            } else if (one instanceof PlacedLink link) {
+            }
+            if (one instanceof PlacedLink link) {
                 call("suil_may_link", name, Boolean.toString(link.force()));
             } else {
                 (one instanceof PlacedFile ? files : folders).add(name);

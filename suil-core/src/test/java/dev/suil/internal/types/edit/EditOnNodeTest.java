@@ -3,6 +3,7 @@ package dev.suil.internal.types.edit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.suil.internal.step.Work;
 import dev.suil.internal.types.Fixtures;
 import dev.suil.internal.types.LocalNode;
 import dev.suil.internal.types.OnEveryNode;
@@ -244,7 +245,7 @@ class EditOnNodeTest {
             assertThat(e).hasMessageMatching("each marker must be in the file once.*|" + Pattern.quote(FileEdit.AGAIN));
             return;
         }
-        assertThat(file.plan(edit, facts, false)).isEqualTo(Plan.nothing());
+        assertThat(file.plan(edit, facts, false)).isEqualTo(Work.nothing());
     }
 
     @Provide
