@@ -129,13 +129,28 @@ final class LateFactsTest extends PruningHost {
 
         items(options, GENERATE, flaky, FILE.replace("TOKEN=", "OTHER="), line);
         assertThat(suil(1, "apply --confirm --plan " + plan))
-                .contains("no longer matches")
+                .contains("env uses a value that is known only during the apply")
                 .doesNotContain("different secret");
         items(options, GENERATE, flaky, FILE, line);
         suil(0, "apply --confirm --plan " + plan);
 
         assertThat(host.resolve("env")).hasContent("TOKEN=" + token());
         assertThat(host.resolve("lines")).hasContent("token " + token());
+    }
+
+    @Test
+    void removalThatWaitedForAFactGoesOnWaitingInARetry() throws IOException {
+        resources("{file: HOST/old, content: x}");
+        prune();
+        items("", GENERATE, "{command: 'test -e HOST/ok && touch HOST/ran', creates: HOST/ran}", FILE);
+        assertThat(suil(0, "apply --all --dry-run --prune --out plan.json")).contains("its removal waits");
+        suil(1, "apply --confirm --plan plan.json");
+        Files.createFile(host.resolve("ok"));
+
+        assertThat(suil(0, "apply --confirm --plan plan.json")).contains("it waits in the saved plan");
+
+        assertThat(host.resolve("env")).hasContent("TOKEN=" + token());
+        assertThat(host.resolve("old")).exists();
     }
 
     @Test

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +40,34 @@ final class PlanRefusalsTest extends PruningHost {
         module("m", MODULE.replace(reviewed, other));
 
         assertThat(suil(1, "apply --plan plan.json --confirm")).contains("plan: " + reason);
+        assertThat(host.resolve("shared")).doesNotExist();
+    }
+
+    @Test
+    void editOnTheHostOfAFileWithASecretIsRefused() throws IOException {
+        String module = """
+                facts: {token: {command: echo s3cret-word, secret: yes}}
+                resources: [{file: HOST/env, content: "user=one\\npassword={{ facts.token }}\\n"}]
+                """;
+        module("m", module);
+        apply();
+        module("m", module.replace("one", "two"));
+        suil(0, "apply --all --dry-run --out plan.json");
+        Files.writeString(host.resolve("env"), "hotfix=1\n", StandardOpenOption.APPEND);
+
+        assertThat(suil(1, "apply --plan plan.json --confirm")).contains("env would be changed differently");
+        assertThat(host.resolve("env")).content().contains("hotfix");
+    }
+
+    @Test
+    void stepThatWouldFailGivesItsOwnReason() throws IOException {
+        module("m", MODULE);
+        suil(0, "apply --all --dry-run --out plan.json");
+        Files.createDirectory(host.resolve("conf"));
+
+        assertThat(suil(1, "apply --plan plan.json --confirm"))
+                .contains("would fail")
+                .doesNotContain("no longer needed");
         assertThat(host.resolve("shared")).doesNotExist();
     }
 

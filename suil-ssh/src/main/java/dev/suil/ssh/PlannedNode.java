@@ -119,10 +119,16 @@ public record PlannedNode(
             this(module, resource, place, changes, operations, undecided, digest, null);
         }
 
-        /** The part that the user reviews. The location, title, previews and names of operations have no effect. */
+        /** The part that the user reviews. The location, title and operations have no effect. A preview counts only for a secret. */
         private Resource shown() {
             List<ShownChange> bound = changes.stream()
-                    .map(one -> new ShownChange(one.what(), one.from(), one.to(), one.diff(), one.secret()))
+                    .map(one -> new ShownChange(
+                            one.what(),
+                            one.from(),
+                            one.to(),
+                            one.diff(),
+                            one.secret(),
+                            one.secret() ? one.preview() : null))
                     .toList();
             return new Resource(module, resource, null, bound, List.of(), undecided, null);
         }
@@ -238,6 +244,7 @@ public record PlannedNode(
         if (!Objects.equals(reviewed, now)) {
             differences.add(
                     switch (StepDigest.between(reviewed, now)) {
+                        case MODULE -> Messages.text("PlannedNode.otherModule", step);
                         case COMMAND -> Messages.text("PlannedNode.otherCommand", step);
                         case SECRET -> Messages.text("PlannedNode.otherSecret", step);
                         case FIELD -> Messages.text("PlannedNode.otherField", step);

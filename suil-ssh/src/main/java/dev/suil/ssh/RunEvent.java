@@ -267,7 +267,7 @@ public sealed interface RunEvent {
      * @param diff a unified diff without its two header lines; null if there is none
      * @param secret whether a secret is involved, so that neither value is shown
      * @param preview more for a reader, if there is no diff: a sentence, or declared lines after a line {@code @@}, with
-     *     secrets masked. A saved plan does not bind it. Since 0.4.0
+     *     secrets masked. A saved plan binds it only for a secret. Since 0.4.0
      */
     record ShownChange(
             String what,

@@ -122,6 +122,11 @@ final class NodeCircumstances implements Circumstances {
     }
 
     @Override
+    public boolean waitedInPlan(String name) {
+        return scope.waited().test(name);
+    }
+
+    @Override
     public boolean isReviewed(String name) {
         return scope.reviewed().test(Removing.TYPE + " " + name);
     }

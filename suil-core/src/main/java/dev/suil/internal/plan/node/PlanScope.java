@@ -12,6 +12,7 @@ import java.util.function.Predicate;
  * @param anyFailed whether a node of the run could not be read, so that lookups may lack its values
  * @param overruled tells by its name whether a leftover is to go in spite of any doubt
  * @param reviewed tells by its resource whether the run's saved plan has a step
+ * @param waited tells by its name whether the removal of a leftover waits in the run's saved plan
  */
 public record PlanScope(
         Directory directory,
@@ -20,4 +21,5 @@ public record PlanScope(
         boolean anyFailed,
         Predicate<String> overruled,
         Predicate<String> reviewed,
+        Predicate<String> waited,
         Revisions checkout) {}

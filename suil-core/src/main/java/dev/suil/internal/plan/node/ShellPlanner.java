@@ -101,7 +101,14 @@ public final class ShellPlanner {
                     declarer.facts(node, host));
             Set<ResourceId> elsewhere = elsewhere(declared, facts(NodePlanner.reads(declared.desired())));
             PlanScope scope = new PlanScope(
-                    directory, declarer, false, false, leftover -> false, step -> false, Revisions.UNKNOWN);
+                    directory,
+                    declarer,
+                    false,
+                    false,
+                    leftover -> false,
+                    step -> false,
+                    leftover -> false,
+                    Revisions.UNKNOWN);
             NodePlan plan = withUnknowns(
                     new NodePlanner(scope, declared).plan(elsewhere, (desired, facts) -> desired, this::facts),
                     declared,

@@ -13,7 +13,11 @@ public record StepDigest(Object others, Object commands, Object secrets) {
     private static final int COMMANDS = PREFIX.length() + 48;
     private static final int SECRETS = COMMANDS + 8;
 
+    /** Stands for the commands of a step that waits for a fact. Only its module's code and data bind it. */
+    static final String EXPRESSION = "expression";
+
     public enum Difference {
+        MODULE,
         COMMAND,
         SECRET,
         FIELD,
@@ -30,10 +34,16 @@ public record StepDigest(Object others, Object commands, Object secrets) {
                 + ValueDigest.EXACT.of(secrets).substring(0, 8);
     }
 
+    public static boolean isOfExpression(@Nullable String digest) {
+        return digest != null && digest.regionMatches(COMMANDS, ValueDigest.EXACT.of(EXPRESSION), 0, 8);
+    }
+
     /** Tells why two digests differ. */
     public static Difference between(@Nullable String one, @Nullable String other) {
         if (one == null || other == null) {
             return Difference.UNKNOWN;
+        } else if (isOfExpression(one)) {
+            return Difference.MODULE;
         }
         boolean sameCommands = one.regionMatches(COMMANDS, other, COMMANDS, 8);
         if (one.regionMatches(SECRETS, other, SECRETS, 8)) {

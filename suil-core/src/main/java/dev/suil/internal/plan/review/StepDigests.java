@@ -136,7 +136,7 @@ public final class StepDigests {
                                 node.config(module).map(data -> PlainValues.of(data, Secret::digest)),
                                 node.role(),
                                 node.labels()),
-                        Set.of(),
+                        StepDigest.EXPRESSION,
                         Set.of())
                 .text();
     }

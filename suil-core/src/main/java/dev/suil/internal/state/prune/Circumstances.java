@@ -45,6 +45,11 @@ public interface Circumstances {
     /** A likely mistake in the input that can hide what {@code module} declared; empty for none. */
     Optional<String> mistake(String module);
 
+    /** Whether the run's saved plan says that the removal of this leftover waits. */
+    default boolean waitedInPlan(String name) {
+        return false;
+    }
+
     /** Like {@link #mistake(String)}, but without the oddities that {@code commit} had too. */
     default Optional<String> mistake(String module, String commit) {
         return mistake(module);

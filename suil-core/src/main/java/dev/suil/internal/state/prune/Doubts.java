@@ -62,7 +62,9 @@ record Doubts(Circumstances run, Set<String> modules) {
         } else if (run.isOverridden()) {
             return Optional.of(Messages.text("Leftovers.overridden"));
         }
-        return of(applied);
+        return of(applied)
+                .or(() -> Optional.of(Messages.text("Leftovers.waitedInPlan"))
+                        .filter(why -> run.waitedInPlan(holding.name())));
     }
 
     private Optional<String> of(Applied applied) {

@@ -22,6 +22,7 @@ import dev.suil.resource.Facts;
 import dev.suil.resource.NodeContext;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.PlannedLeftover;
+import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunEvent.Step;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
@@ -183,6 +184,8 @@ public final class Inspector {
     }
 
     private PlanScope scope() {
+        Optional<PlannedNode> reviewed =
+                Optional.ofNullable(context.settings().plan()).flatMap(plan -> plan.node(session.name()));
         return new PlanScope(
                 context.directory(),
                 declarer,
@@ -190,12 +193,12 @@ public final class Inspector {
                 prepared.anyFailed(),
                 name -> context.settings().pruneAnyway().stream()
                         .anyMatch(new PlannedLeftover("", name, false, PlannedLeftover.KEPT, null)::matches),
-                step ->
-                        Optional.ofNullable(context.settings().plan())
-                                .flatMap(plan -> plan.node(session.name()))
-                                .stream()
-                                .flatMap(node -> node.resources().stream())
-                                .anyMatch(reviewed -> reviewed.resource().equals(step)),
+                step -> reviewed.stream()
+                        .flatMap(node -> node.resources().stream())
+                        .anyMatch(one -> one.resource().equals(step)),
+                name -> reviewed.stream()
+                        .flatMap(node -> node.leftovers().stream())
+                        .anyMatch(one -> one.waits() && one.name().equals(name)),
                 context.source().checkout());
     }
 

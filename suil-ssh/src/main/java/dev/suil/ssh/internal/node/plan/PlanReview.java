@@ -74,9 +74,11 @@ final class PlanReview {
      * Compares the changes. Call this after all of them have been reported.
      *
      * @param hasWork whether there is a change, a handler or a command to run
+     * @param fails whether a step would fail. It is then missing here, and the node is refused with its own reason
      * @throws NodeFailure if they differ from the reviewed plan
      */
-    void check(NodePlanner.Result planned, Probe probe, boolean hasWork) throws NodeFailure, TransportException {
+    void check(NodePlanner.Result planned, Probe probe, boolean hasWork, boolean fails)
+            throws NodeFailure, TransportException {
         @Nullable SavedPlan plan = context.settings().plan();
         if (plan == null && !(context.settings().dryRun() && hasWork)) {
             if (context.settings().dryRun()) {
@@ -90,7 +92,7 @@ final class PlanReview {
                 ? new ReleasedPlan(plan, context, node, planned, probe.pending())
                 : null;
         announce(!hasWork ? Map.of() : released == null ? digests.of(planned.plan()) : released.digests());
-        if (plan == null) {
+        if (plan == null || fails) {
             return;
         } else if (!hasWork) {
             requireReached(plan, planned, released == null ? digests::mayBeOf : released::mayBeOf);

@@ -63,7 +63,11 @@ public final class Planning {
         Assertions assertions = new Assertions(session, found, planned);
         Assertions.Judgement judged;
         try {
-            review.check(planned, found.probe(), !work.isEmpty() || afterPending);
+            review.check(
+                    planned,
+                    found.probe(),
+                    !work.isEmpty() || afterPending,
+                    !work.problems().isEmpty());
             refuse(found, planned, work);
             if (!work.isEmpty()) {
                 consent.check();

@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.node.plan;
 import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.plan.node.NodePlanner;
+import dev.suil.internal.plan.review.StepDigest;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.support.text.Message;
 import dev.suil.plan.HandlerRef;
@@ -102,7 +103,10 @@ public final class UnfinishedPlan {
             if (sideEffects && !wasDone(step) && (plain || step.undecided())) {
                 affected.add(step.resource());
             }
-            PlannedNode.Resource shown = !plain || affected.contains(step.resource()) ? current : step;
+            PlannedNode.Resource shown =
+                    !plain || affected.contains(step.resource()) || StepDigest.isOfExpression(step.digest())
+                            ? current
+                            : step;
             steps.add(PlanCopies.of(step, shown.changes(), current.undecided(), step.digest()));
         }
         for (int i = 0; i < now.resources().size(); i++) {
