@@ -79,6 +79,10 @@ final class ReleasedTypesTest {
         edit(withReleasedPlan("risk").resolve("plan.json"), "the command 'migrate'", "the command 'other'");
         forgetFrozenSteps(workspace(Build.REWORDED, Release.THIRD, "plan").resolve("plan.json"));
         withReadyModules(create(Build.REWORDED, Release.FIFTH, "ready"), "migrate");
+        Path ready = workspace(Build.REWORDED, Release.FIFTH, "ready-plan");
+        Files.createDirectories(ready.resolve("state"));
+        copy(Path.of("src/test/releases/source/ready"), ready);
+        copy(Release.FIFTH.file("types/ready-plan.json"), ready.resolve("plan.json"));
         plan(Build.REWORDED, reworded());
         for (String command : List.of("migrate", "other")) {
             Path workspace = create(Build.TODAY, Release.FIFTH, command);
@@ -153,6 +157,13 @@ final class ReleasedTypesTest {
         assertThat(result(Build.TODAY, Release.FIFTH, "migrate").message()).isNull();
         assertThat(result(Build.TODAY, Release.FIFTH, "other").message())
                 .contains("command shop: update would do something else: a command differs");
+    }
+
+    @Test
+    void releasedPlanIsAcceptedWithCorrectedScriptsOfReadyModules() throws IOException {
+        assertThat(result(Build.REWORDED, Release.FIFTH, "ready-plan").message())
+                .isNull();
+        assertThat(steps(result(Build.REWORDED, Release.FIFTH, "ready-plan"))).contains("file /etc/nginx/nginx.conf");
     }
 
     @Test

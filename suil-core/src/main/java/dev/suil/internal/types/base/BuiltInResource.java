@@ -6,7 +6,6 @@ import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
-import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceType;
@@ -73,11 +72,6 @@ public interface BuiltInResource extends Resource {
 
     static Set<String> usesOf(Resource resource) {
         return resource instanceof BuiltInResource own ? own.uses() : Set.of();
-    }
-
-    /** Whether one of its operations runs as root even if the item has {@code as}. */
-    default boolean needsRoot(Operation operation) {
-        return false;
     }
 
     /** The fields whose default is a value in its own right, which another declaration cannot replace. */

@@ -58,6 +58,9 @@ public sealed interface Effect {
     /** A new user, or an edit of a file in a user's {@code .ssh}. Its script is quick, and can be repeated. */
     record Account() implements Effect {}
 
+    /** Work in the state folder, which runs as root even if its item has {@code as}. */
+    record AsRoot() implements Effect {}
+
     /** Carries the effect of an operation through a plan, in which it joins no other. */
     record Known(Effect effect, Operation operation) implements Batch {
         @Override

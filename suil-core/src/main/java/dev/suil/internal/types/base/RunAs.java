@@ -77,14 +77,12 @@ public record RunAs(Resource resource, String user) implements BuiltInResource {
         Map<Fact<?, ?>, Object> predicted = new HashMap<>();
         plan.predicted().forEach((fact, answer) -> predicted.put(asked(fact), answer));
         List<Operation> operations = plan.operations().stream()
-                .map(operation -> operation.user() == null && !needsRoot(operation) ? operation.as(user) : operation)
+                .map(operation ->
+                        operation.user() == null && !Effect.in(operation).contains(new Effect.AsRoot())
+                                ? operation.as(user)
+                                : operation)
                 .toList();
         return new Work(plan.changes(), operations, predicted, plan.unforeseen(), plan.risks());
-    }
-
-    @Override
-    public boolean needsRoot(Operation operation) {
-        return adapted() instanceof BuiltInResource own && own.needsRoot(operation);
     }
 
     @Override

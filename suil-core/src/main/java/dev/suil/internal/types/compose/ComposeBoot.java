@@ -108,9 +108,9 @@ record ComposeBoot(ComposeProject project) {
             return Work.nothing();
         }
         Work write = control(path).work(facts.with(FilesSource.predict(path, FileState.ABSENT)), force);
-        // Saved plans hold the summary. Like all messages, it calls the state folder by its usual name.
+        // Like all messages, the summary calls the state folder by its usual name.
         Operation moved = write.operations().get(0);
-        Operation named = Operation.of(moved.summary().replace(path, project.control()), moved.script());
+        Operation named = Operation.of(Messages.text("Operation.write", project.control()), moved.script());
         return new Work(
                 write.changes(),
                 List.of(new Effect.Several(List.of(moved)).of(named.withInput(script(path)))),

@@ -125,12 +125,6 @@ public record ArchiveResource(
         return new ArchiveResource(path, url, source, checksum, attributes, unpacking, removeOld, paths);
     }
 
-    /** Only root can read the list of the old files. */
-    @Override
-    public boolean needsRoot(Operation operation) {
-        return operation.script().equals(OldFiles.removal(path, Set.of()).script());
-    }
-
     public boolean removesOld() {
         return Boolean.TRUE.equals(removeOld);
     }

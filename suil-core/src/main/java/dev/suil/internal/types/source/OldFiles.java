@@ -5,6 +5,7 @@ import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AnswerReader;
 import dev.suil.internal.types.base.BuiltInSource;
+import dev.suil.internal.types.base.Effect;
 import dev.suil.internal.types.base.OtherUsers;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Operation;
@@ -62,8 +63,9 @@ final class OldFiles extends BuiltInSource<OldFiles.Key, OldFiles.Found> {
                 .sorted()
                 .map(path -> "." + path.substring(folder.length()) + "\n")
                 .collect(Collectors.joining());
-        return Operation.of(Messages.text("OldFiles.remove", folder), StateFolder.reading(script))
-                .withInput(Bytes.of(spared));
+        return new Effect.AsRoot()
+                .of(Operation.of(Messages.text("OldFiles.remove", folder), StateFolder.reading(script))
+                        .withInput(Bytes.of(spared)));
     }
 
     @Override

@@ -218,26 +218,16 @@ public record ReleasedPlan(
                 module.resources().stream()
                         .filter(item -> BuiltInResource.innermost(item.applied()) instanceof FileResource
                                 && item.declared().fields().containsKey("validate")
-                                && (!item.hasSecret() || hasSameData()))
+                                && !item.hasSecret())
                         .forEach(item -> steps.add(item.id().toString()));
                 module.handlers().forEach((name, handler) -> {
-                    if (!handler.hasSecret() || hasSameData()) {
+                    if (!handler.hasSecret()) {
                         steps.add("handler " + new HandlerRef(module.module(), name));
                     }
                 });
             }
         }
         return steps;
-    }
-
-    private boolean hasSameData() {
-        return !plan.dirty()
-                && context.directory().run().overrides().isEmpty()
-                && context.source()
-                        .checkout()
-                        .commit()
-                        .filter(now -> !now.dirty() && now.id().equals(plan.commit()))
-                        .isPresent();
     }
 
     /** Whether 0.2.0 made it. */

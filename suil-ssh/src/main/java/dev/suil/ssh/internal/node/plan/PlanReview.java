@@ -80,10 +80,7 @@ final class PlanReview {
     void check(NodePlanner.Result planned, Probe probe, boolean hasWork, boolean fails)
             throws NodeFailure, TransportException {
         @Nullable SavedPlan plan = context.settings().plan();
-        if (plan == null && !(context.settings().dryRun() && hasWork)) {
-            if (context.settings().dryRun()) {
-                announce(Map.of());
-            }
+        if (plan == null && !context.settings().dryRun()) {
             return;
         }
         StepDigests digests = new StepDigests(node, context.declarer(), planned.desired(), planned.facts());

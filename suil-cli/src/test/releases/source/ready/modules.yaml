@@ -1,0 +1,1 @@
+modules: {nginx: {builtin: true}, redis: {builtin: true}}
