@@ -152,7 +152,7 @@ final class GroupCase {
                 before.append("immutable \"%s\"\n".formatted(path));
             } else if (n == faulty && !full) {
                 more += ", validate: 'judge %s'";
-                fail("judge", "new");
+                fail("judge", "^new ");
             }
             items.add(file(path, n == faulty && full, more));
             victim = n == faulty ? path : victim;

@@ -74,6 +74,9 @@ suil_pin_here() {
   pinned=..
 }
 suil_set_aside() {
+  # A default ACL here, which ignores the umask, must not reach the files of other folders.
+  (umask 777; : >probe)
+  [ "$(stat -c %a probe)" = 0 ] || exit 1
   aside=$* pinned=./was
   set --
   [ -d was ] || set -- was
@@ -167,8 +170,11 @@ suil_keep_all() {
     done
     [ $# -gt 0 ] || continue
     cp --attributes-only --preserve=mode,ownership,xattr "$@" "$into" 2>/dev/null ||
-      cp --attributes-only --preserve=mode,ownership "$@" "$into" 2>/dev/null ||
+      cp --attributes-only --preserve=mode,ownership "$@" "$into" 2>/dev/null || {
+      # This cp copies no ACL, so a file would lack what it inherits in its own folder.
+      [ "$part" = . ] || exit 1
       suil_keep_plain "$@"
+    }
     [ ! -e /sys/fs/selinux/enforce ] || cp --attributes-only --preserve=context "$@" "$into" 2>/dev/null || :
   done
 }
@@ -216,8 +222,9 @@ suil_show() {
     return 1
   fi
 }
+# Its status must not pass for one of an outdated file, or of a group that was cut off.
 suil_rejected() {
-  [ "$1" != "$outdated" ] || exit 1
+  [ "$1" != "$outdated" ] && [ -z "$cut_off" ] || exit 1
   exit "$1"
 }
 
