@@ -9,13 +9,14 @@ suil_use() {
   suil_programs=${suil_programs:-$suil_wrappers}$1
   eval "$suil_programs"
 }
+# The apply tells each call of undo.sh if this search has found nothing.
 suil_found=
-for suil_name in base64 basename cat chgrp chmod chown cp cut date dd df dirname du env head id ln ls md5sum mkdir mkfifo \
+[ -n "${suil_no_gnu:-}" ] || for suil_name in base64 basename cat chgrp chmod chown cp cut date dd df dirname du env head id ln ls md5sum mkdir mkfifo \
   mktemp mv od paste readlink realpath rm rmdir sha1sum sha256sum sha512sum sleep sort stat sync tail tee timeout touch tr \
   uname uniq wc; do
   ! command -v "gnu$suil_name" >/dev/null || suil_found="$suil_found$suil_name() { gnu$suil_name \"\$@\"; }; "
 done
-[ -z "$suil_found" ] || suil_use "$suil_found"
+if [ -z "$suil_found" ]; then suil_no_gnu=yes; else suil_use "$suil_found"; fi
 
 # Before 0.10, uutils follows a link to a folder even with -h. The folder $1 is root's, and may not exist.
 suil_check_chown() {

@@ -104,7 +104,7 @@ save() {
     printf '%s' "$op_user" >"$undo/$saves.user"
     printf '%s\n' "$op_completes" >"$undo/$saves.pays"
   fi
-  printf '%s\n' "$op_saves" | /bin/sh "$undo/undo.sh" save "$saves" "$op_kind" >/dev/null 9>&-
+  printf '%s\n' "$op_saves" | suil_no_gnu=${suil_no_gnu:-} /bin/sh "$undo/undo.sh" save "$saves" "$op_kind" >/dev/null 9>&-
 } 2>/dev/null
 
 # Whether the last save was for the change that this operation is a part of, and has made the file $1.
@@ -143,7 +143,7 @@ ended() {
   elif [ "$last" = true ]; then add_to_journal "done $entries"
   fi
   if has_saved paths || has_saved listens; then
-    /bin/sh "$undo/undo.sh" ended "$saves" "$1" "$finished_entries" </dev/null 9>&-
+    suil_no_gnu=${suil_no_gnu:-} /bin/sh "$undo/undo.sh" ended "$saves" "$1" "$finished_entries" </dev/null 9>&-
   fi
   [ -n "$entries" ] || saved_for=
 }
