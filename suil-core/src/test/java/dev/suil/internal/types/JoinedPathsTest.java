@@ -34,7 +34,12 @@ final class JoinedPathsTest {
         List<Resource> files = oldFiles();
         shell(node, "chmod 600 a/one; chmod 4751 b/c/four; chmod 640 five a/.two b/-*");
 
-        assertThat(node.run(joined(node, files)).status()).isZero();
+        // A cp that copies no ACL leaves the files of other folders to their own operations.
+        boolean copiesAcls = shell(node, "cp --help 2>&1 || :").contains("--attributes-only");
+        assertThat(node.run(joined(node, files)).status()).isEqualTo(copiesAcls ? 0 : Shortcut.DECLINED);
+        if (!copiesAcls) {
+            files.forEach(node::apply);
+        }
 
         assertThat(shell(node, "stat -c %a " + names())).isEqualTo("600\n640\n640\n4751\n640\n");
         NAMES.forEach(name -> assertThat(folder.resolve(name)).hasContent("new " + name));
