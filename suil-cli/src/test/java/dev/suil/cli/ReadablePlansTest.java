@@ -8,6 +8,7 @@ import dev.suil.Run;
 import dev.suil.Suil;
 import dev.suil.WorkspaceSecrets;
 import dev.suil.diff.WorkspaceDiff;
+import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.resource.Bytes;
 import dev.suil.ssh.report.Diffs;
 import dev.suil.ssh.report.Report;
@@ -105,7 +106,13 @@ final class ReadablePlansTest extends PruningHost {
                 .containsPattern("others: (old\\d+,? ){10}")
                 .contains(names.stream().map(name -> "file HOST/" + name).toList());
 
-        Files.writeString(plan, Files.readString(plan).replaceFirst("(, old\\d+){5}\"", " and 5 more\""));
+        // Only a release wrote such a list, and it had other digests.
+        Files.writeString(
+                plan,
+                Files.readString(plan)
+                        .replaceFirst("(, old\\d+){5}\"", " and 5 more\"")
+                        .replace("\"" + StoredFormat.VERSION + "\"", "\"0.2.0\"")
+                        .replaceAll(",\\s*\"digest\": \"[^\"]*\"", ""));
         screen("apply --confirm --plan " + plan);
         assertThat(host.resolve("d")).isEmptyDirectory();
     }
