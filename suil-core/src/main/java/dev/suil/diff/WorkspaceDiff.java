@@ -6,6 +6,7 @@ import dev.suil.OsFacts;
 import dev.suil.Run;
 import dev.suil.SuilException;
 import dev.suil.internal.check.diff.DiffJson;
+import dev.suil.internal.check.diff.DifferenceList;
 import dev.suil.internal.check.diff.FleetComparison;
 import dev.suil.internal.check.diff.UnseenInput;
 import dev.suil.internal.json.JsonOutput;
@@ -32,7 +33,7 @@ public record WorkspaceDiff(
         int compared, List<Difference> differences, List<Problem> problems, List<Problem> warnings) {
 
     public WorkspaceDiff {
-        differences = List.copyOf(differences);
+        differences = differences instanceof DifferenceList ? differences : List.copyOf(differences);
         problems = List.copyOf(problems);
         warnings = List.copyOf(warnings);
     }

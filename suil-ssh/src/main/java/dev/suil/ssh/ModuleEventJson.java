@@ -83,7 +83,7 @@ final class ModuleEventJson {
             json.writeStringField("to", change.to());
             json.writeStringField("diff", change.diff());
             json.writeBooleanField("secret", change.secret());
-            if (change.preview() != null) {
+            if (change.preview() != null && change.diff() == null) {
                 json.writeStringField("preview", change.preview());
             }
             json.writeEndObject();

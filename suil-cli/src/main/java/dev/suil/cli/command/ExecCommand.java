@@ -9,6 +9,7 @@ import dev.suil.cli.render.ExecText;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Sh;
 import dev.suil.ssh.HostCommand;
+import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SuilRun;
 import java.util.List;
@@ -64,8 +65,11 @@ final class ExecCommand implements Subcommand {
         HostCommands.Job job = HostCommands.Job.of(
                 SuilRun.of(invocation.open(), run, settings), (started, listener) -> started.exec(command, listener));
         // Live progress would overwrite the output, and the sections of a CI log would become a part of raw output.
-        return HostCommands.exitCode(HostCommands.run(
-                invocation, job, invocation.has(RAW) ? text : HostCommands.listener(invocation, text), Runnable::run));
+        RunListener listener = invocation.has(RAW)
+                ? text
+                : HostCommands.listener(
+                        invocation, HostCommands.sections(invocation).aroundNodes(text, invocation.out()));
+        return HostCommands.exitCode(HostCommands.run(invocation, job, listener, Runnable::run));
     }
 
     private static HostCommand withInput(HostCommand command, Invocation invocation) {

@@ -13,6 +13,7 @@ import dev.suil.cli.render.CiSections;
 import dev.suil.cli.render.ExecText;
 import dev.suil.cli.render.LiveProgress;
 import dev.suil.cli.render.ProgressText;
+import dev.suil.cli.render.Ticking;
 import dev.suil.cli.render.WrappingStream;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.json.RecordJson;
@@ -25,13 +26,13 @@ import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SuilRun;
+import dev.suil.ssh.internal.report.Layout;
 import dev.suil.ssh.report.Diffs;
 import java.io.PrintStream;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
@@ -94,13 +95,15 @@ final class HostCommands {
 
     /** Reports a run as text, with its results on {@code out}. */
     static ProgressText text(Invocation invocation, PrintStream out, boolean readingOnly, Diffs diffs) {
-        ProgressText text = new ProgressText(
+        return new ProgressText(
                 new ProgressText.Target(new WrappingStream(out, invocation::width), invocation.colours()),
                 new ProgressText.Target(invocation.err(), invocation.errColours()),
-                new ProgressText.View(invocation.workspace(), invocation.width(), diffs),
+                new ProgressText.View(
+                        Layout.of(invocation.workspace(), invocation.width(), diffs, invocation.verbosity() > 0),
+                        invocation.context().directory(),
+                        sections(invocation)),
                 invocation.verbosity(),
                 readingOnly);
-        return invocation.live() ? text.withoutStarts() : text;
     }
 
     /**
@@ -117,14 +120,14 @@ final class HostCommands {
         return runWithListener(invocation, run, settings, listener(invocation, text), work);
     }
 
-    /**
-     * Reports a run as JSON with {@code --json}, otherwise through {@code text}. In CI, the text is split into
-     * sections.
-     */
+    /** Reports a run as JSON with {@code --json}, otherwise through {@code text}. */
     static RunListener listener(Invocation invocation, RunListener text) {
         return invocation.json()
                 ? new ProgressJson(invocation.out())
-                : invocation.live() ? text : sections(invocation, text);
+                : invocation.live()
+                        ? text
+                        : new Annotations(invocation.context().env(), invocation.workspace())
+                                .around(text instanceof ProgressText log ? new Ticking(log) : text, invocation.err());
     }
 
     /**
@@ -229,10 +232,10 @@ final class HostCommands {
                 () -> job.work().apply(new Collecting(listener, System::gc)));
     }
 
-    private static RunListener sections(Invocation invocation, RunListener text) {
-        Map<String, String> env = invocation.context().env();
-        RunListener annotated = new Annotations(env, invocation.workspace()).around(text, invocation.err());
-        return CiSections.around(annotated, invocation.out(), Clock.systemUTC(), env);
+    static CiSections sections(Invocation invocation) {
+        return invocation.live()
+                ? CiSections.NONE
+                : CiSections.of(invocation.context().env(), Clock.systemUTC());
     }
 
     static int exitCode(RunResult result) {

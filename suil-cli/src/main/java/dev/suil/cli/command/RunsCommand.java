@@ -4,14 +4,20 @@ import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
-import dev.suil.cli.render.RunsHtml;
+import dev.suil.cli.render.ReportFormat;
 import dev.suil.cli.render.RunsText;
+import dev.suil.cli.render.TimelineHtml;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.PastRun;
 import dev.suil.ssh.PastRuns;
 import dev.suil.ssh.RunsDiff;
 import dev.suil.ssh.RunsJson;
+import dev.suil.ssh.internal.report.ChangeReport;
+import dev.suil.ssh.internal.report.Layout;
+import dev.suil.ssh.internal.report.ReportHtml;
+import dev.suil.ssh.internal.report.ReportMarkdown;
+import dev.suil.ssh.internal.report.ReportText;
 import java.util.List;
 
 /** {@code suil runs}: shows recorded runs. */
@@ -28,6 +34,8 @@ final class RunsCommand implements Subcommand {
                 .maybeTaking("RUN", Messages.text("RunsCommand.newerRunArgument"))
                 .with(
                         Option.value(NODE, "NODE", Messages.text("RunsCommand.nodeOption")),
+                        ReportOptions.DIFF,
+                        ReportOptions.FORMAT,
                         Option.flag(HTML, Messages.text("RunsCommand.htmlOption")),
                         Options.AS_JSON)
                 .example("suil runs", Messages.text("RunsCommand.listExample"))
@@ -40,6 +48,12 @@ final class RunsCommand implements Subcommand {
         String verb = invocation.argument(0).orElse("list");
         if (invocation.has(HTML) && (!verb.equals("show") || invocation.json())) {
             throw CommandException.usage(Messages.text("RunsCommand.onlyWithShow", HTML, Options.JSON), null);
+        }
+        for (Option option : List.of(ReportOptions.DIFF, ReportOptions.FORMAT)) {
+            if (invocation.has(option.name()) && !verb.equals("show")) {
+                throw CommandException.usage(
+                        Messages.text("RunsCommand.onlyWithShow", option.name(), Options.JSON), null);
+            }
         }
         PastRuns runs = PastRuns.of(invocation.workspace());
         switch (verb) {
@@ -70,12 +84,24 @@ final class RunsCommand implements Subcommand {
         List<String> nodes = nodes(invocation, List.copyOf(run.record().nodes().keySet()), run.name());
         if (invocation.json()) {
             invocation.print(out -> RunsJson.show(run, nodes, out));
-        } else if (invocation.has(HTML)) {
-            invocation.out().print(RunsHtml.page(run, nodes, invocation.times()));
-        } else {
-            invocation.page(
-                    RunsText.show(run, nodes, invocation.verbosity() > 0, invocation.colours(), invocation.times()));
+            return;
         }
+        ReportFormat format = invocation.has(HTML)
+                ? ReportFormat.HTML
+                : ReportOptions.format(invocation).orElse(ReportFormat.TEXT);
+        boolean text = format == ReportFormat.TEXT;
+        Layout layout = Layout.of(
+                invocation.workspace(),
+                invocation.width(),
+                ReportOptions.diffs(invocation),
+                text && invocation.verbosity() > 0);
+        ChangeReport report = RunsText.report(run, nodes, layout, invocation.times());
+        invocation.pageData(
+                switch (format) {
+                    case TEXT -> new ReportText(layout, invocation.colours()).of(report);
+                    case MARKDOWN -> ReportMarkdown.of(report);
+                    case HTML -> ReportHtml.of(report, TimelineHtml.of(run, nodes));
+                });
     }
 
     private static void diff(PastRuns runs, Invocation invocation) {

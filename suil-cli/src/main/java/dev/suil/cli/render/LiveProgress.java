@@ -93,7 +93,8 @@ public final class LiveProgress implements RunListener, AutoCloseable {
         } else if (event instanceof RunEvent.StepEnded e && !started.contains(e.node())) {
             working.remove(e.node()); // only its OS was read; it starts later
         } else if (event instanceof RunEvent.OperationStarted e) {
-            String operation = TerminalSanitizer.inLine(e.module() + ": " + e.summary());
+            String operation =
+                    TerminalSanitizer.inLine((e.module().startsWith("(") ? "" : e.module() + ": ") + e.summary());
             working.put(e.node(), new Work(ProgressText.step(RunEvent.Step.APPLY), operation, now));
         } else if (event instanceof RunEvent.TransferProgressed e) {
             String sent = e.sent() < e.total() ? ": " + TransferText.of(e) : "";

@@ -2,15 +2,15 @@ package dev.suil.cli.render;
 
 import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.plan.Titles;
-import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.PastRun;
 import dev.suil.ssh.RunRecord;
 import dev.suil.ssh.RunsDiff;
-import dev.suil.ssh.internal.report.LeftoverText;
-import dev.suil.ssh.internal.report.PlanStream;
+import dev.suil.ssh.internal.report.ChangeReport;
+import dev.suil.ssh.internal.report.Layout;
+import dev.suil.ssh.internal.report.RunReport;
 import dev.suil.ssh.internal.text.Colours;
 import dev.suil.ssh.internal.text.Table;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,84 +43,32 @@ public final class RunsText {
     }
 
     /**
-     * Shows what a run did.
+     * What a run did. A verbose layout adds the steps and the operations of each node.
      *
      * @param nodes the nodes to show
-     * @param more whether to show the steps and the changes of each node too
      */
-    public static String show(PastRun run, List<String> nodes, boolean more, Colours colours, Times times) {
+    public static ChangeReport report(PastRun run, List<String> nodes, Layout layout, Times times) {
         RunRecord record = run.record();
-        StringBuilder text = new StringBuilder()
-                .append(run.name())
-                .append(": ")
-                .append(what(record))
-                .append("\nby ")
-                .append(who(record))
-                .append(approval(record.approver(), record.reason())
-                        .map(line -> "\n" + line)
-                        .orElse(""))
-                .append(record.commit() == null ? "" : "\ncommit " + record.workspace())
-                .append("\nfrom ")
-                .append(times.exact(record.started()))
-                .append(record.ended() == null ? "" : " to " + times.exact(record.ended()))
-                .append('\n');
-        String end = end(record);
-        text.append(counts(record)).append(end.isEmpty() ? "" : "; " + end).append('\n');
-        for (String node : nodes) {
-            text.append('\n')
-                    .append(node)
-                    .append(": ")
-                    .append(words(record.nodes().get(node)))
-                    .append('\n');
-            run.node(node).ifPresent(of -> node(of, more, colours, text));
+        List<String> facts = new ArrayList<>(List.of("by " + who(record)));
+        approval(record.approver(), record.reason()).ifPresent(facts::add);
+        if (record.commit() != null) {
+            facts.add("commit " + record.workspace());
         }
-        return text.toString();
-    }
-
-    private static void node(NodeRecord node, boolean more, Colours colours, StringBuilder text) {
-        if (node.message() != null) {
-            text.append("  ").append(node.message()).append('\n');
-            text.append(node.hint() == null ? "" : "  " + node.hint() + "\n");
-        }
-        node.leftovers()
-                .forEach(leftover ->
-                        text.append("  ").append(LeftoverText.line(leftover)).append('\n'));
-        if (more) {
-            node.steps()
-                    .forEach(step -> text.append("  step ")
-                            .append(step.step())
-                            .append(", ")
-                            .append(step.took())
-                            .append(" ms\n"));
-            node.planned().forEach(resource -> planned(resource, colours, text));
-        }
-        for (NodeRecord.Operation operation : node.operations()) {
-            text.append("  ")
-                    .append(operation.module())
-                    .append(": ")
-                    .append(operation.summary())
-                    .append(": ")
-                    .append(operation.outcome())
-                    .append('\n');
-            if (!operation.outcome().equals("done")) {
-                operation
-                        .output()
-                        .lines()
-                        .forEach(line -> text.append("    | ").append(line).append('\n'));
+        facts.add("from " + times.exact(record.started())
+                + (record.ended() == null ? "" : " to " + times.exact(record.ended())));
+        for (String result : List.of("unchanged", "not_reached", "interrupted")) {
+            List<String> same = nodes.stream()
+                    .filter(node -> result.equals(record.nodes().get(node)))
+                    .toList();
+            if (!same.isEmpty()) {
+                facts.add(words(result) + ": " + layout.names(same));
             }
         }
-        node.remaining()
-                .forEach(left -> text.append("  ")
-                        .append(Messages.text(
-                                "RunsText.stillDiffers", left.resource(), String.join(", ", left.differs())))
-                        .append('\n'));
-    }
-
-    private static void planned(NodeRecord.Planned resource, Colours colours, StringBuilder text) {
-        text.append("  differed: ")
-                .append(Titles.beside(resource.resource(), resource.title()))
-                .append('\n');
-        text.append(PlanStream.recorded(resource, colours));
+        String end = end(record);
+        return new ChangeReport(
+                run.name() + ", " + what(record) + ": " + counts(record) + (end.isEmpty() ? "" : "; " + end),
+                facts.stream().map(TerminalSanitizer::inLine).toList(),
+                RunReport.blocks(run, nodes, layout));
     }
 
     /** Shows the differences between two runs. Nodes without differences are only counted. */

@@ -30,16 +30,14 @@ final class CiSectionsTest {
     }
 
     @Test
-    void gitHubFoldsThePhaseIfNodesRunInParallel() {
-        assertThat(log(Map.of("GITHUB_ACTIONS", "true"), 2))
-                .isEqualTo("::group::phase main\n<NodeStarted><NodeEnded>::endgroup::\n");
+    void nodesWhoseLinesAreInterleavedGetNoSections() {
+        assertThat(log(Map.of("GITHUB_ACTIONS", "true"), 2)).isEqualTo("<NodeStarted><NodeEnded>");
     }
 
     @Test
-    void gitLabFoldsEachNodeInsideItsPhase() {
+    void gitLabFoldsEachNode() {
         assertThat(log(Map.of("GITLAB_CI", "true"), 1).replaceAll("\u001B\\[0K|\r", "|"))
-                .isEqualTo("|section_start:7:phase_main||phase main\n|section_start:7:a||a\n"
-                        + "<NodeStarted><NodeEnded>|section_end:7:a||\n|section_end:7:phase_main||\n");
+                .isEqualTo("|section_start:7:a||a\n<NodeStarted><NodeEnded>|section_end:7:a||\n");
     }
 
     @Test
@@ -55,7 +53,7 @@ final class CiSectionsTest {
             }
         };
         Clock clock = Clock.fixed(Instant.ofEpochSecond(7), ZoneOffset.UTC);
-        RunListener sections = CiSections.around(inner, print, clock, env);
+        RunListener sections = CiSections.of(env, clock).aroundNodes(inner, print);
         Directory.Phase phase = new Directory.Phase("main", parallel, 0, List.of("a"));
         List.of(
                         new RunEvent.RunStarted(

@@ -6,13 +6,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.suil.Run;
 import dev.suil.data.Origin;
+import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.resource.ResourceId;
+import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.ProgressJson;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult;
+import dev.suil.ssh.internal.report.Layout;
 import dev.suil.ssh.internal.text.Colours;
 import dev.suil.ssh.report.Diffs;
 import java.io.ByteArrayOutputStream;
@@ -20,11 +23,13 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -41,21 +46,33 @@ final class ProgressTest {
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+    private CiSections sections = CiSections.NONE;
 
     @Test
-    void changeIsShownWithItsLocationAndDiff() {
-        report(0, false, planned(DIFF, MODE), new RunEvent.HandlerPlanned("a", "nginx", "reload nginx", false), next());
+    void applyOfOneFileAndAReloadTakesSixLinesBesideItsDiff() {
+        report(
+                0,
+                false,
+                new RunEvent.PhaseStarted("main", List.of("a")),
+                new RunEvent.NodeStarted("a"),
+                planned(DIFF, MODE),
+                new RunEvent.HandlerPlanned("a", "nginx", "reload nginx", false),
+                next(),
+                new RunEvent.Notice("a", "the code of nginx has changed", NoticeCode.CODE_CHANGED),
+                operation("a", "write /etc/motd", 0, "", TOOK),
+                new RunEvent.NodeEnded("a", NodeResult.CHANGED, 1, null, null, TOOK),
+                recorded(Map.of("a", NodeResult.CHANGED)));
 
-        assertThat(out()).isEqualTo("""
-                        a: to change
-                          nginx  file /etc/motd        content: +1 -1 lines  modules/nginx/module.yaml:3
-                                                       mode: 0600 -> 0644
-                            @@ -1 +1 @@
-                            -old
-                            +new
-                                 handler reload nginx  to run
-                        """);
-        assertThat(err()).isEmpty();
+        assertThat(out() + err()).isEqualTo("""
+                a
+                  nginx
+                    ~ file /etc/motd  mode: 0600 -> 0644                  modules/nginx/module.yaml:3
+                      -old
+                      +new
+                    > reload nginx
+
+                1 changed (1.2 s), recorded in .runs/1
+                """);
     }
 
     @Test
@@ -68,39 +85,57 @@ final class ProgressTest {
                 new RunEvent.CommandPlanned("a", "after", List.of("lb-01", "lb-02"), "enable a"),
                 next());
 
-        assertThat(out()).isEqualTo("""
-                        a: to change
-                          before  on lb-01, lb-02  drain a
-                          nginx   file /etc/motd   mode: 0600 -> 0644  modules/nginx/module.yaml:3
-                          after   on lb-01, lb-02  enable a
-                        """);
+        assertThat(out())
+                .startsWith("a\n  > before the change, on lb-01, lb-02: drain a\n  nginx\n")
+                .endsWith("\n  > after the change, on lb-01, lb-02: enable a\n");
     }
 
     @Test
-    void undecidedResourceIsNotShownAsAChange() {
+    void undecidedStepIsMarkedAndReportedIfItRuns() {
         RunEvent.ResourcePlanned perhaps = new RunEvent.ResourcePlanned(
-                "a", "web", new ResourceId("file", "/x"), null, List.of(MODE), List.of("remove /x"), true);
-
-        report(0, false, perhaps, new RunEvent.HandlerPlanned("a", "web", "reload nginx", true), next());
-
-        assertThat(out()).isEqualTo("""
-                        a: to change
-                          web  file /x               decided during the apply
-                               handler reload nginx  decided during the apply
-                        """);
-    }
-
-    @Test
-    void transferIsReportedOnceForEachQuarter() {
+                "a", "nginx", new ResourceId("file", "/etc/motd"), null, List.of(MODE), List.of("x"), true);
         report(
                 0,
                 false,
-                IntStream.of(10, 30, 40, 80, 100)
-                        .mapToObj(sent -> new RunEvent.TransferProgressed(
-                                "a", "app", "file /x", "write /x", (long) sent << 20, 100L << 20))
-                        .toArray(RunEvent[]::new));
+                new RunEvent.NodeStarted("a"),
+                perhaps,
+                new RunEvent.HandlerPlanned("a", "nginx", "reload nginx", true),
+                next(),
+                operation("a", "write /etc/motd", 0, "", TOOK));
 
-        assertThat(err()).isEqualTo("a: write /x: 30 of 100 MiB (30%)\na: write /x: 80 of 100 MiB (80%)\n");
+        assertThat(out()).isEqualTo("""
+                a
+                  nginx
+                    ? file /etc/motd  decided during the apply, mode: 0600 -> 0644
+                    ? reload nginx  decided during the apply
+                """);
+        assertThat(err()).isEqualTo("  write /etc/motd (1.2 s)\n");
+    }
+
+    @Test
+    void slowStepHasALineThatNamesItsNodeIfOthersRunToo() {
+        Duration slow = Duration.ofSeconds(6);
+        report(
+                0,
+                false,
+                new RunEvent.NodeStarted("a"),
+                planned(MODE),
+                next(),
+                operation("a", "install x", 0, "", slow),
+                new RunEvent.NodeStarted("b"),
+                operation("a", "install y", 0, "", slow));
+
+        assertThat(err()).isEqualTo("  install x (6.0 s)\na: install y (6.0 s)\n");
+    }
+
+    @Test
+    void runningStepIsReportedAfterTenSecondsAndThenOnceAMinute() {
+        ProgressText text = text(0, new Colours(false), Integer.MAX_VALUE, Diffs.SHORT, false);
+        text.on(new RunEvent.OperationStarted("a", "app", "file /x", "write /x"));
+        text.on(new RunEvent.TransferProgressed("a", "app", "file /x", "write /x", 30L << 20, 100L << 20));
+        IntStream.range(0, 119).forEach(second -> text.tick());
+
+        assertThat(err().lines()).hasSize(2).startsWith("a: write /x: 30 of 100 MiB (30%) (running for 10 s)");
     }
 
     @Test
@@ -111,19 +146,59 @@ final class ProgressTest {
     }
 
     @Test
-    void narrowTerminalWrapsLinesAndShowsLocationsOnlyIfTheyFit() {
-        RunListener listener = text(0, new Colours(false), 40, Diffs.NONE, false);
-
-        listener.on(planned(DIFF, MODE));
+    void narrowTerminalPutsDetailsBelowAndKeepsTheEndOfAChangedLine() {
+        RunListener listener = text(0, new Colours(false), 36, Diffs.SHORT, false);
+        String diff = "@@ -1 +1,2 @@\n " + "same ".repeat(9) + "\n+allow from 192.0.2.1 192.0.2.2 and all\n";
+        listener.on(planned(new ShownChange("content", null, null, diff, false), MODE));
         listener.on(next());
 
         assertThat(out()).isEqualTo("""
-                        a: to change
-                          nginx  file /etc/motd  content: +1 -1
-                                                 lines
-                                                 mode: 0600 ->
-                                                 0644
-                        """);
+                a
+                  nginx
+                    ~ file /etc/motd
+                        modules/nginx/module.yaml:3
+                        mode: 0600 -> 0644
+                       same same same same same …
+                      +allow from 192.0.2.1 192.0.2
+                       .2 and all
+                """);
+    }
+
+    @Test
+    void nodesWithTheSamePlanShareALineInAnApplyAndABlockInADryRun() {
+        for (boolean dryRun : List.of(false, true)) {
+            out.reset();
+            fleet(dryRun, CiSections.NONE, node -> List.of(planned(node, MODE)));
+
+            assertThat(out())
+                    .containsOnlyOnce("/etc/motd")
+                    .contains(
+                            dryRun
+                                    ? "30 nodes: n0, n1, n2 and 27 more\n"
+                                    : "29 nodes: n1, n2, n3 and 26 more: as on n0\n");
+        }
+    }
+
+    @Test
+    void fleetWithNothingToDoNeedsOnlyItsWarningsAndTheSummary() {
+        fleet(false, CiSections.NONE, node -> List.of(new RunEvent.Notice(node, "old", NoticeCode.NOT_IN_FORCE)));
+
+        assertThat(err()).isEqualTo("n0: warning: old\n\n29 nodes: n1, n2, n3 and 26 more: warning: old\n");
+        assertThat(out().strip()).isEqualTo("30 unchanged: nothing to do (1.2 s), recorded in .runs/1");
+    }
+
+    @Test
+    void buildLogCanCollapseChangesButNoRisk() {
+        fleet(
+                true,
+                CiSections.of(Map.of("GITHUB_ACTIONS", "true"), Clock.systemUTC()),
+                node -> node.equals("n0")
+                        ? List.of(new RunEvent.RiskPlanned(node, "(checkout)", "it is behind"), planned(node, MODE))
+                        : List.of());
+
+        assertThat(out())
+                .startsWith("Risks on n0\n  it is behind\n\n::group::n0\nn0\n")
+                .contains("3\n::endgroup::\n");
     }
 
     @Test
@@ -147,47 +222,16 @@ final class ProgressTest {
                 .collect(Collectors.joining());
         ShownChange change = new ShownChange("content", null, null, "@@ -0,0 +1,100 @@\n" + lines, false);
 
-        RunListener shortly = text(0, new Colours(false), 20, Diffs.SHORT, false);
+        RunListener shortly = text(0, new Colours(false), 80, Diffs.SHORT, false);
         shortly.on(planned(change));
         shortly.on(next());
 
-        assertThat(out()).contains("    +line 22 of many\n    ... 77 more lines, which --diff full shows\n");
+        assertThat(out()).contains("+line 39 of many\n      ... 60 more lines, which --diff full shows\n");
         out.reset();
-        RunListener fully = text(0, new Colours(false), 20, Diffs.FULL, false);
+        RunListener fully = text(0, new Colours(false), 80, Diffs.FULL, false);
         fully.on(planned(change));
         fully.on(next());
         assertThat(out()).contains("+line 99 of many").doesNotContain("more lines");
-    }
-
-    @Test
-    void manyNodesAreGroupedByResultWithTheirTimes() {
-        Map<String, NodeResult> nodes = new LinkedHashMap<>();
-        RunListener listener = text(0, new Colours(false), 60, Diffs.SHORT, false);
-        for (int i = 10; i < 25; i++) {
-            nodes.put("n" + i, NodeResult.CHANGED);
-            listener.on(new RunEvent.NodeEnded("n" + i, NodeResult.CHANGED, 2, null, null, TOOK));
-        }
-        nodes.put("bad", NodeResult.FAILED);
-        listener.on(new RunEvent.NodeEnded("bad", NodeResult.FAILED, 0, "no route to host", null, TOOK));
-        nodes.put("later", NodeResult.NOT_REACHED);
-        out.reset();
-
-        listener.on(
-                new RunEvent.RunEnded(new RunResult(Run.all(), nodes, false, List.of()), Path.of("/w/.runs/1"), TOOK));
-
-        assertThat(out())
-                .startsWith("\n  changed      n10          1.2 s  2 resources\n               n11 ")
-                .contains("\n               n18          1.2 s  2 resources\n               and 6 more\n")
-                .endsWith("""
-                          failed       bad          1.2 s
-                          not reached  later
-
-                        FAILED on bad
-                          no route to host
-
-                        15 changed, 1 failed, 1 not reached (1.2 s)
-                        recorded in /w/.runs/1
-                        """);
     }
 
     @Test
@@ -199,79 +243,56 @@ final class ProgressTest {
         assertThat(out()).contains("\u001B[32m+new\u001B[0m").contains("\u001B[31m-old\u001B[0m");
     }
 
-    @ParameterizedTest
-    @CsvSource({"-1, unknown", "-2, too long", "7, status 7"})
-    void failedOperationShowsItsStatusAndStandardError(int status, String how) {
-        report(0, false, new RunEvent.OperationEnded("a", "m", "file /x", "write /x", status, "one\ntwo\n", TOOK));
-
-        assertThat(out()).isEmpty();
-        assertThat(err()).contains("write /x").contains(how).contains("file /x").contains("| one\n  | two");
-    }
-
     @Test
-    void failedOperationShowsTheCauseRatherThanTrailingAdvice() {
-        String output =
-                "mount: /srv: special device /dev/x does not exist.\n       dmesg(1) may have more information.\n";
-
-        report(0, false, new RunEvent.OperationEnded("a", "m", "mount /srv", "mount /srv", 32, output, TOOK));
-
-        assertThat(err()).contains("status 32: mount: /srv: special device /dev/x does not exist.\n");
-    }
-
-    @Test
-    void failureDetailsAreShownOnlyOnce() {
+    void failureGivesItsReasonPlaceStateAndNextCommandOnce() {
         String message = "file /etc/motd (modules/nginx/module.yaml:3:5): 'write /etc/motd' failed with status 1: full";
-
         report(
                 0,
                 false,
-                planned(DIFF),
+                planned(MODE),
+                new RunEvent.ResourcePlanned(
+                        "a", "nginx", new ResourceId("file", "/x"), null, List.of(MODE), List.of(), false),
                 next(),
-                new RunEvent.OperationEnded("a", "nginx", "file /etc/motd", "write /etc/motd", 1, "full\n", TOOK),
-                new RunEvent.NodeEnded("a", NodeResult.FAILED, 0, message, "free some space", TOOK),
+                operation("a", "write /etc/motd", 1, "writing\nfull\n", TOOK),
+                new RunEvent.NodeEnded(
+                        "a", NodeResult.FAILED, 0, message + "\nthe host undid it", "free some space", TOOK),
+                recorded(Map.of("a", NodeResult.FAILED, "b", NodeResult.NOT_REACHED)));
+
+        assertThat(err()).isEqualTo("""
+
+                a failed: 'write /etc/motd' failed with status 1: full
+                  | writing
+                  | full
+                  in file /etc/motd (modules/nginx/module.yaml:3:5)
+                  the host undid it
+                  not reached: file /x
+                  free some space
+                """);
+        assertThat(out()).endsWith("""
+
+                1 failed, 1 not reached (1.2 s), recorded in .runs/1
+                Fix the cause, then: suil apply --failed-of last --confirm
+                """);
+    }
+
+    @Test
+    void equalFailuresShareABlockAtTheEndAndAreAnnouncedIfTheRunGoesOn() {
+        report(
+                0,
+                false,
+                new RunEvent.NodeEnded("b", NodeResult.FAILED, 0, "no route to host", "check the name", TOOK),
+                planned(MODE),
+                next(),
+                new RunEvent.NodeEnded("c", NodeResult.FAILED, 0, "no route to host", "check the name", TOOK),
                 ended(NodeResult.FAILED));
 
         assertThat(err()).isEqualTo("""
-                        a: nginx: 'write /etc/motd' failed with status 1: full
-                          while applying file /etc/motd (modules/nginx/module.yaml:3:5)
-                        a: failed
-                          free some space
-                        """);
-        assertThat(out()).endsWith("1 failed (1.2 s)\n").doesNotContain("full");
-    }
+                b failed; the reason follows at the end
 
-    @Test
-    void nodeFailureWithASeparateCauseShowsThatCause() {
-        report(
-                0,
-                false,
-                new RunEvent.OperationEnded("a", "nginx", "file /x", "write /x", 1, "", TOOK),
-                new RunEvent.NodeEnded("a", NodeResult.FAILED, 0, "the connection was lost", null, TOOK));
-
-        assertThat(err()).endsWith("a: failed: the connection was lost\n");
-    }
-
-    @Test
-    void consequenceOfAReportedFailureIsShown() {
-        String message = "file /x: 'write /x' failed with status 1\nthe host undid these changes";
-
-        report(
-                0,
-                false,
-                new RunEvent.OperationEnded("a", "nginx", "file /x", "write /x", 1, "", TOOK),
-                new RunEvent.NodeEnded("a", NodeResult.FAILED, 0, message, null, TOOK));
-
-        assertThat(err()).endsWith("a: failed: the host undid these changes\n");
-    }
-
-    @Test
-    void failedNodeShowsAHint() {
-        report(
-                -1,
-                false,
-                new RunEvent.NodeEnded("a", NodeResult.FAILED, 0, "no route to host", "check the name", TOOK));
-
-        assertThat(err()).isEqualTo("a: failed: no route to host\n  check the name\n");
+                b, c failed: no route to host
+                  nothing was changed
+                  check the name
+                """);
     }
 
     @Test
@@ -290,12 +311,13 @@ final class ProgressTest {
     }
 
     @Test
-    void dataOnlyModuleIsShownAndAnUnchangedModuleOnlyOnRequest() {
-        report(0, false, new RunEvent.ModuleUnchanged("a", "m", true), new RunEvent.ModuleUnchanged("a", "n", false));
-        assertThat(err()).isEqualTo("a: m: data only, nothing to do\n");
+    void unchangedModuleAndQuickOperationAreShownOnlyOnRequest() {
+        RunEvent[] events = {new RunEvent.ModuleUnchanged("a", "m", true), operation("a", "write /x", 0, "", TOOK)};
+        report(0, false, events);
+        assertThat(err()).isEmpty();
 
-        report(1, false, new RunEvent.ModuleUnchanged("a", "n", false));
-        assertThat(err()).endsWith("a: n: nothing to do\n");
+        report(1, false, events);
+        assertThat(err()).isEqualTo("a: m: nothing to do\na: nginx: write /x (1.2 s)\n");
     }
 
     @ParameterizedTest
@@ -320,7 +342,7 @@ final class ProgressTest {
         listener.on(new RunEvent.NodeEnded("a", NodeResult.UNCHANGED, 0, null, null, TOOK));
         listener.on(ended(NodeResult.UNCHANGED));
 
-        assertThat(out()).isEqualTo("a: read (1.2 s)\n1 read (1.2 s)\n");
+        assertThat(out()).isEqualTo("1 read (1.2 s)\n");
     }
 
     @ParameterizedTest
@@ -354,9 +376,37 @@ final class ProgressTest {
                 ended(NodeResult.UNCHANGED));
     }
 
+    private void fleet(boolean dryRun, CiSections inLog, Function<String, List<RunEvent>> events) {
+        sections = inLog;
+        RunListener listener = text(0, new Colours(false), Integer.MAX_VALUE, Diffs.SHORT, false);
+        listener.on(new RunEvent.RunStarted(
+                new ResolvedRun(Run.all(), List.of(), List.of(), List.of(), List.of()), dryRun));
+        Map<String, NodeResult> nodes = new LinkedHashMap<>();
+        for (int i = 0; i < 30; i++) {
+            String node = "n" + i;
+            nodes.put(node, NodeResult.UNCHANGED);
+            listener.on(new RunEvent.NodeStarted(node));
+            events.apply(node).forEach(listener::on);
+            listener.on(new RunEvent.NodeEnded(node, NodeResult.UNCHANGED, 0, null, null, TOOK));
+        }
+        listener.on(recorded(nodes));
+    }
+
+    private static RunEvent operation(String node, String summary, int status, String output, Duration took) {
+        return new RunEvent.OperationEnded(node, "nginx", "file /etc/motd", summary, status, output, took);
+    }
+
+    private static RunEvent recorded(Map<String, NodeResult> nodes) {
+        return new RunEvent.RunEnded(new RunResult(Run.all(), nodes, false, List.of()), Path.of("/w/.runs/1"), TOOK);
+    }
+
     private static RunEvent.ResourcePlanned planned(ShownChange... changes) {
+        return planned("a", changes);
+    }
+
+    private static RunEvent.ResourcePlanned planned(String node, ShownChange... changes) {
         return new RunEvent.ResourcePlanned(
-                "a",
+                node,
                 "nginx",
                 new ResourceId("file", "/etc/motd"),
                 new Origin("modules/nginx/module.yaml", 3, 5),
@@ -376,11 +426,11 @@ final class ProgressTest {
         }
     }
 
-    private RunListener text(int verbosity, Colours colours, int width, Diffs diffs, boolean readingOnly) {
+    private ProgressText text(int verbosity, Colours colours, int width, Diffs diffs, boolean readingOnly) {
         return new ProgressText(
                 new ProgressText.Target(print(out), colours),
                 new ProgressText.Target(print(err), new Colours(false)),
-                new ProgressText.View(null, width, diffs),
+                new ProgressText.View(Layout.of(null, width, diffs, verbosity > 0), Path.of("/w"), sections),
                 verbosity,
                 readingOnly);
     }

@@ -30,13 +30,6 @@ public record Step(
     /** The type of the resources that prune. */
     public static final String LEFTOVER = "leftover";
 
-    public enum Kind {
-        CREATE,
-        CHANGE,
-        REMOVE,
-        RUN
-    }
-
     /** The changes of a view. A released record can get no further component, so they hold the step. */
     public static final class Changes extends AbstractList<PlannedChange> {
         private final Step step;
@@ -91,15 +84,6 @@ public record Step(
 
     public ResourceId id() {
         return declared.resource().id();
-    }
-
-    public Kind kind() {
-        if (id().type().equals(LEFTOVER) || changes(StepChange.Aspect.REMOVAL)) {
-            return Kind.REMOVE;
-        }
-        return changes(StepChange.Aspect.CREATION)
-                ? Kind.CREATE
-                : changes(StepChange.Aspect.RUN) ? Kind.RUN : Kind.CHANGE;
     }
 
     public boolean changes(StepChange.Aspect aspect) {

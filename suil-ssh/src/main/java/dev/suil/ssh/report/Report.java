@@ -40,7 +40,7 @@ public final class Report {
         this.workspace = workspace;
     }
 
-    /** The risks, warnings, leftovers, failed nodes and changes of a plan. Nodes with the same change share it. */
+    /** The risks, access, removals, warnings, changes, leftovers and failed nodes of a plan. Nodes with the same change share it. */
     public static Report of(SavedPlan plan) {
         return new Report(layout -> PlanReport.of(plan, layout), Diffs.FULL, null);
     }
@@ -59,7 +59,7 @@ public final class Report {
         return new Report(content, shown, workspace);
     }
 
-    /** Only counts the new lines of this workspace's ready modules, unless the diffs are {@link Diffs#FULL}. */
+    /** Shows only the effect of this workspace's ready modules, unless the diffs are {@link Diffs#FULL}. */
     public Report withWorkspace(Path folder) {
         return new Report(content, diffs, folder);
     }
@@ -78,17 +78,17 @@ public final class Report {
         if (columns < 1) {
             throw new IllegalArgumentException(Messages.text("Report.noColumns", columns));
         }
-        Layout layout = Layout.of(workspace, columns, diffs);
-        return ReportText.of(content.apply(layout), layout, new Colours(colours));
+        Layout layout = Layout.of(workspace, columns, diffs, false);
+        return new ReportText(layout, new Colours(colours)).of(content.apply(layout));
     }
 
     /** Markdown for a comment on a pull request. It stays below 60,000 bytes, and says what it leaves out for that. */
     public String markdown() {
-        return ReportMarkdown.of(content.apply(Layout.of(workspace, Integer.MAX_VALUE, diffs)), diffs);
+        return ReportMarkdown.of(content.apply(Layout.of(workspace, Integer.MAX_VALUE, diffs, false)));
     }
 
     /** One HTML page, with all text escaped. It has no scripts and loads no other files. */
     public String html() {
-        return ReportHtml.of(content.apply(Layout.of(workspace, Integer.MAX_VALUE, diffs)), diffs);
+        return ReportHtml.of(content.apply(Layout.of(workspace, Integer.MAX_VALUE, diffs, false)), "");
     }
 }

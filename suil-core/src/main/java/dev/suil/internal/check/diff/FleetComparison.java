@@ -107,7 +107,7 @@ public final class FleetComparison {
         differences.sort(Comparator.comparingInt(FleetComparison::rank)
                 .thenComparing(one -> -one.nodes().size()));
         modules.problems(problems, oldProblems);
-        return new WorkspaceDiff(all.size(), differences, problems.list(), oldProblems.list());
+        return new WorkspaceDiff(all.size(), new DifferenceList(differences), problems.list(), oldProblems.list());
     }
 
     private void join(Difference difference, String node) {

@@ -192,11 +192,13 @@ final class ModuleComparison {
         if (moved) {
             causes.add("node/", edits.ofNode(any.node()));
         }
-        return causes.assign(
+        List<Difference> all = new ArrayList<>(causes.assign(
                 found,
                 subject -> subject.equals("module " + module)
                         ? Set.of("")
-                        : outcome.traces().reads(subject));
+                        : outcome.traces().reads(subject)));
+        all.addAll(DifferenceList.rules(found, outcome.before(), outcome.after()));
+        return all;
     }
 
     private Causes causes(Input input, List<Edits.Edit> ofFiles, List<ValueEdit> values) {

@@ -6,6 +6,7 @@ import dev.suil.internal.module.config.ItemFields;
 import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.state.prune.Removables;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.account.AuthorizedKeyResource;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.RunHandlers;
 import dev.suil.internal.types.packages.PackageResource;
@@ -32,7 +33,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Compares two versions of what one module declares for a host. The differences have no causes and no nodes yet. */
-record ResourceComparison(String module, NodeContext host) {
+record ResourceComparison(String module, NodeContext host, Set<String> newUsers) {
+
+    ResourceComparison(String module, NodeContext host) {
+        this(module, host, new HashSet<>());
+    }
 
     private static final List<Difference.Detail> UNDECLARED =
             List.of(new Difference.Detail("declared", "yes", "no", null));
@@ -204,6 +209,9 @@ record ResourceComparison(String module, NodeContext host) {
         Map<String, Object> old = before == null ? new HashMap<>() : ResourceFields.of(before);
         Map<String, Object> now = ResourceFields.of(after);
         List<Difference.Detail> details = new ArrayList<>();
+        if (before == null && !goes && id.type().equals("user")) {
+            newUsers.add(id.name());
+        }
         if (before == null) {
             now.remove("notify");
 
@@ -232,6 +240,11 @@ record ResourceComparison(String module, NodeContext host) {
     private @Nullable String risk(
             @Nullable DeclaredResource before, DeclaredResource after, Lazy<Map<String, ResourceId>> kept) {
         Set<String> risks = new LinkedHashSet<>(after.resource().declaredRisks());
+        if (after.resource() instanceof AuthorizedKeyResource keys
+                && keys.exact()
+                && newUsers.contains(keys.file().user())) {
+            risks.clear(); // a new account has no other keys
+        }
         if (before != null) {
             if (before.resource().equals(after.resource())
                     || BuiltInResource.innermost(after.resource()) instanceof BuiltInResource own

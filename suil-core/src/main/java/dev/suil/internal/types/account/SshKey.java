@@ -29,7 +29,7 @@ public record SshKey(String blob, String line) {
     private static final int COMMENT = 4;
 
     /** Finds the key in a line from a key file; empty if there is none. */
-    static Optional<SshKey> find(String line) {
+    public static Optional<SshKey> find(String line) {
         Matcher matcher = KEY.matcher(line.strip());
         return matcher.matches() ? Optional.of(new SshKey(matcher.group(BLOB), line.strip())) : Optional.empty();
     }
@@ -52,7 +52,7 @@ public record SshKey(String blob, String line) {
     }
 
     /** The text before the key: its options or hostnames. */
-    String before() {
+    public String before() {
         return part(BEFORE);
     }
 

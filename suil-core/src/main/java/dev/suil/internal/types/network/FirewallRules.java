@@ -20,10 +20,13 @@ import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -120,6 +123,18 @@ public record FirewallRules(String name, @Nullable Bytes rules, boolean limited,
         }
         String before = facts.get(FirewallPorts.ALL).rules().getOrDefault(name, "");
         return others.and(this).withClosing(plan, List.of(before), facts);
+    }
+
+    /** The ports of a rule, such as {@code 22} or {@code 53/udp}, each with its sender. Empty text stands for all. */
+    public static Map<String, String> opened(String rule) {
+        Matcher parts = DeclaredRules.RULE.matcher(rule);
+        Map<String, String> ports = new LinkedHashMap<>();
+        if (parts.matches()) {
+            for (String port : Objects.toString(parts.group(3), "").split(", ", -1)) {
+                ports.put("udp".equals(parts.group(2)) ? port + "/udp" : port, Objects.toString(parts.group(1), ""));
+            }
+        }
+        return ports;
     }
 
     private static StepChange withoutEffect(StepChange change) {

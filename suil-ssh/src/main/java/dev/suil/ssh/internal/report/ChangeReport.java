@@ -1,52 +1,55 @@
 package dev.suil.ssh.internal.report;
 
-import dev.suil.internal.support.text.Messages;
-import dev.suil.ssh.PlannedNode;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
+import dev.suil.internal.support.problem.TerminalSanitizer;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Function;
 
 /**
- * What a plan or a diff changes, ready to be shown in any format. The parts are shown in this order.
+ * A diff, a plan or a run, ready to be shown in any format.
  *
- * @param facts sentences below the title
- * @param unchanged the nodes to name as having no change
+ * @param facts sentences that go with the title
  */
-public record ChangeReport(
-        String title,
-        List<String> facts,
-        List<Remark> risks,
-        List<String> warnings,
-        List<Leftover> leftovers,
-        List<Remark> failures,
-        List<Section> sections,
-        List<String> unchanged) {
+public record ChangeReport(String title, List<String> facts, List<Block> blocks) {
 
-    /** More nodes than this are counted, where room is short. */
-    private static final int NAMED = 8;
+    /** The kinds of blocks, in the order in which they are shown. */
+    public enum Kind {
+        RISKS,
+        ACCESS,
+        REMOVALS,
+        WARNINGS,
+        CHANGES,
+        LEFTOVERS,
+        FAILURE;
 
-    record Remark(List<String> nodes, String text) {}
-
-    record Leftover(List<String> nodes, String name, String fate) {}
-
-    /** The changes that exactly these nodes share. */
-    record Section(List<String> nodes, List<ChangeRow> rows) {}
-
-    /** Collects the nodes that have the same thing. */
-    static <T> Map<T, List<String>> shared(List<PlannedNode> nodes, Function<PlannedNode, List<T>> things) {
-        Map<T, List<String>> shared = new LinkedHashMap<>();
-        nodes.forEach(node -> new LinkedHashSet<>(things.apply(node))
-                .forEach(thing ->
-                        shared.computeIfAbsent(thing, any -> new ArrayList<>()).add(node.name())));
-        return shared;
+        /** Whether no reader may miss it. */
+        public boolean isDanger() {
+            return compareTo(WARNINGS) < 0 || this == FAILURE;
+        }
     }
 
-    static String names(List<String> nodes) {
-        return nodes.size() <= NAMED + 1
-                ? String.join(", ", nodes)
-                : Messages.text("Overview.others", String.join(", ", nodes.subList(0, NAMED)), nodes.size() - NAMED);
+    /**
+     * @param heading suil's words and the names of nodes; can be empty
+     * @param text what follows the heading, and can come from a host
+     * @param nodes all nodes that it is about
+     * @param aside less important text beside the heading
+     */
+    public record Block(Kind kind, String heading, String text, List<String> nodes, String aside, List<Group> groups) {
+
+        public Block {
+            heading = TerminalSanitizer.inLine(heading);
+            text = TerminalSanitizer.inLine(text);
+        }
+
+        static Block of(Kind kind, String heading, List<String> nodes, List<Row> rows) {
+            return new Block(kind, heading, "", nodes, "", List.of(new Group("", "", rows)));
+        }
+    }
+
+    /** @param module the heading of the rows; empty for none */
+    record Group(String module, String aside, List<Row> rows) {
+
+        Group {
+            module = TerminalSanitizer.inLine(module);
+            aside = TerminalSanitizer.inLine(aside);
+        }
     }
 }

@@ -2,62 +2,22 @@ package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunEvent.ShownChange;
-import dev.suil.ssh.internal.text.Colours;
-import dev.suil.ssh.internal.text.Wrapping;
-import dev.suil.ssh.report.Diffs;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Shows and counts the lines of unified diffs. */
+/** Counts and shortens unified diffs. */
 final class DiffLines {
 
-    static final int SHORT_LINES = 24;
+    /** Longer diffs lose their unchanged lines, and then their end. */
+    static final int SHORT_LINES = 40;
 
-    private static final int SAMPLE_LINES = 5;
+    /** The unchanged lines that a short diff keeps on each side of a change. */
+    private static final int CONTEXT = 2;
+
+    private static final String GAP = "...";
 
     private DiffLines() {}
-
-    /** Formats the visible part of a diff. */
-    static String of(String diff, int indent, Layout layout, Colours colours) {
-        if (layout.diffs() == Diffs.NONE) {
-            return "";
-        }
-        List<String> lines = diff.lines().toList();
-        // If the diff is only one line over the limit, show it all. A note about hidden lines would take a line too.
-        int shown = layout.diffs() == Diffs.FULL || lines.size() <= SHORT_LINES + 1 ? lines.size() : SHORT_LINES;
-        StringBuilder text = new StringBuilder();
-        String margin = " ".repeat(indent);
-        for (String line : lines.subList(0, shown)) {
-            String fitting =
-                    layout.diffs() == Diffs.FULL ? line : Wrapping.cut(line, Math.max(20, layout.width() - indent));
-            text.append(margin).append(colours.diffLine(fitting)).append('\n');
-        }
-        if (shown < lines.size()) {
-            text.append(margin)
-                    .append(colours.faint(Messages.text("Diffs.moreLines", lines.size() - shown)))
-                    .append('\n');
-        }
-        return text.toString();
-    }
-
-    /** Whether a diff is too long to be read in passing: a file that is written anew, or many joined settings. */
-    static boolean isBulk(String diff) {
-        return diff.lines().count() > (diff.startsWith("@@\n") ? SAMPLE_LINES + 2 : 2 * SHORT_LINES);
-    }
-
-    /** Like {@link #of}, but shows only the first changed lines that are no comments. */
-    static String sample(String diff, int indent, Layout layout, Colours colours) {
-        List<String> shown = diff.lines()
-                .filter(line -> line.matches("[-+]\\s*[^#\\s].*"))
-                .limit(SAMPLE_LINES)
-                .toList();
-        String more = Messages.text("Diffs.moreLines", diff.lines().count() - shown.size());
-        return layout.diffs() == Diffs.NONE
-                ? ""
-                : of(String.join("\n", shown), indent, layout, colours) + " ".repeat(indent) + colours.faint(more)
-                        + "\n";
-    }
 
     /** The diffs of {@code changes} that contain lines. For some contents, the diff is only a note about the size. */
     static List<String> among(List<ShownChange> changes) {
@@ -71,15 +31,69 @@ final class DiffLines {
         return diffs;
     }
 
-    /**
-     * The number of added and removed lines, such as {@code +6 -2 lines}. If the diff is only a note, its first line.
-     */
+    /** The added and removed lines, with their signs. */
+    static List<String> changed(String diff) {
+        return diff.lines().filter(DiffLines::isChanged).toList();
+    }
+
+    /** The lines with this sign, without it. */
+    static List<String> signed(String diff, char sign) {
+        return diff.lines()
+                .filter(line -> !line.isEmpty() && line.charAt(0) == sign)
+                .map(line -> line.substring(1))
+                .toList();
+    }
+
+    /** Whether it creates a script. */
+    static boolean isScript(String diff) {
+        return diff.startsWith("@@ -0,0 ") && diff.startsWith("+#!", diff.indexOf('\n') + 1);
+    }
+
+    static boolean isChanged(String line) {
+        return line.startsWith("+") || line.startsWith("-");
+    }
+
+    /** The lines that a reader needs to follow the change, with a note if they are not all. */
+    static List<String> shortened(String diff) {
+        List<String> all = diff.lines().toList();
+        List<String> lines = near(all, CONTEXT);
+        lines = lines.size() > SHORT_LINES ? near(all, 0) : lines;
+        // A note about one hidden line would take a line too.
+        if (lines.size() <= SHORT_LINES + 1) {
+            return lines;
+        }
+        List<String> first = new ArrayList<>(lines.subList(0, SHORT_LINES));
+        long more =
+                lines.stream().skip(SHORT_LINES).filter(DiffLines::isChanged).count();
+        first.add(Messages.text("Diffs.moreLines", more));
+        return first;
+    }
+
+    private static List<String> near(List<String> all, int context) {
+        List<String> lines = new ArrayList<>();
+        boolean gap = false;
+        for (int i = 0; i < all.size(); i++) {
+            String line = all.get(i);
+            boolean near = all.subList(Math.max(0, i - context), Math.min(all.size(), i + context + 1)).stream()
+                    .anyMatch(DiffLines::isChanged);
+            if (line.startsWith("@@") || !near && !line.startsWith("\\")) {
+                gap = context > 0 && !lines.isEmpty();
+            } else if (!line.isBlank()) {
+                lines.addAll(gap ? List.of(GAP, line) : List.of(line));
+                gap = false;
+            }
+        }
+        // A diff of a secret can have only unchanged lines.
+        return lines.isEmpty() && context > 0 ? all.subList(1, all.size()) : lines;
+    }
+
+    /** The number of added and removed lines, such as {@code +6 -2 lines}. If the diff is only a note, its first line. */
     static String count(String diff) {
         if (!diff.startsWith("@@")) {
             return diff.lines().findFirst().orElse("differs");
         }
-        long added = diff.lines().filter(line -> line.startsWith("+")).count();
-        long removed = diff.lines().filter(line -> line.startsWith("-")).count();
+        int added = signed(diff, '+').size();
+        int removed = signed(diff, '-').size();
         return (added == 0 ? "" : "+" + added)
                 + (added > 0 && removed > 0 ? " " : "")
                 + (removed == 0 ? "" : "-" + removed)
@@ -88,7 +102,7 @@ final class DiffLines {
     }
 
     /** The note about line ends and byte order marks that follows the first range, after a comma; else empty. */
-    private static String note(String diff) {
+    static String note(String diff) {
         String first = diff.lines().findFirst().orElse("");
         int end = first.indexOf(" @@ ");
         return end < 0 ? "" : ", " + first.substring(end + " @@ ".length());

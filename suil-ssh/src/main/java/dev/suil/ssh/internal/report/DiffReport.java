@@ -2,190 +2,151 @@ package dev.suil.ssh.internal.report;
 
 import dev.suil.diff.Difference;
 import dev.suil.diff.WorkspaceDiff;
-import dev.suil.internal.support.problem.TerminalSanitizer;
+import dev.suil.internal.check.diff.DifferenceList;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunEvent.ShownChange;
+import dev.suil.ssh.internal.report.ChangeReport.Block;
+import dev.suil.ssh.internal.report.ChangeReport.Kind;
+import dev.suil.ssh.internal.report.ChangeWords.Items;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.function.Function;
 
 /** The report for {@code suil diff}. */
 public final class DiffReport {
 
-    /** More causes of one change are counted. */
-    private static final int CAUSES = 4;
+    /** Stands for the names in the text of a risk. */
+    private static final String NAMES = "\0";
 
-    /** Longer new content of a ready module is only counted. */
-    private static final int BRIEF_LINES = 6;
+    private final Layout layout;
+    private final Blocks blocks;
 
-    private DiffReport() {}
+    /** The steps of each new node that its row stands for. */
+    private final Map<String, Integer> folded = new HashMap<>();
+
+    /** The names of the things that have each risk. */
+    private final Map<Risk, Set<String>> risks = new LinkedHashMap<>();
+
+    private record Risk(String module, String type, String text, List<String> nodes) {
+
+        String of(Set<String> names) {
+            String all = String.join(", ", names);
+            return module + ": "
+                    + (text.contains(NAMES) ? text.replace(NAMES, " " + all + " ") : type + " " + all + ": " + text);
+        }
+    }
+
+    private DiffReport(Layout layout) {
+        this.layout = layout;
+        this.blocks = new Blocks(layout);
+    }
 
     /** @param revisions says what was compared */
     public static ChangeReport of(WorkspaceDiff diff, String revisions, Layout layout) {
-        Map<List<Object>, List<Difference>> groups = new LinkedHashMap<>();
-        for (Difference difference : SameEdits.joined(diff.differences())) {
-            boolean first = difference.risk() != null || difference.kind() == Difference.Kind.REMOVED;
-            groups.computeIfAbsent(List.of(first, difference.nodes()), any -> new ArrayList<>())
-                    .add(difference);
-        }
         int nodes = diff.nodes().size();
         String totals = nodes == 0
                 ? Messages.text("DiffReport.same", Messages.count(diff.compared(), "node"))
                 : Messages.text("DiffReport.differ", nodes, Messages.count(diff.compared(), "node"));
+        String errors = diff.problems().isEmpty()
+                ? ""
+                : Messages.text(
+                        "DiffReport.errors", Messages.count(diff.problems().size(), "error"));
         return new ChangeReport(
-                Messages.text(
-                        "DiffReport.title",
-                        revisions,
-                        totals
-                                + (diff.problems().isEmpty()
-                                        ? ""
-                                        : Messages.text(
-                                                "DiffReport.errors",
-                                                Messages.count(diff.problems().size(), "error")))),
-                facts(diff, layout),
-                diff.differences().stream()
-                        .filter(one -> one.risk() != null)
-                        // Access can be given back, but lost data cannot.
-                        .sorted(Comparator.comparing(one ->
-                                Messages.text("ResourceComparison.access").equals(one.risk())))
-                        .map(one -> new ChangeReport.Remark(
-                                one.nodes(), one.module() + ": " + one.subject() + ": " + one.risk()))
-                        .distinct()
-                        .toList(),
-                diff.warnings().stream()
-                        .map(warning -> Messages.text(
-                                "DiffReport.inOld",
-                                warning.toString().lines().findFirst().orElse("")))
-                        .toList(),
-                List.of(),
-                diff.problems().stream()
-                        .map(problem -> new ChangeReport.Remark(List.of(), problem.toString()))
-                        .toList(),
-                groups.values().stream()
-                        .map(group -> new ChangeReport.Section(group.get(0).nodes(), rows(group, layout)))
-                        .toList(),
-                List.of());
+                Messages.text("DiffReport.title", revisions, totals + errors),
+                List.of(Messages.text("DiffReport.noDrift")),
+                new DiffReport(layout).blocks(diff));
     }
 
-    private static List<String> facts(WorkspaceDiff diff, Layout layout) {
-        boolean cut = diff.differences().stream()
-                .anyMatch(one -> one.details().stream()
-                        .anyMatch(detail -> detail.diff() != null && isLeftOut(one, detail.diff(), layout)));
-        String noDrift = Messages.text("DiffReport.noDrift");
-        return cut ? List.of(noDrift, Messages.text("DiffReport.brief")) : List.of(noDrift);
-    }
-
-    private static boolean isLeftOut(Difference difference, String diff, Layout layout) {
-        return difference.kind() == Difference.Kind.ADDED
-                && layout.isBrief(difference.module())
-                && diff.lines().count() > BRIEF_LINES;
-    }
-
-    private static List<ChangeRow> rows(List<Difference> differences, Layout layout) {
-        Set<String> explained = differences.stream()
-                .filter(DiffReport::isModule)
-                .map(Difference::module)
-                .collect(Collectors.toSet());
-        List<ChangeRow> rows = new ArrayList<>(FoldedRows.of(
-                JoinedRows.withoutLoss(
-                        differences.stream()
-                                .map(one -> row(one, explained.contains(one.module()) && !isModule(one), layout))
-                                .toList(),
-                        layout),
-                layout));
-        // Rows in a run with the same causes name them once, at its end.
-        for (int i = 0; i + 1 < rows.size(); i++) {
-            ChangeRow row = rows.get(i);
-            if (row.notes().equals(rows.get(i + 1).notes())) {
-                rows.set(i, row.withNotes(List.of()));
+    private List<Block> blocks(WorkspaceDiff diff) {
+        List<Difference> newNodes = diff.differences().stream()
+                .filter(one -> DiffSteps.isOfNode(one) && one.kind() == Difference.Kind.ADDED && layout.folds())
+                .toList();
+        newNodes.forEach(one -> one.nodes().forEach(node -> folded.put(node, 0)));
+        Set<List<String>> newModules = new HashSet<>();
+        for (Difference one : diff.differences()) {
+            if (DiffSteps.isOfNode(one) && one.kind() == Difference.Kind.CHANGED) {
+                List<String> added = DiffSteps.of(one, layout)
+                        .change("modules")
+                        .map(list -> Items.of(list).added())
+                        .orElse(List.of());
+                one.nodes().forEach(node -> added.forEach(module -> newModules.add(List.of(node, module))));
             }
         }
-        return rows;
+        blocks.newModules((node, module) -> newModules.contains(List.of(node, module)));
+        diff.differences().stream()
+                .filter(one -> !(DiffSteps.isOfNode(one) && one.kind() == Difference.Kind.ADDED && layout.folds()))
+                .forEach(this::add);
+        DifferenceList.rules(diff.differences())
+                .forEach(one -> blocks.access(one.nodes(), DiffSteps.of(one, layout), false));
+        risks.forEach((risk, names) -> blocks.risk(risk.nodes(), risk.of(names)));
+        if (!newNodes.isEmpty()) {
+            List<String> nodes =
+                    newNodes.stream().flatMap(one -> one.nodes().stream()).toList();
+            blocks.block(Block.of(
+                    Kind.CHANGES,
+                    "",
+                    nodes,
+                    newNodes.stream().map(this::newNode).toList()));
+        }
+        blocks.warnings(diff.warnings().stream()
+                .map(warning -> Messages.text(
+                        "DiffReport.inOld",
+                        warning.toString().lines().findFirst().orElse("")))
+                .toList());
+        diff.problems()
+                .forEach(problem ->
+                        blocks.block(new Failure("Error", problem.toString(), null, null, List.of()).block(layout)));
+        return blocks.list();
     }
 
-    private static boolean isModule(Difference difference) {
-        return difference.subject().equals("module " + difference.module());
-    }
-
-    /** @param explained whether another row has the reason for its doubt */
-    private static ChangeRow row(Difference difference, boolean explained, Layout layout) {
-        boolean added = difference.kind() == Difference.Kind.ADDED;
-
-        List<ShownChange> changes = difference.details().stream()
-                .filter(one -> difference.kind() != Difference.Kind.REMOVED
-                        || !one.what().equals("absent"))
-                .map(one -> new ShownChange(
-                        one.what(),
-                        one.from(),
-                        one.to() == null && one.from() != null ? Messages.text("DiffReport.unset") : one.to(),
-                        one.diff(),
-                        false))
+    private void add(Difference difference) {
+        ReportedStep step = DiffSteps.of(difference, layout);
+        List<String> all = difference.nodes();
+        List<String> own =
+                new ArrayList<>(List.of(Objects.toString(difference.risk(), "").split("; ")));
+        blocks.access(all, step, own.remove(Messages.text("ResourceComparison.access")));
+        if (!String.join("", own).isEmpty()) {
+            String text = String.join("; ", own);
+            // A ready module can have the same risk for each of many things.
+            String general = layout.isBrief(step.module()) && step.type().equals("package")
+                    ? text.replace(" " + step.name() + " ", NAMES)
+                    : text;
+            risks.computeIfAbsent(new Risk(step.module(), step.type(), general, all), any -> new LinkedHashSet<>())
+                    .add(step.name());
+        }
+        List<String> nodes = all.stream()
+                .filter(node -> step.removes() || folded.computeIfPresent(node, (any, count) -> count + 1) == null)
                 .toList();
-        List<String> lines = new ArrayList<>();
-        if (difference.doubt() != null) {
-            String may = added
-                    ? Messages.text("DiffReport.mayCome")
-                    : difference.kind() == Difference.Kind.REMOVED
-                            ? Messages.text("DiffReport.mayGo")
-                            : Messages.text("DiffReport.mayChange");
-            lines.add(explained ? may : may + ": " + difference.doubt());
-        }
-        if (added && difference.doubt() == null) {
-            Stream<String> values = changes.stream()
-                    .map(one -> one.what() + " " + (one.diff() == null ? one.to() : DiffLines.count(one.diff())));
-            lines.add(Stream.concat(Stream.of(Messages.text("DiffReport.added")), values)
-                    .collect(Collectors.joining(", ")));
-        } else if (!changes.isEmpty()) {
-            lines.add(ChangeTexts.changes(changes));
-        } else if (difference.doubt() == null && difference.kind() == Difference.Kind.REMOVED) {
-            lines.add(
-                    difference.module().isEmpty()
-                            ? Messages.text("DiffReport.nodeGone")
-                            : Messages.text("DiffReport.undeclared"));
-        }
-        if (!difference.handlers().isEmpty()) {
-            lines.add(Messages.text("DiffReport.notifies", String.join(", ", difference.handlers())));
-        }
-        String kind = difference.risk() != null || difference.kind() == Difference.Kind.REMOVED
-                ? null
-                : FoldedRows.kind(difference.subject(), changes);
-        return new ChangeRow(
-                difference.module().isEmpty() ? Messages.text("DiffReport.node") : difference.module(),
-                TerminalSanitizer.inLine(PlanStream.name(difference.subject())),
-                TerminalSanitizer.of(String.join("\n", lines)),
-                DiffLines.among(changes).stream()
-                        .filter(diff -> !isLeftOut(difference, diff, layout))
-                        .map(TerminalSanitizer::of)
-                        .toList(),
-                causes(difference.causes()),
-                "",
-                null,
-                kind == null
-                        ? null
-                        : String.join(
-                                " ",
-                                kind,
-                                difference.kind().name(),
-                                String.valueOf(difference.doubt()),
-                                difference.handlers().toString()));
+        blocks.step(nodes, step);
+        List<String> old =
+                all.stream().filter(node -> !folded.containsKey(node)).toList();
+        difference.handlers().forEach(handler -> blocks.step(old, ReportedStep.running(step.module(), handler)));
     }
 
-    private static List<String> causes(List<Difference.Cause> causes) {
-        String named = causes.stream()
-                .limit(CAUSES)
-                .map(cause -> TerminalSanitizer.inLine(cause.toString()))
-                .collect(Collectors.joining(", "));
-        return causes.isEmpty()
-                ? List.of()
-                : List.of(Messages.text(
-                        "DiffReport.because",
-                        causes.size() > CAUSES
-                                ? Messages.text("Overview.others", named, causes.size() - CAUSES)
-                                : named));
+    private Row newNode(Difference difference) {
+        ReportedStep step = DiffSteps.of(difference, layout);
+        Function<String, String> value =
+                field -> step.change(field).map(ShownChange::to).orElse("");
+        String subject = Messages.text(
+                "DiffReport.newNode",
+                String.join(", ", difference.nodes()),
+                value.apply("role"),
+                value.apply("modules"));
+        List<String> parts = step.changes().stream()
+                .filter(change -> !change.what().matches("role|modules")
+                        && !(change.what().equals("phase") && "main".equals(change.to())))
+                .map(ChangeWords::wanted)
+                .toList();
+        int steps = folded.getOrDefault(difference.nodes().get(0), 0);
+        List<String> notes =
+                steps == 0 ? List.of() : List.of(Messages.text("DiffReport.folded", Messages.count(steps, "step")));
+        return new Row(Mark.NEW, subject, parts, List.of(), notes, StepRow.place(step, layout));
     }
 }

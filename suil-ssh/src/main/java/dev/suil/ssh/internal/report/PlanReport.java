@@ -8,62 +8,29 @@ import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.internal.run.PlannedRun;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Function;
-import java.util.stream.Stream;
 
-/** The report for a dry run or a saved plan. */
+/** The report for a saved plan. */
 public final class PlanReport {
 
     private PlanReport() {}
 
     public static ChangeReport of(SavedPlan plan, Layout layout) {
-        List<PlannedNode> nodes = plan.nodes();
-        Map<List<String>, List<ChangeRow>> sections = new LinkedHashMap<>();
-        Map<ChangeRow, ChangeRow> placed = new HashMap<>();
-        ChangeReport.shared(
-                        nodes,
-                        node -> PlanRows.of(node, layout, true, false).stream()
-                                .map(row -> placed.computeIfAbsent(row.anywhere(), same -> row))
-                                .toList())
-                .forEach((row, at) ->
-                        sections.computeIfAbsent(at, any -> new ArrayList<>()).add(row));
-        List<ChangeReport.Leftover> leftovers = ChangeReport.shared(nodes, PlannedNode::leftovers).entrySet().stream()
-                .sorted(Comparator.comparing(one -> !one.getKey().access()))
-                .map(one ->
-                        new ChangeReport.Leftover(one.getValue(), one.getKey().name(), LeftoverText.fate(one.getKey())))
-                .toList();
-        List<ChangeReport.Remark> failures =
-                remarks(nodes, node -> Stream.ofNullable(node.message()).toList());
-        List<String> unchanged = nodes.stream()
-                .filter(node -> node.message() == null
-                        && node.isEmpty()
-                        && node.leftovers().stream().noneMatch(PlannedLeftover::waits))
-                .map(PlannedNode::name)
-                .toList();
+        Blocks blocks = new Blocks(layout);
+        for (PlannedNode node : plan.nodes()) {
+            blocks.add(node);
+            if (node.message() != null) {
+                blocks.failure(node.name(), new Failure("failed", node.message(), null, null, List.of()));
+            }
+        }
+        blocks.warnings(plan.warnings());
         return new ChangeReport(
-                Messages.text("PlanReport.title", RunJson.words(plan.selected()), totals(nodes)),
-                facts(plan),
-                remarks(nodes, PlannedNode::risks),
-                plan.warnings(),
-                leftovers,
-                failures,
-                sections.entrySet().stream()
-                        .sorted(Comparator.comparing(one -> -one.getKey().size()))
-                        .map(one -> new ChangeReport.Section(
-                                one.getKey(),
-                                FoldedRows.of(one.getValue(), layout).stream()
-                                        .map(ChangeRow::anywhere)
-                                        .toList()))
-                        .toList(),
-                sections.isEmpty() && failures.isEmpty() ? List.of() : unchanged);
+                Messages.text("PlanReport.title", RunJson.words(plan.selected()), totals(plan.nodes())),
+                facts(plan, layout),
+                blocks.list());
     }
 
-    private static List<String> facts(SavedPlan plan) {
+    private static List<String> facts(SavedPlan plan, Layout layout) {
         List<String> facts = new ArrayList<>();
         if (plan.commit() != null) {
             facts.add(
@@ -83,16 +50,18 @@ public final class PlanReport {
                 .map(node -> node.name() + " (" + node.address() + ")")
                 .toList();
         if (!machines.isEmpty()) {
-            facts.add(Messages.text("PlanReport.machines", ChangeReport.names(machines)));
+            facts.add(Messages.text("PlanReport.machines", layout.some(machines)));
+        }
+        List<String> unchanged = plan.nodes().stream()
+                .filter(node -> node.message() == null
+                        && node.isEmpty()
+                        && node.leftovers().stream().noneMatch(PlannedLeftover::waits))
+                .map(PlannedNode::name)
+                .toList();
+        if (!unchanged.isEmpty() && unchanged.size() < plan.nodes().size()) {
+            facts.add(Messages.text("PlanMarkdown.unchanged", layout.names(unchanged)));
         }
         return facts;
-    }
-
-    private static List<ChangeReport.Remark> remarks(
-            List<PlannedNode> nodes, Function<PlannedNode, List<String>> texts) {
-        return ChangeReport.shared(nodes, texts).entrySet().stream()
-                .map(one -> new ChangeReport.Remark(one.getValue(), one.getKey()))
-                .toList();
     }
 
     private static String totals(List<PlannedNode> nodes) {

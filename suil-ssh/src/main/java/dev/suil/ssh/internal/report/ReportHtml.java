@@ -1,101 +1,111 @@
 package dev.suil.ssh.internal.report;
 
+import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.ssh.report.Diffs;
+import dev.suil.ssh.internal.report.ChangeReport.Block;
+import dev.suil.ssh.internal.report.ChangeReport.Group;
+import dev.suil.ssh.internal.report.ChangeReport.Kind;
 import java.util.List;
+import java.util.Locale;
 
 /** A report as one HTML page. It has no scripts and loads no other files. */
 public final class ReportHtml {
 
-    /** Later sections are folded, so that the page shows who changes before it shows how. */
-    private static final int OPEN_SECTIONS = 10;
+    /** Later blocks of changes are folded, so that the page shows who changes before it shows how. */
+    private static final int OPEN_BLOCKS = 10;
 
     private final StringBuilder page = new StringBuilder();
-    private final Diffs diffs;
+    private int changes;
 
-    private ReportHtml(Diffs diffs) {
-        this.diffs = diffs;
-    }
+    private ReportHtml() {}
 
-    public static String of(ChangeReport report, Diffs diffs) {
-        ReportHtml html = new ReportHtml(diffs);
-        html.add(report);
-        return html.page.toString();
-    }
-
-    private void add(ChangeReport report) {
-        page.append(ChangesHtml.head(report.title()))
-                .append("<header>\n<h1>")
-                .append(escaped(report.title()))
-                .append("</h1>\n");
+    /** @param appendix HTML that follows the report */
+    public static String of(ChangeReport report, String appendix) {
+        ReportHtml html = new ReportHtml();
+        html.page.append("""
+                <!DOCTYPE html>
+                <html lang="en">
+                <head>
+                <meta charset="utf-8">
+                <meta name="viewport" content="width=device-width, initial-scale=1">
+                <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
+                <title>suil: %1$s</title>
+                <style>
+                %2$s</style>
+                </head>
+                <body>
+                <header>
+                <h1>%1$s</h1>
+                """.formatted(escaped(report.title()), Bundled.text(ReportHtml.class, "run.css")));
         report.facts()
-                .forEach(fact ->
-                        page.append("<p class=\"dim\">").append(escaped(fact)).append("</p>\n"));
-        page.append("</header>\n");
-        remarks(Messages.text("RunsHtml.risks"), report.risks());
-        page.append(ChangesHtml.list(Messages.text("ReportHtml.warnings"), report.warnings()));
-        page.append(ChangesHtml.list(
-                Messages.text("RunsHtml.leftovers"),
-                report.leftovers().stream()
-                        .map(one -> one.name() + ": " + one.fate() + " (" + String.join(", ", one.nodes()) + ")")
-                        .toList()));
-        remarks(Messages.text("ReportHtml.errors"), report.failures());
-        for (int i = 0; i < report.sections().size(); i++) {
-            add(report.sections().get(i), i < OPEN_SECTIONS);
-        }
-        if (!report.unchanged().isEmpty()) {
-            page.append("<p class=\"dim\">")
-                    .append(escaped(Messages.text("PlanMarkdown.unchanged", String.join(", ", report.unchanged()))))
-                    .append("</p>\n");
-        }
-        page.append("</body>\n</html>\n");
+                .forEach(fact -> html.page.append(element("p", "dim", fact)).append('\n'));
+        html.page.append("</header>\n");
+        report.blocks().forEach(html::add);
+        return html.page + appendix + "</body>\n</html>\n";
     }
 
-    private void remarks(String heading, List<ChangeReport.Remark> remarks) {
-        if (!remarks.isEmpty()) {
-            page.append("<h3>").append(heading).append("</h3>\n");
+    private void add(Block block) {
+        boolean open = block.kind() != Kind.CHANGES
+                || ++changes <= OPEN_BLOCKS
+                || block.heading().isEmpty();
+        String heading = block.heading().isEmpty() ? Messages.text("ReportHtml.newNodes") : block.heading();
+        page.append("<details class=\"block ")
+                .append(block.kind().isDanger() ? "danger" : block.kind().name().toLowerCase(Locale.ROOT))
+                .append(open ? "\" open><summary>" : "\"><summary>")
+                .append(element("b", "", heading) + " " + escaped(block.text())
+                        + element("span", "aside", block.aside()))
+                .append("</summary>\n");
+        if (!block.heading().isEmpty()
+                && !block.nodes().isEmpty()
+                && !heading.contains(block.nodes().get(block.nodes().size() - 1))) {
+            page.append("<details>"
+                            + element(
+                                    "summary",
+                                    "dim",
+                                    Messages.count(block.nodes().size(), "node")))
+                    .append(element("p", "dim", String.join(", ", block.nodes())) + "</details>\n");
         }
-        for (ChangeReport.Remark remark : remarks) {
-            page.append("<div class=\"bad\"><p class=\"message\">")
-                    .append(escaped(remark.text()).replace("\n", "<br>"))
-                    .append("</p>\n");
-            page.append(
-                            isCounted(remark.nodes())
-                                    ? all(remark.nodes())
-                                    : "<p class=\"dim\">" + escaped(String.join(", ", remark.nodes())) + "</p>\n")
-                    .append("</div>\n");
-        }
-    }
-
-    private void add(ChangeReport.Section section, boolean open) {
-        page.append(open ? "<details class=\"group\" open>" : "<details class=\"group\">")
-                .append("<summary><b>")
-                .append(escaped(ChangeReport.names(section.nodes())))
-                .append("</b> <span class=\"dim\">")
-                .append(Messages.count(section.rows().size(), "change"))
-                .append("</span></summary>\n");
-        page.append(isCounted(section.nodes()) ? all(section.nodes()) : "");
-        for (ChangeRow row : section.rows()) {
-            page.append(ChangesHtml.box(
-                    row.titled(),
-                    row.module(),
-                    row.text(),
-                    diffs == Diffs.NONE ? List.of() : row.diffs(),
-                    row.notes()));
+        for (Group group : block.groups()) {
+            if (!group.module().isEmpty()) {
+                page.append("<h4>" + escaped(group.module()) + element("span", "aside", group.aside()) + "</h4>\n");
+            }
+            group.rows().forEach(this::add);
         }
         page.append("</details>\n");
     }
 
-    private static boolean isCounted(List<String> nodes) {
-        return !ChangeReport.names(nodes).equals(String.join(", ", nodes));
+    private void add(Row row) {
+        String mark = row.mark().name().toLowerCase(Locale.ROOT);
+        page.append("<div class=\"row\"><p>")
+                .append(element("span", "mark-" + mark, row.mark().before(row.subject())))
+                .append(" " + escaped(row.text()) + element("span", "aside", row.aside()) + "</p>\n");
+        for (String diff : row.diffs()) {
+            List<String> lines = diff.lines().toList();
+            boolean folded = lines.size() > DiffLines.SHORT_LINES;
+            page.append(folded ? "<details>" + element("summary", "dim", DiffLines.count(diff)) : "")
+                    .append("<pre>");
+            for (String line : lines) {
+                page.append(element(
+                        "span",
+                        line.startsWith("+") ? "added" : line.startsWith("-") ? "removed" : "dim",
+                        line + "\n"));
+            }
+            page.append(folded ? "</pre></details>\n" : "</pre>\n");
+        }
+        row.notes().forEach(note -> page.append(element("p", "dim", note)).append('\n'));
+        page.append("</div>\n");
     }
 
-    private static String all(List<String> nodes) {
-        return "<details><summary class=\"dim\">" + Messages.count(nodes.size(), "node") + "</summary><p class=\"dim\">"
-                + escaped(String.join(", ", nodes)) + "</p></details>\n";
+    /** An element with escaped text; nothing if the text is empty. */
+    public static String element(String name, String style, String text) {
+        String start = style.isEmpty() ? name : name + " class=\"" + style + "\"";
+        return text.isEmpty() ? "" : "<" + start + ">" + escaped(text) + "</" + name + ">";
     }
 
-    private static String escaped(String text) {
-        return ChangesHtml.escaped(text);
+    public static String escaped(String text) {
+        return text.replace("&", "&amp;")
+                .replace("<", "&lt;")
+                .replace(">", "&gt;")
+                .replace("\"", "&quot;");
     }
 }

@@ -1,6 +1,9 @@
 package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.support.text.Messages;
+import dev.suil.ssh.internal.report.ChangeReport.Block;
+import dev.suil.ssh.internal.report.ChangeReport.Group;
+import dev.suil.ssh.internal.report.ChangeReport.Kind;
 import dev.suil.ssh.report.Diffs;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -18,7 +21,7 @@ import java.util.stream.Stream;
 public final class ReportMarkdown {
 
     /** Diffs with more lines than this are collapsed. */
-    private static final int OPEN_LINES = 12;
+    private static final int OPEN_LINES = 24;
 
     /** GitHub refuses a comment above 65,536 characters. A report stays below this size, with its notes. */
     private static final int MAX_BYTES = 60_000;
@@ -28,7 +31,7 @@ public final class ReportMarkdown {
     /** GitHub turns these into links, except in code. */
     private static final Pattern LINK = Pattern.compile("(?i)(?<![\\w.-])[\\w.-]*?(?:www\\.|://)[\\w./-]*");
 
-    private final Diffs diffs;
+    private final boolean withDiffs;
     private final StringBuilder text = new StringBuilder();
     /** Where in {@link #text} the part about each node ends. */
     private final Map<String, Integer> ends = new LinkedHashMap<>();
@@ -37,14 +40,13 @@ public final class ReportMarkdown {
     private int diffsLeftOut;
     private int endOfRisks;
 
-    private ReportMarkdown(Diffs diffs, long bytesForDiffs) {
-        this.diffs = diffs;
+    private ReportMarkdown(boolean withDiffs, long bytesForDiffs) {
+        this.withDiffs = withDiffs;
         this.bytesForDiffs = bytesForDiffs;
     }
 
-    /** @param diffs {@link Diffs#NONE} omits the diffs */
-    public static String of(ChangeReport report, Diffs diffs) {
-        ReportMarkdown whole = of(report, diffs, Long.MAX_VALUE);
+    public static String of(ChangeReport report) {
+        ReportMarkdown whole = of(report, true, Long.MAX_VALUE);
         if (bytes(whole.text) < MAX_BYTES) {
             return whole.text.toString();
         }
@@ -53,22 +55,22 @@ public final class ReportMarkdown {
         String shorter;
         do {
             room -= NOTE_BYTES;
-            shorter = shortened(report, diffs, room);
+            shorter = shortened(report, room);
         } while (bytes(shorter) >= MAX_BYTES && room > NOTE_BYTES);
         return shorter;
     }
 
-    private static String shortened(ChangeReport report, Diffs diffs, int room) {
-        int free = room - bytes(of(report, diffs, 0).text);
+    private static String shortened(ChangeReport report, int room) {
+        int free = room - bytes(of(report, true, 0).text);
         if (free >= 0) {
-            ReportMarkdown some = of(report, diffs, free);
+            ReportMarkdown some = of(report, true, free);
             return some.noted(Messages.text("PlanMarkdown.diffsLeftOut", Messages.count(some.diffsLeftOut, "diff")));
         }
-        return of(report, Diffs.NONE, 0).cut(room);
+        return of(report, false, 0).cut(room);
     }
 
-    private static ReportMarkdown of(ChangeReport report, Diffs diffs, long bytesForDiffs) {
-        ReportMarkdown markdown = new ReportMarkdown(diffs, bytesForDiffs);
+    private static ReportMarkdown of(ChangeReport report, boolean withDiffs, long bytesForDiffs) {
+        ReportMarkdown markdown = new ReportMarkdown(withDiffs, bytesForDiffs);
         markdown.add(report);
         return markdown;
     }
@@ -89,7 +91,7 @@ public final class ReportMarkdown {
             note += "\n\n" + Messages.text("ReportMarkdown.risksCut");
         }
         if (!missing.isEmpty()) {
-            String names = names(missing);
+            String names = plain(Layout.of(null, 1, Diffs.SHORT, false).some(missing));
             note += "\n\n" + Messages.text("PlanMarkdown.cutNodes", Messages.count(missing.size(), "node"), names);
         }
         return noted(note);
@@ -106,81 +108,64 @@ public final class ReportMarkdown {
 
     private void add(ChangeReport report) {
         text.append("### ").append(plain(report.title())).append("\n\n");
-        report.facts()
-                .forEach(fact -> text.append(html(fact).replaceAll("\\b[0-9a-f]{40,64}\\b", "`$0`"))
-                        .append("\n\n"));
-        report.risks()
-                .forEach(risk -> text.append(Messages.text("PlanMarkdown.risk", names(risk.nodes()), code(risk.text())))
-                        .append("\n\n"));
-        endOfRisks = text.length() - 1;
-        report.warnings()
-                .forEach(warning -> text.append(Messages.text("PlanMarkdown.warning", code(warning)))
-                        .append("\n\n"));
-        if (!report.leftovers().isEmpty()) {
-            text.append(Messages.text("PlanMarkdown.leftovers")).append("\n| --- | --- | --- |\n");
-            report.leftovers().forEach(one -> row(names(one.nodes()), one.name(), one.fate()));
+        report.blocks().forEach(this::add);
+        text.append(report.facts().stream()
+                .map(fact -> plain(fact) + "\n")
+                .collect(Collectors.joining("\n"))
+                .replaceAll("\\b[0-9a-f]{40,64}\\b", "`$0`"));
+    }
+
+    private void add(Block block) {
+        if (!block.heading().isEmpty()) {
+            line("**" + plain(block.heading()) + "**", code(block.text()), aside(block.aside()));
             text.append('\n');
         }
-        report.failures().forEach(this::add);
-        report.sections().forEach(this::add);
-        if (!report.unchanged().isEmpty()) {
-            text.append(Messages.text("PlanMarkdown.unchanged", names(report.unchanged())))
-                    .append("\n");
+        for (Group group : block.groups()) {
+            if (!group.module().isEmpty()) {
+                line("- **" + plain(group.module()) + "**", aside(group.aside()));
+            }
+            group.rows().forEach(row -> add(row, group.module().isEmpty() ? "" : "  "));
         }
-    }
-
-    private void add(ChangeReport.Remark failure) {
-        List<String> lines = failure.text().lines().toList();
-        text.append(
-                failure.nodes().isEmpty()
-                        ? Messages.text("ReportMarkdown.error")
-                        : Messages.text("ReportMarkdown.failed", names(failure.nodes())));
-        text.append(' ').append(code(lines.get(0))).append(lines.size() > 1 ? "\n" : "");
-        lines.stream().skip(1).forEach(line -> text.append("\n- ").append(code(line.strip())));
-        failure.nodes().forEach(node -> ends.put(node, text.length()));
-        text.append("\n\n");
-    }
-
-    private void add(ChangeReport.Section section) {
-        text.append("**").append(names(section.nodes())).append("**\n\n| | resource | change |\n| --- | --- | --- |\n");
-        for (ChangeRow row : section.rows()) {
-            row(
-                    plain(row.module()),
-                    row.titled(),
-                    Stream.concat(row.text().lines(), row.notes().stream()).collect(Collectors.joining("\n")));
+        block.nodes().forEach(node -> ends.put(node, text.length()));
+        if (block.kind().isDanger() && block.kind() != Kind.FAILURE) {
+            endOfRisks = text.length();
         }
-        section.nodes().forEach(node -> ends.put(node, text.length()));
-        text.append('\n');
-        section.rows()
-                .forEach(row -> (diffs == Diffs.NONE ? List.<String>of() : row.diffs())
-                        .forEach(diff -> diff(row.subject(), diff)));
+        text.append(block.groups().stream().allMatch(group -> group.rows().isEmpty()) ? "" : "\n");
     }
 
-    private void row(String first, String resource, String change) {
-        text.append("| ").append(first).append(" | ").append(cell(resource)).append(" | ");
-        text.append(change.lines().map(ReportMarkdown::cell).collect(Collectors.joining("<br>")));
-        text.append(" |\n");
+    private void add(Row row, String indent) {
+        line(indent + "- " + code(row.mark().before(row.subject())), code(row.text()), aside(row.aside()));
+        (withDiffs ? row.diffs() : List.<String>of()).forEach(diff -> diff(diff, indent + "  "));
+        row.notes().forEach(note -> line(indent + "  - " + code(note)));
     }
 
-    private void diff(String subject, String diff) {
-        String title = subject + ": " + DiffLines.count(diff);
+    private void line(String... parts) {
+        text.append(Stream.of(parts).filter(part -> !part.isEmpty()).collect(Collectors.joining(" ")))
+                .append('\n');
+    }
+
+    private static String aside(String aside) {
+        return aside.isEmpty() ? "" : "*" + code(aside) + "*";
+    }
+
+    private void diff(String diff, String indent) {
         String fence = "`".repeat(Math.max(3, longestRun(diff) + 1));
-        String fenced = fence + "diff\n" + diff + (diff.endsWith("\n") ? "" : "\n") + fence + "\n\n";
-        String block = diff.lines().count() > OPEN_LINES
-                ? "<details><summary><code>" + html(title) + "</code></summary>\n\n" + fenced + "</details>\n\n"
-                : code(title) + "\n\n" + fenced;
+        String fenced = fence + "diff\n" + diff + (diff.endsWith("\n") ? "" : "\n") + fence + "\n";
+        String count = html(DiffLines.count(diff));
+        String block = (diff.lines().count() > OPEN_LINES
+                        ? "<details><summary>" + count + "</summary>\n\n" + fenced + "\n</details>\n\n"
+                        : fenced)
+                .lines()
+                .map(line -> line.isEmpty() ? "\n" : indent + line + "\n")
+                .collect(Collectors.joining());
         int size = bytes(block);
         if (size <= bytesForDiffs) {
             bytesForDiffs -= size;
             text.append(block);
         } else {
             diffsLeftOut++;
-            text.append(Messages.text("PlanMarkdown.diffLeftOut", code(title))).append("\n\n");
+            line(indent + "- " + Messages.text("PlanMarkdown.diffLeftOut", count));
         }
-    }
-
-    private static String names(List<String> nodes) {
-        return plain(ChangeReport.names(nodes));
     }
 
     /** Escapes what Markdown would read in a name, such as that of a node or a branch. */
@@ -195,10 +180,6 @@ public final class ReportMarkdown {
 
     private static String escaped(String name) {
         return html(name).replaceAll("[\\\\`*\\[\\]|~@#]|(?<![A-Za-z0-9])_|_(?![A-Za-z0-9])", "\\\\$0");
-    }
-
-    private static String cell(String value) {
-        return code(value).replace("|", "\\|");
     }
 
     /** Formats {@code value} as code, so that none of its characters has a special meaning. */

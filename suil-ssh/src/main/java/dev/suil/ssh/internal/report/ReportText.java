@@ -1,52 +1,96 @@
 package dev.suil.ssh.internal.report;
 
-import dev.suil.internal.support.problem.TerminalSanitizer;
-import dev.suil.internal.support.text.Messages;
+import dev.suil.ssh.internal.report.ChangeReport.Block;
+import dev.suil.ssh.internal.report.ChangeReport.Group;
 import dev.suil.ssh.internal.text.Colours;
 import dev.suil.ssh.internal.text.Wrapping;
 import dev.suil.ssh.report.Diffs;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 
-/** A report for a terminal. */
-public final class ReportText {
+/** A report for a terminal or a log. */
+public record ReportText(Layout layout, Colours colours) {
 
-    private ReportText() {}
+    /** Where the text beside a row starts, if the row is shorter. */
+    private static final int ASIDE = 58;
 
-    public static String of(ChangeReport report, Layout layout, Colours colours) {
-        Function<List<String>, String> names =
-                nodes -> layout.diffs() == Diffs.FULL ? String.join(", ", nodes) : ChangeReport.names(nodes);
-        List<String> head = new ArrayList<>();
-        report.risks()
-                .forEach(risk -> head.add(colours.failed(Messages.text(
-                        "ReportText.risk", names.apply(risk.nodes()), TerminalSanitizer.of(risk.text())))));
-        report.warnings().forEach(warning -> head.add(Messages.text("RunEngine.warning", warning)));
-        report.leftovers().forEach(one -> head.add(names.apply(one.nodes()) + ": " + one.name() + ": " + one.fate()));
-        report.failures()
-                .forEach(one -> head.add(colours.failed(
-                        one.nodes().isEmpty()
-                                ? one.text()
-                                : Messages.text("ReportText.failed", names.apply(one.nodes()), one.text()))));
-        StringBuilder text = new StringBuilder(lines(head, layout));
-        for (ChangeReport.Section section : report.sections()) {
-            text.append(text.isEmpty() ? "" : "\n")
-                    .append(lines(List.of(colours.heading(names.apply(section.nodes()))), layout));
-            text.append(new ChangeTable(layout, colours).of(section.rows(), false));
-        }
-        List<String> end = new ArrayList<>();
-        if (!report.unchanged().isEmpty()) {
-            end.add(Messages.text("PlanMarkdown.unchanged", names.apply(report.unchanged())));
-        }
-        end.add(report.title());
-        report.facts().forEach(fact -> end.add(colours.faint(fact)));
-        return text + (text.isEmpty() ? "" : "\n") + lines(end, layout);
+    /** Even a wide screen gets no longer rows if their parts can go below. */
+    private static final int WIDEST = 120;
+
+    /** A changed line is cut after this many characters, unless all diffs are wanted. */
+    private static final int LONGEST = 500;
+
+    public String of(ChangeReport report) {
+        StringBuilder text = new StringBuilder();
+        report.blocks().forEach(block -> text.append(of(block)).append('\n'));
+        text.append(line(0, report.title()));
+        report.facts().forEach(fact -> text.append(line(0, colours.faint(fact))));
+        return text.toString();
     }
 
-    private static String lines(List<String> lines, Layout layout) {
-        return lines.stream()
-                .map(line -> Wrapping.indented(line + "\n", layout.width()))
-                .collect(Collectors.joining());
+    public String of(Block block) {
+        StringBuilder text = new StringBuilder();
+        String heading = block.kind().isDanger() ? colours.failed(block.heading()) : colours.heading(block.heading());
+        int indent = block.heading().isEmpty() ? 0 : 2;
+        if (indent > 0) {
+            text.append(beside(0, block.text().isEmpty() ? heading : heading + " " + block.text(), block.aside()));
+        }
+        for (Group group : block.groups()) {
+            boolean headed = !group.module().isEmpty();
+            text.append(headed ? beside(indent, colours.heading(group.module()), group.aside()) : "");
+            group.rows().forEach(row -> add(row, headed ? indent + 2 : indent, text));
+        }
+        return text.toString();
+    }
+
+    private void add(Row row, int indent, StringBuilder text) {
+        String subject = row.mark().paint(row.mark().before(row.subject()), colours);
+        String whole = row.parts().isEmpty() ? subject : subject + "  " + row.text();
+        int width = indent + Wrapping.width(whole);
+        int room = layout.width() - (row.aside().isEmpty() ? 0 : Wrapping.width(row.aside()) + 2);
+        boolean fits = row.parts().size() < 2 && row.aside().isEmpty()
+                || width <= (row.parts().size() < 2 ? room : Math.min(room, WIDEST));
+        text.append(beside(indent, fits ? whole : subject, row.aside()));
+        if (!fits && !row.parts().isEmpty()) {
+            boolean together = indent + 4 + Wrapping.width(row.text()) <= Math.min(layout.width(), WIDEST);
+            (together ? List.of(row.text()) : row.parts()).forEach(part -> text.append(line(indent + 4, part)));
+        }
+        row.diffs().forEach(diff -> addDiff(diff, indent + 2, text));
+        row.notes().forEach(note -> text.append(line(indent + 2, note)));
+    }
+
+    private void addDiff(String diff, int indent, StringBuilder text) {
+        boolean full = layout.diffs() == Diffs.FULL;
+        int room = Math.max(20, layout.width() - indent - 1);
+        for (String line : full ? diff.lines().toList() : DiffLines.shortened(diff)) {
+            boolean changed = DiffLines.isChanged(line);
+            String shown = full ? line : Wrapping.cut(line, changed ? LONGEST : Math.min(room, LONGEST));
+            // The end of a changed line can be the change, so it goes on below.
+            List<String> pieces = Wrapping.pieces(shown, room);
+            for (int i = 0; i < pieces.size(); i++) {
+                String piece = pieces.get(i);
+                String painted = !changed
+                        ? colours.faint(piece)
+                        : line.startsWith("+") ? colours.added(piece) : colours.removed(piece);
+                text.append(" ".repeat(i == 0 ? indent : indent + 1))
+                        .append(painted)
+                        .append('\n');
+            }
+        }
+    }
+
+    /** A line with faint text at its right, or below it if there is no room. */
+    private String beside(int indent, String text, String aside) {
+        int used = indent + Wrapping.width(text);
+        int start = Math.max(used + 2, Math.min(ASIDE, layout.width() - Wrapping.width(aside)));
+        if (aside.isEmpty()) {
+            return line(indent, text);
+        }
+        return (long) start + Wrapping.width(aside) <= layout.width()
+                ? " ".repeat(indent) + text + " ".repeat(start - used) + colours.faint(aside) + "\n"
+                : line(indent, text) + line(indent + 4, colours.faint(aside));
+    }
+
+    private String line(int indent, String text) {
+        return Wrapping.indented(" ".repeat(indent) + text, layout.width()) + "\n";
     }
 }

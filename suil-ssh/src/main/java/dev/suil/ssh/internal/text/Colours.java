@@ -21,6 +21,14 @@ public final class Colours {
         return paint("31", text);
     }
 
+    public String changed(String text) {
+        return paint("33", text);
+    }
+
+    public String running(String text) {
+        return paint("36", text);
+    }
+
     public String failed(String text) {
         return paint("1;31", text);
     }

@@ -22,27 +22,28 @@ final class PlanMarkdownTest {
 
         assertThat(text)
                 .startsWith("### Plan for all nodes: 2 nodes would change\n\n**This report is too long")
-                .contains("Not shown: 1 diff.", "`file /a: +1 line` (diff not shown)", "+small\n```");
+                .contains("Not shown: 1 diff.", "+1 line (diff not shown)", "+small\n    ```");
     }
 
     @Test
-    void manyDiffsFillThePageAndEveryNodeKeepsItsTable() {
+    void manyDiffsFillThePageAndEveryNodeKeepsItsRows() {
         String text = markdown(IntStream.range(0, 100)
                 .mapToObj(i -> node(i, "/a", i + "x".repeat(2000)))
                 .toList());
 
-        long shown = text.lines().filter("```diff"::equals).count();
+        long shown = text.lines().filter("    ```diff"::equals).count();
         assertThat(shown).isGreaterThan(20);
         assertThat(text).contains("Not shown: " + (100 - shown) + " diffs.", "**web-99**");
     }
 
     @Test
-    void tablesThatDoNotFitAreCutAfterALineAndTheMissingNodesAreNamed() {
+    void rowsThatDoNotFitAreCutAfterALineAndTheMissingNodesAreNamed() {
         String text = markdown(IntStream.range(0, 1000)
                 .mapToObj(i -> node(i, "/" + i + "€".repeat(1000), "x"))
                 .toList());
 
-        long shown = text.lines().filter(line -> line.startsWith("| web |")).count();
+        long shown =
+                text.lines().filter(line -> line.startsWith("  - `~ file ")).count();
         assertThat(shown).isGreaterThan(15);
         assertThat(text)
                 .contains("1000 nodes would change", "missing for " + (1000 - shown) + " nodes: web-" + shown + ", ")
@@ -57,22 +58,14 @@ final class PlanMarkdownTest {
 
     @Test
     void nodeNameIsNoLink() {
-        ChangeReport report = new ChangeReport(
-                "x",
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of("www.example.com", "db"));
-        assertThat(ReportMarkdown.of(report, Diffs.FULL)).contains("`www.example.com`, db");
+        ChangeReport report = new ChangeReport("x", List.of("www.example.com, db"), List.of());
+        assertThat(ReportMarkdown.of(report)).contains("`www.example.com`, db");
     }
 
     private static String markdown(List<PlannedNode> nodes) {
         SavedPlan plan = new SavedPlan(
                 RunJson.of(Run.all()), null, false, List.of(), false, "now", nodes, List.of(), 1, null, false);
-        String text = ReportMarkdown.of(PlanReport.of(plan, new Layout(80, Diffs.FULL)), Diffs.FULL);
+        String text = ReportMarkdown.of(PlanReport.of(plan, Layout.of(null, 80, Diffs.FULL, false)));
         assertThat(text.getBytes(StandardCharsets.UTF_8).length).isLessThan(60_000);
         return text;
     }

@@ -84,7 +84,9 @@ final class ShownChanges {
             // Redact now. The record may truncate the diff in the middle of a secret, which redaction would then miss.
             String diff =
                     withDiff ? safe.of(ContentDiff.of(content).in(wording)) : Messages.text("ShownChanges.leftOut");
-            return new ShownChange(content.what(), null, null, diff, false);
+            Object source = resource.declared().fields().get("source");
+            String copy = source != null && content.from() == null ? Messages.text("ShownChanges.copy", source) : null;
+            return new ShownChange(content.what(), null, null, diff, false, copy);
         }
         Change.Attribute attribute = (Change.Attribute) change;
         if (planned.secret()) {

@@ -1,13 +1,11 @@
 package dev.suil.cli.render;
 
-import static dev.suil.ssh.internal.report.ChangesHtml.escaped;
+import static dev.suil.ssh.internal.report.ReportHtml.escaped;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.PastRun;
 import dev.suil.ssh.RunRecord;
-import dev.suil.ssh.internal.report.ChangesHtml;
-import dev.suil.ssh.internal.report.LeftoverText;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,57 +16,27 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A past run as one HTML page. It has no scripts and loads no other files. Use each object only once. */
-public final class RunsHtml {
+/** The end of a past run's page: when each node ran, its operations with their output, and its configuration. */
+public final class TimelineHtml {
 
     private static final Set<String> WELL = Set.of("changed", "unchanged");
 
     private final PastRun run;
-    private final List<String> nodes;
     private final StringBuilder page = new StringBuilder();
 
-    private RunsHtml(PastRun run, List<String> nodes) {
+    private TimelineHtml(PastRun run) {
         this.run = run;
-        this.nodes = nodes;
     }
 
-    /**
-     * The page for a run.
-     *
-     * @param nodes the nodes to show
-     */
-    public static String page(PastRun run, List<String> nodes, Times times) {
-        RunsHtml html = new RunsHtml(run, nodes);
-        html.write(times);
+    /** @param nodes the nodes to show */
+    public static String of(PastRun run, List<String> nodes) {
+        TimelineHtml html = new TimelineHtml(run);
+        html.write(nodes);
         return html.page.toString();
     }
 
-    private void write(Times times) {
+    private void write(List<String> nodes) {
         RunRecord record = run.record();
-        page.append(ChangesHtml.head(run.name()))
-                .append("<header>\n<h1>")
-                .append(escaped(RunsText.what(record)))
-                .append("</h1>\n<p>")
-                .append(escaped(RunsText.counts(record)));
-        String end = RunsText.end(record);
-        page.append(end.isEmpty() ? "" : "; " + escaped(end)).append("</p>\n<dl>\n");
-        fact(
-                Messages.text("RunsHtml.by"),
-                RunsText.who(record)
-                        + RunsText.approval(record.approver(), record.reason())
-                                .map(line -> ", " + line)
-                                .orElse(""));
-        fact(
-                Messages.text("RunsHtml.commit"),
-                record.commit() == null ? Messages.text("RunsHtml.noCommit") : record.workspace());
-        fact(Messages.text("RunsHtml.started"), times.exact(record.started()));
-        if (record.ended() != null) {
-            fact(Messages.text("RunsHtml.duration"), Durations.text(Duration.ofMillis(length(record))));
-        }
-        fact(Messages.text("RunsHtml.record"), run.name());
-        page.append("</dl>\n<p class=\"dim\">")
-                .append(escaped(Messages.text("RunsHtml.clickHost")))
-                .append("</p>\n</header>\n");
         Set<String> wanted = new HashSet<>(nodes);
         for (RunRecord.Phase phase : record.phases()) {
             List<String> members =
@@ -81,11 +49,6 @@ public final class RunsHtml {
                 page.append("</section>\n");
             }
         }
-        page.append("</body>\n</html>\n");
-    }
-
-    private void fact(String name, String value) {
-        page.append("<div><dt>" + escaped(name) + "</dt><dd>" + escaped(value) + "</dd></div>\n");
     }
 
     private void node(String name) {
@@ -94,8 +57,7 @@ public final class RunsHtml {
         boolean well = WELL.contains(result);
         page.append("<details class=\"node ")
                 .append(well ? escaped(result) : "bad")
-                .append(well ? "\">\n" : "\" open>\n")
-                .append("<summary><b>")
+                .append("\">\n<summary><b>")
                 .append(escaped(name))
                 .append("</b><span class=\"result\">")
                 .append(escaped(RunsText.words(result)))
@@ -111,24 +73,8 @@ public final class RunsHtml {
                 .append("</span>");
         bar(since(run.record().started(), record.started()), record.took(), length(run.record()));
         page.append("</summary>\n");
-        if (record.message() != null) {
-            page.append("<p class=\"message\">")
-                    .append(escaped(record.message()))
-                    .append("</p>\n");
-        }
-        if (record.hint() != null) {
-            page.append("<p class=\"dim\">").append(escaped(record.hint())).append("</p>\n");
-        }
-        page.append(ChangesHtml.list(Messages.text("RunsHtml.risks"), record.risks()));
-        page.append(ChangesHtml.list(
-                Messages.text("RunsHtml.leftovers"),
-                record.leftovers().stream().map(LeftoverText::line).toList()));
-        if (!record.planned().isEmpty()) {
-            page.append("<h3>" + Messages.text("RunsHtml.changes") + "</h3>\n")
-                    .append(ChangesHtml.of(record.planned()));
-        }
         operations(record);
-        remaining(record);
+
         steps(record);
         config(name);
         page.append("</details>\n");
@@ -144,10 +90,12 @@ public final class RunsHtml {
                         .mapToLong(NodeRecord.Operation::took)
                         .max()
                         .orElse(1));
-        page.append("<h3>" + Messages.text("RunsHtml.operations") + "</h3>\n<table>\n");
+        page.append("<h3>" + Messages.text("TimelineHtml.operations") + "</h3>\n<table>\n");
         for (NodeRecord.Operation operation : record.operations()) {
             boolean done = operation.outcome().equals("done");
-            page.append("<tr><td>").append(escaped(operation.module())).append("</td><td class=\"wide\">");
+            page.append("<tr><td>")
+                    .append(escaped(operation.module().startsWith("(") ? "" : operation.module()))
+                    .append("</td><td class=\"wide\">");
             page.append("<span title=\"")
                     .append(escaped(operation.resource()))
                     .append("\">")
@@ -162,7 +110,7 @@ public final class RunsHtml {
             if (!operation.output().isBlank()) {
                 page.append("<tr><td></td><td colspan=\"4\">")
                         .append(done ? "<details>" : "<details open>")
-                        .append("<summary class=\"dim\">" + Messages.text("RunsHtml.output")
+                        .append("<summary class=\"dim\">" + Messages.text("TimelineHtml.output")
                                 + "</summary><pre class=\"output\">")
                         .append(escaped(operation.output()))
                         .append("</pre></details></td></tr>\n");
@@ -171,28 +119,11 @@ public final class RunsHtml {
         page.append("</table>\n");
     }
 
-    private void remaining(NodeRecord record) {
-        if (!record.remaining().isEmpty() || !record.problems().isEmpty()) {
-            page.append("<h3>" + Messages.text("RunsHtml.remaining") + "</h3>\n");
-            record.remaining()
-                    .forEach(left -> page.append("<p class=\"message\">")
-                            .append(escaped(Messages.text(
-                                    "RunsHtml.stillDiffers",
-                                    left.module(),
-                                    left.resource(),
-                                    String.join(", ", left.differs()))))
-                            .append("</p>\n"));
-            record.problems()
-                    .forEach(problem ->
-                            page.append("<pre>").append(escaped(problem)).append("</pre>\n"));
-        }
-    }
-
     private void steps(NodeRecord record) {
         if (record.steps().isEmpty()) {
             return;
         }
-        page.append("<h3>" + Messages.text("RunsHtml.steps") + "</h3>\n<table>\n");
+        page.append("<h3>" + Messages.text("TimelineHtml.steps") + "</h3>\n<table>\n");
         for (NodeRecord.Step step : record.steps()) {
             page.append("<tr><td class=\"wide\">")
                     .append(escaped(RunsText.words(step.step())))
@@ -205,7 +136,7 @@ public final class RunsHtml {
     private void config(String name) {
         @Nullable String config = run.config(name);
         if (config != null) {
-            page.append("<details><summary class=\"dim\">" + Messages.text("RunsHtml.configuration")
+            page.append("<details><summary class=\"dim\">" + Messages.text("TimelineHtml.configuration")
                             + "</summary><pre>")
                     .append(escaped(config))
                     .append("</pre></details>\n");

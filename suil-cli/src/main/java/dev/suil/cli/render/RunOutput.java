@@ -1,0 +1,132 @@
+package dev.suil.cli.render;
+
+import dev.suil.internal.support.text.Messages;
+import dev.suil.ssh.internal.report.ChangeReport;
+import dev.suil.ssh.internal.report.ChangeReport.Block;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Writes the text of a run, with empty lines between its blocks. It holds back what a later event can shorten. */
+final class RunOutput {
+
+    /** What is held back is written after so many seconds. */
+    private static final int PATIENCE = 5;
+
+    private final ProgressText.Target out;
+    private final ProgressText.Target err;
+    private final ProgressText.View view;
+
+    /** The nodes that have the plan of an earlier one, by that node. */
+    private final Map<String, List<String>> same = new LinkedHashMap<>();
+
+    /** A line for each failure, in case the run goes on. */
+    private final List<String> failures = new ArrayList<>();
+
+    /** The heading of the phase, until something in it is written. */
+    private String phase = "";
+
+    private String openPhase = "";
+
+    /** The nodes of the last block. */
+    private List<String> above = List.of();
+
+    private boolean written;
+    private int waited;
+
+    RunOutput(ProgressText.Target out, ProgressText.Target err, ProgressText.View view) {
+        this.out = out;
+        this.err = err;
+        this.view = view;
+    }
+
+    void tick() {
+        if ((!same.isEmpty() || !failures.isEmpty()) && ++waited >= PATIENCE) {
+            flush();
+        }
+    }
+
+    /** @param heading empty if the phase has ended */
+    void phase(String heading) {
+        if (!same.isEmpty()) {
+            flush();
+        }
+        print(out, view.sections().endPhase(openPhase));
+        openPhase = "";
+        phase = heading;
+    }
+
+    void same(String node, String earlier) {
+        same.computeIfAbsent(earlier, any -> new ArrayList<>()).add(node);
+    }
+
+    void failed(String line) {
+        failures.add(line);
+    }
+
+    void dropFailures() {
+        failures.clear();
+    }
+
+    void block(String text, Block block) {
+        paragraph(out, text);
+        above = block.kind() == ChangeReport.Kind.CHANGES ? block.nodes() : List.of();
+    }
+
+    /** A paragraph on standard error. */
+    void remark(String text) {
+        paragraph(err, text);
+    }
+
+    void result(String text) {
+        paragraph(out, text);
+    }
+
+    /** A line about a node. Below the node's block, it needs no name unless other nodes run too. */
+    void progress(String node, String text, boolean alone) {
+        flush();
+        line(alone && above.equals(List.of(node)) ? "  " + text : node + ": " + text);
+    }
+
+    void line(String text) {
+        flush();
+        print(err, text + "\n");
+        written = true;
+    }
+
+    private void paragraph(ProgressText.Target target, String text) {
+        flush();
+        print(target, written ? "\n" + text : text);
+        written = true;
+        above = List.of();
+    }
+
+    private void flush() {
+        waited = 0;
+        if (!phase.isEmpty()) {
+            print(
+                    out,
+                    (written ? "\n" : "") + view.sections().startPhase(phase)
+                            + out.colours().heading(phase) + "\n");
+            openPhase = phase;
+            phase = "";
+            written = false;
+        }
+        failures.forEach(line -> print(err, err.colours().failed(line) + "\n"));
+        written |= !failures.isEmpty();
+        failures.clear();
+        same.forEach((earlier, nodes) -> {
+            String names = out.colours().heading(view.layout().names(nodes));
+            print(out, (written ? "\n" : "") + Messages.text("RunOutput.same", names, earlier) + "\n");
+            above = nodes;
+            written = true;
+        });
+        same.clear();
+    }
+
+    private static void print(ProgressText.Target target, String text) {
+        target.stream().print(text);
+        target.stream().flush();
+    }
+}

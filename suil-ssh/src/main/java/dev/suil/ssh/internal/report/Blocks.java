@@ -1,0 +1,226 @@
+package dev.suil.ssh.internal.report;
+
+import dev.suil.internal.state.prune.Removing;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.ssh.PlannedLeftover;
+import dev.suil.ssh.PlannedNode;
+import dev.suil.ssh.internal.report.ChangeReport.Block;
+import dev.suil.ssh.internal.report.ChangeReport.Group;
+import dev.suil.ssh.internal.report.ChangeReport.Kind;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Collects what happens on each node, and arranges it: danger first, and each thing once, with all nodes that share it. */
+public final class Blocks {
+
+    private final Layout layout;
+    private final Map<Row, Set<String>> risks = new LinkedHashMap<>();
+    private final Map<Access, Set<String>> access = new LinkedHashMap<>();
+    private final Map<Row, Set<String>> leftovers = new LinkedHashMap<>();
+    private final Map<List<?>, Shared> steps = new LinkedHashMap<>();
+    private final Map<Block, Set<String>> failures = new LinkedHashMap<>();
+    private final List<Block> others = new ArrayList<>();
+
+    /** Whether a module is new on a node; null if only its steps can tell. */
+    private @Nullable BiPredicate<String, String> isNew;
+
+    /** A step as its first node has it. */
+    private record Shared(ReportedStep step, Set<String> nodes, Set<String> places) {}
+
+    public Blocks(Layout layout) {
+        this.layout = layout;
+    }
+
+    /** Adds the plan of a node. */
+    public void add(PlannedNode node) {
+        List<ReportedStep> all = PlanSteps.of(node);
+        dangers(node, all);
+        all.forEach(step -> step(List.of(node.name()), step));
+        leftovers(node);
+    }
+
+    /** Adds the risks and the access of a plan. */
+    void dangers(PlannedNode node, List<ReportedStep> all) {
+        List<String> nodes = List.of(node.name());
+        Set<String> ending = new HashSet<>();
+        for (String risk : node.risks()) {
+            String module = risk.split(": ", 2)[0];
+            String text = risk.substring(Math.min(risk.length(), module.length() + 2));
+            Optional<PlannedLeftover> ends = node.leftovers().stream()
+                    .filter(one -> text.equals(Messages.text("Removing.accessEnds", one.name())))
+                    .findFirst();
+            ends.ifPresentOrElse(
+                    one -> ending.add(one.name()),
+                    () -> risk(nodes, PlanSteps.module(module).isEmpty() ? text : risk));
+        }
+        for (ReportedStep step : all) {
+            if (!PlanSteps.notNeeded().equals(step.doubt())) {
+                access(nodes, step, ending.remove(step.subject()));
+            }
+        }
+        ending.forEach(name -> access(nodes, ReportedStep.of("", Mark.REMOVED, name, List.of()), true));
+        node.leftovers().stream()
+                .filter(LeftoverText::isUrgent)
+                .forEach(one -> add(risks, LeftoverText.row(one), nodes));
+    }
+
+    /** Adds the leftovers that this plan does not remove. */
+    public void leftovers(PlannedNode node) {
+        Set<String> removed =
+                node.resources().stream().map(PlannedNode.Resource::resource).collect(Collectors.toSet());
+        node.leftovers().stream()
+                .filter(one -> !LeftoverText.isUrgent(one) && !removed.contains(Removing.TYPE + " " + one.name()))
+                .forEach(one -> add(leftovers, LeftoverText.row(one), List.of(node.name())));
+    }
+
+    public void failure(String node, Failure failure) {
+        add(failures, failure.block(layout), List.of(node));
+    }
+
+    void risk(List<String> nodes, String text) {
+        add(risks, sentence(text), nodes);
+    }
+
+    /** @param ends whether it is known to end some access, even if its changes do not show which */
+    void access(List<String> nodes, ReportedStep step, boolean ends) {
+        List<Access> found = new ArrayList<>(Access.of(step));
+        if (ends && found.stream().noneMatch(one -> one.mark() == Mark.REMOVED)) {
+            found.add(Access.ending(step));
+        }
+        found.forEach(one -> add(access, one, nodes));
+    }
+
+    void step(List<String> nodes, ReportedStep step) {
+        if (nodes.isEmpty()) {
+            return;
+        }
+        Shared shared = steps.computeIfAbsent(
+                step.identity(), any -> new Shared(step, new LinkedHashSet<>(), new LinkedHashSet<>()));
+        shared.nodes().addAll(nodes);
+        shared.places().addAll(step.places());
+    }
+
+    void warnings(List<String> all) {
+        List<Row> rows = all.stream().map(Blocks::sentence).toList();
+        if (!rows.isEmpty()) {
+            others.add(Block.of(Kind.WARNINGS, Messages.text("Blocks.warnings"), List.of(), rows));
+        }
+    }
+
+    private static Row sentence(String text) {
+        List<String> lines = text.lines().map(String::strip).toList();
+        return Row.of(Mark.NONE, lines.isEmpty() ? "" : lines.get(0))
+                .withNotes(lines.stream().skip(1).toList());
+    }
+
+    void block(Block block) {
+        others.add(block);
+    }
+
+    void newModules(BiPredicate<String, String> onNode) {
+        isNew = onNode;
+    }
+
+    private static <T> void add(Map<T, Set<String>> all, T one, List<String> nodes) {
+        all.computeIfAbsent(one, any -> new LinkedHashSet<>()).addAll(nodes);
+    }
+
+    public List<Block> list() {
+        Map<Set<String>, List<ReportedStep>> removals = new LinkedHashMap<>();
+        Map<Set<String>, List<ReportedStep>> changes = new LinkedHashMap<>();
+        for (Shared shared : steps.values()) {
+            ReportedStep step = shared.step().withPlaces(List.copyOf(shared.places()));
+            boolean inside =
+                    layout.isBrief(step.module()) && ReadyRows.effect(step).isEmpty();
+            (step.removes() && !inside && !PlanSteps.notNeeded().equals(step.doubt()) ? removals : changes)
+                    .computeIfAbsent(shared.nodes(), any -> new ArrayList<>())
+                    .add(step);
+        }
+        Map<Row, Set<String>> removed = new LinkedHashMap<>();
+        removals.forEach((nodes, own) -> removalRows(own).forEach(row -> add(removed, row, List.copyOf(nodes))));
+        List<Block> blocks = new ArrayList<>();
+        listed(Kind.RISKS, Messages.text("Blocks.risks"), risks).ifPresent(blocks::add);
+        listed(Kind.ACCESS, Messages.text("Blocks.access"), AccessRows.of(access))
+                .ifPresent(blocks::add);
+        listed(Kind.REMOVALS, Messages.text("Blocks.removals"), removed).ifPresent(blocks::add);
+        changes.entrySet().stream()
+                .sorted(Comparator.comparingInt(one -> -one.getKey().size()))
+                .forEach(one -> blocks.add(ModuleRows.block(List.copyOf(one.getKey()), one.getValue(), isNew, layout)));
+        listed(Kind.LEFTOVERS, Messages.text("Blocks.leftovers"), leftovers).ifPresent(blocks::add);
+        failures.forEach((one, nodes) -> blocks.add(new Block(
+                one.kind(),
+                layout.names(List.copyOf(nodes)) + " " + one.heading(),
+                one.text(),
+                List.copyOf(nodes),
+                "",
+                one.groups())));
+        blocks.addAll(others);
+        blocks.sort(Comparator.comparing(Block::kind));
+        return blocks;
+    }
+
+    /** Each removal is named. Packages and the like share a row if nothing else is to say of them. */
+    private List<Row> removalRows(List<ReportedStep> all) {
+        Map<Object, List<ReportedStep>> alike = new LinkedHashMap<>();
+        for (ReportedStep step : all) {
+            Row row = StepRow.of(step, layout);
+            boolean joins = layout.folds()
+                    && step.name().matches("[\\w.+-]+")
+                    && step.title() == null
+                    && row.diffs().isEmpty();
+            alike.computeIfAbsent(
+                            joins ? List.of(step.module(), step.type(), row.mark(), row.parts(), row.aside()) : step,
+                            any -> new ArrayList<>())
+                    .add(step);
+        }
+        return alike.values().stream()
+                .map(same -> {
+                    ReportedStep first = same.get(0);
+                    Row row = StepRow.of(
+                            layout.isBrief(first.module())
+                                    ? ReadyRows.effect(first).orElse(first)
+                                    : first,
+                            layout);
+                    String more = same.stream()
+                            .skip(1)
+                            .map(step -> ", " + step.name())
+                            .collect(Collectors.joining());
+                    return new Row(
+                            row.mark(),
+                            row.subject() + more,
+                            row.parts(),
+                            row.diffs(),
+                            row.notes(),
+                            row.aside().isEmpty() && !first.module().isEmpty()
+                                    ? "module " + first.module()
+                                    : row.aside());
+                })
+                .toList();
+    }
+
+    /** One block for all nodes. Its heading names them if each row is about all, and otherwise each row names its own. */
+    private Optional<Block> listed(Kind kind, String heading, Map<Row, Set<String>> rows) {
+        List<String> nodes =
+                rows.values().stream().flatMap(Set::stream).distinct().toList();
+        if (rows.values().stream().allMatch(own -> own.size() == nodes.size())) {
+            String title = Messages.text("Blocks.on", heading, layout.names(nodes));
+            return rows.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(Block.of(kind, title, nodes, List.copyOf(rows.keySet())));
+        }
+        List<Group> groups = LoopRows.groups(List.copyOf(rows.keySet()), rows::get, 1).stream()
+                .map(same -> new Group(layout.names(List.copyOf(rows.getOrDefault(same.get(0), Set.of()))), "", same))
+                .toList();
+        return Optional.of(new Block(kind, heading, "", nodes, "", groups));
+    }
+}

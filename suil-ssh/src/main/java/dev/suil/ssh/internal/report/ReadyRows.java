@@ -1,0 +1,133 @@
+package dev.suil.ssh.internal.report;
+
+import dev.suil.internal.support.text.Messages;
+import dev.suil.ssh.RunEvent.ShownChange;
+import dev.suil.ssh.internal.report.ChangeReport.Group;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Shows what a ready module does to a host, and only counts how it does that. */
+final class ReadyRows {
+
+    /** The fields and the types that only check. */
+    private static final Set<String> CHECKS =
+            Set.of("validate", "unless", "only_if", "template", "when", "risk", "assert", "order");
+
+    /** These stay rows while a module sets a host up, because the user has named each. */
+    private static final Pattern NAMED = Pattern.compile("user|group|authorized_key|(postgresql|mariadb)_.*");
+
+    /** So many changed settings are only counted while a module sets a host up. */
+    private static final int MANY = 8;
+
+    private ReadyRows() {}
+
+    /** Whether the module seems to be new on the host: it brings its package, or adds files while it changes much. */
+    static boolean setsUp(List<ReportedStep> steps) {
+        List<ReportedStep> created =
+                steps.stream().filter(step -> step.mark() == Mark.NEW).toList();
+        return created.stream()
+                        .anyMatch(step ->
+                                step.type().equals("package") || step.subject().equals(Access.FIREWALL))
+                || created.stream().anyMatch(step -> step.type().equals("file"))
+                        && (steps.stream().anyMatch(ReadyRows::rewrites)
+                                || steps.stream()
+                                                .filter(step -> step.type().equals("sysctl"))
+                                                .count()
+                                        >= MANY);
+    }
+
+    /** The step without the module's own checks; empty if nothing else is left. */
+    static Optional<ReportedStep> effect(ReportedStep step) {
+        List<ShownChange> changes = step.changes().stream()
+                .filter(change -> !CHECKS.contains(change.what()))
+                .toList();
+        ReportedStep effect = step.withChanges(changes);
+        boolean script = step.type().matches("command|handler");
+        boolean inside = CHECKS.contains(step.type())
+                || step.kind() == Mark.CHANGED
+                        && changes.isEmpty()
+                        && !step.changes().isEmpty()
+                || script && (step.kind() == Mark.REMOVED || step.doubt() != null && step.kind() != Mark.CHANGED)
+                || step.doubt() != null
+                        && step.kind() == Mark.NEW
+                        && effect.diffs().isEmpty()
+                        && !isNamed(step)
+                        && !step.type().equals("firewall");
+        return inside ? Optional.empty() : Optional.of(effect);
+    }
+
+    /** One row for a module that sets a host up, and a row for each step that a reader must still see. */
+    static List<Group> setUp(String module, List<ReportedStep> steps, int inside, Layout layout) {
+        boolean few = steps.stream().filter(step -> step.kind() == Mark.CHANGED).count() < MANY;
+        Map<Boolean, List<ReportedStep>> kept = steps.stream()
+                .collect(Collectors.partitioningBy(step -> isNamed(step)
+                        || few
+                                && step.kind() == Mark.CHANGED
+                                && !rewrites(step)
+                                && !step.type().matches("package|service")));
+        List<String> parts = new ArrayList<>();
+        List<ReportedStep> counted = kept.getOrDefault(false, List.of());
+        LoopRows.groups(counted, step -> rewrites(step) ? step.name() : noun(step), 1).stream()
+                .sorted(Comparator.comparing(same -> !same.get(0).type().equals("package")))
+                .forEach(same -> parts.add(words(same)));
+        if (inside > 0) {
+            parts.add(Messages.count(inside, "check"));
+        }
+        Mark mark = counted.stream().anyMatch(ReadyRows::rewrites) && few ? Mark.CHANGED : Mark.NEW;
+        List<Row> rows = LoopRows.of(kept.getOrDefault(true, List.of()), layout);
+        Row summary = Row.of(mark, module, String.join(", ", parts));
+        return rows.isEmpty()
+                ? List.of(new Group("", "", List.of(summary)))
+                : List.of(new Group(
+                        module,
+                        "",
+                        parts.isEmpty()
+                                ? rows
+                                : Stream.concat(rows.stream(), Stream.of(Row.of(mark, String.join(", ", parts))))
+                                        .toList()));
+    }
+
+    private static String words(List<ReportedStep> same) {
+        ReportedStep first = same.get(0);
+        if (rewrites(first)) {
+            return first.name() + " (" + DiffLines.count(first.diffs().get(0)) + ")";
+        }
+        List<String> installed = same.stream()
+                .filter(step -> step.type().equals("package") && step.kind() == Mark.NEW)
+                .flatMap(step -> Stream.of(step.name().split(", ", -1)))
+                .toList();
+        return installed.isEmpty()
+                ? same.size() == 1 && first.type().matches("file|service|")
+                        ? first.subject()
+                        : Messages.count(same.size(), noun(first))
+                : "package " + String.join(" ", installed);
+    }
+
+    private static String noun(ReportedStep step) {
+        return switch (step.type()) {
+            case "" -> "handler";
+            case "firewall" -> "firewall rule";
+            case "sysctl" -> "kernel setting";
+            default -> step.isEdit() ? "edit" : step.type();
+        };
+    }
+
+    private static boolean isNamed(ReportedStep step) {
+        return NAMED.matcher(step.type()).matches();
+    }
+
+    /** Whether it replaces a file that a package has brought. */
+    private static boolean rewrites(ReportedStep step) {
+        return step.kind() == Mark.CHANGED
+                && step.type().equals("file")
+                && step.diffs().stream()
+                        .anyMatch(diff -> DiffLines.signed(diff, '-').size() > DiffLines.SHORT_LINES);
+    }
+}

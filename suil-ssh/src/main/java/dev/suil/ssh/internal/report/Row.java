@@ -1,0 +1,52 @@
+package dev.suil.ssh.internal.report;
+
+import dev.suil.internal.support.problem.TerminalSanitizer;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * One thing that changes, or one sentence. Its text cannot control a terminal.
+ *
+ * @param subject such as {@code file /etc/motd}
+ * @param parts what happens to it
+ * @param diffs unified diffs
+ * @param notes lines that follow the diffs
+ * @param aside less important text, such as where it is declared
+ */
+record Row(Mark mark, String subject, List<String> parts, List<String> diffs, List<String> notes, String aside) {
+
+    Row {
+        subject = line(subject);
+        parts = parts.stream().map(Row::line).toList();
+        diffs = diffs.stream().map(TerminalSanitizer::of).toList();
+        notes = notes.stream().map(Row::line).toList();
+        aside = line(aside);
+    }
+
+    static Row of(Mark mark, String subject, String... parts) {
+        return new Row(mark, subject, List.of(parts), List.of(), List.of(), "");
+    }
+
+    Row withAside(String other) {
+        return new Row(mark, subject, parts, diffs, notes, other);
+    }
+
+    Row withNotes(List<String> more) {
+        return new Row(
+                mark,
+                subject,
+                parts,
+                diffs,
+                Stream.concat(notes.stream(), more.stream()).toList(),
+                aside);
+    }
+
+    /** The parts on one line. */
+    String text() {
+        return String.join(parts.stream().anyMatch(part -> part.contains(",")) ? "; " : ", ", parts);
+    }
+
+    private static String line(String text) {
+        return TerminalSanitizer.of(TerminalSanitizer.inLine(text));
+    }
+}
