@@ -124,7 +124,7 @@ final class ReadablePlansTest extends PruningHost {
                 "{command: touch HOST/a, creates: HOST/a}",
                 "{command: 'keygen {{ item }}', unless: 'true', each: [a, b, c]}");
 
-        assertThat(screen(DRY_RUN)).containsPattern("3 steps +not needed now").doesNotContain("keygen");
+        assertThat(screen(DRY_RUN)).containsPattern("3 steps not needed").doesNotContain("keygen");
         assertThat(screen(DRY_RUN + " --diff full")).contains("keygen c");
     }
 
@@ -175,7 +175,8 @@ final class ReadablePlansTest extends PruningHost {
                         + "}");
 
         assertThat(diff(before))
-                .containsPattern("user u17 +new, groups sudo\\s+because of data/modules/m.yaml:1\n")
+                .containsPattern("user u0 +groups staff +data/modules/m.yaml:1\n")
+                .contains("+ u17 gets an account, in the group sudo", "+ user u17  groups sudo")
                 .contains("and 28 users like it", "u29");
 
         resources("{file: /a, content: '{{ word }}'}");

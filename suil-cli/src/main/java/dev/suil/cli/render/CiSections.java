@@ -23,7 +23,7 @@ public record CiSections(boolean github, boolean gitlab, Clock clock) {
         return new CiSections(github, !github && "true".equals(env.get("GITLAB_CI")), clock);
     }
 
-    /** @param lines whole lines */
+    /** @param lines whole lines, of which GitLab shows the first as the heading */
     String around(String title, String lines) {
         return start(title) + lines + end(title);
     }
@@ -41,7 +41,10 @@ public record CiSections(boolean github, boolean gitlab, Clock clock) {
                         .filter(phase -> phase.parallel() == 1)
                         .forEach(phase -> alone.addAll(phase.nodes()));
             }
-            out.print(event instanceof RunEvent.NodeStarted e && alone.contains(e.node()) ? start(e.node()) : "");
+            out.print(
+                    event instanceof RunEvent.NodeStarted e && alone.contains(e.node())
+                            ? start(e.node()) + (gitlab ? e.node() + "\n" : "")
+                            : "");
             inner.on(event);
             out.print(event instanceof RunEvent.NodeEnded e && alone.contains(e.node()) ? end(e.node()) : "");
             out.flush();

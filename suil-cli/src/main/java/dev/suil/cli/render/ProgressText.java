@@ -6,12 +6,12 @@ import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunEvent.OperationEnded;
 import dev.suil.ssh.RunListener;
-import dev.suil.ssh.internal.report.Blocks;
 import dev.suil.ssh.internal.report.ChangeReport;
 import dev.suil.ssh.internal.report.ChangeReport.Block;
 import dev.suil.ssh.internal.report.Failure;
 import dev.suil.ssh.internal.report.Layout;
 import dev.suil.ssh.internal.report.PlanStream;
+import dev.suil.ssh.internal.report.ReportBlocks;
 import dev.suil.ssh.internal.report.ReportText;
 import dev.suil.ssh.internal.text.Colours;
 import java.io.PrintStream;
@@ -53,7 +53,7 @@ public final class ProgressText implements RunListener {
     private final SummaryText summary;
 
     /** What is shown at the end. */
-    private final Blocks end;
+    private final ReportBlocks end;
 
     /** The events of each node's plan, until it is complete. */
     private final Map<String, List<RunEvent>> planned = new HashMap<>();
@@ -77,7 +77,7 @@ public final class ProgressText implements RunListener {
         this.plans = new PlanStream(view.layout());
         this.activity = new Activity(output, view.layout(), verbosity);
         this.summary = new SummaryText(view.folder(), readingOnly);
-        this.end = new Blocks(view.layout());
+        this.end = new ReportBlocks(view.layout());
     }
 
     /** Reports what has been running for long. Call it every second, unless {@link LiveProgress} shows that. */

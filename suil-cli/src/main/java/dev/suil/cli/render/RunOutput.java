@@ -92,7 +92,6 @@ final class RunOutput {
     void line(String text) {
         flush();
         print(err, text + "\n");
-        written = true;
     }
 
     private void paragraph(ProgressText.Target target, String text) {

@@ -183,7 +183,7 @@ final class ProgressTest {
     void fleetWithNothingToDoNeedsOnlyItsWarningsAndTheSummary() {
         fleet(false, CiSections.NONE, node -> List.of(new RunEvent.Notice(node, "old", NoticeCode.NOT_IN_FORCE)));
 
-        assertThat(err()).isEqualTo("n0: warning: old\n\n29 nodes: n1, n2, n3 and 26 more: warning: old\n");
+        assertThat(err()).isEqualTo("n0: warning: old\n29 nodes: n1, n2, n3 and 26 more: warning: old\n");
         assertThat(out().strip()).isEqualTo("30 unchanged: nothing to do (1.2 s), recorded in .runs/1");
     }
 

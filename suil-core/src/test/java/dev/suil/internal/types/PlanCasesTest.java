@@ -3,6 +3,8 @@ package dev.suil.internal.types;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.step.Step;
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.StepKind;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
@@ -46,8 +48,8 @@ class PlanCasesTest {
     }
 
     @Test
-    void changesTellTheKindOfStep() {
-        Map<String, Set<Step.Kind>> kinds = new TreeMap<>();
+    void storedChangesTellTheKindOfStep() {
+        Map<String, Set<StepKind>> kinds = new TreeMap<>();
         for (Case one : cases()) {
             Work work = BuiltInResource.workOf(one.resource(), Facts.of(one.facts()), false);
             Step step = new Step(
@@ -61,16 +63,30 @@ class PlanCasesTest {
                     work.risks());
             assertThat(Step.of(step.view())).isSameAs(step);
             if (!work.isNothing()) {
-                kinds.computeIfAbsent(step.id().type(), type -> new TreeSet<>()).add(step.kind());
+                List<Change.Attribute> stored = step.changes().stream()
+                        .map(change -> change.view() instanceof Change.Attribute value
+                                ? value
+                                : new Change.Attribute("content", null, null))
+                        .toList();
+                StepKind kind = StepKind.of(step.id().type(), step.id().name(), stored);
+                if (!step.id().type().startsWith("selinux_")) { // their value stands for their presence
+                    assertThat(kind == StepKind.REMOVE)
+                            .as("%s", stored)
+                            .isEqualTo(step.changes(StepChange.Aspect.REMOVAL));
+                    assertThat(kind == StepKind.CREATE)
+                            .as("%s", stored)
+                            .isEqualTo(step.changes(StepChange.Aspect.CREATION));
+                }
+                kinds.computeIfAbsent(step.id().type(), type -> new TreeSet<>()).add(kind);
             }
         }
 
         assertThat(List.of("file", "user", "package"))
                 .allSatisfy(type -> assertThat(kinds.get(type))
                         .as(type)
-                        .containsExactly(Step.Kind.CREATE, Step.Kind.CHANGE, Step.Kind.REMOVE));
-        assertThat(kinds.get("command")).containsExactly(Step.Kind.RUN);
-        assertThat(kinds.get("service")).containsExactly(Step.Kind.CHANGE);
+                        .containsExactly(StepKind.CREATE, StepKind.CHANGE, StepKind.REMOVE));
+        assertThat(kinds.get("command")).containsExactly(StepKind.RUN);
+        assertThat(kinds.get("service")).containsExactly(StepKind.CHANGE);
     }
 
     /** A saved plan could not follow a new wording of a message that was printed into another text. */

@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A way into a host that begins or ends.
  *
- * @param mark {@link Mark#NEW} if it begins, {@link Mark#REMOVED} if it ends
+ * @param mark {@link RowMark#NEW} if it begins, {@link RowMark#REMOVED} if it ends
  * @param who the account that has it; empty if it belongs to none
  * @param what such as a key, a group or a rule
  */
-record Access(Mark mark, Way way, String who, String what) {
+record Access(RowMark mark, Way way, String who, String what) {
 
     /** The resource that closes all ports that no other one opens. */
     static final String FIREWALL = "firewall default";
@@ -48,11 +48,11 @@ record Access(Mark mark, Way way, String who, String what) {
             ofAccount(step, found);
         } else if (step.type().equals("authorized_key")) {
             ofKeys(step, found);
-        } else if (step.subject().equals(FIREWALL) && step.kind() != Mark.CHANGED) {
+        } else if (step.subject().equals(FIREWALL) && step.kind() != RowMark.CHANGED) {
             found.add(
-                    step.kind() == Mark.NEW
-                            ? other(Mark.REMOVED, Messages.text("Access.firewallOn"))
-                            : other(Mark.NEW, Messages.text("Access.firewallOff")));
+                    step.kind() == RowMark.NEW
+                            ? other(RowMark.REMOVED, Messages.text("Access.firewallOn"))
+                            : other(RowMark.NEW, Messages.text("Access.firewallOff")));
         } else if (step.type().equals("firewall")) {
             step.change("content").ifPresent(rules -> found.addAll(PortAccess.of(Items.of(rules))));
         } else if (step.type().equals("file") || step.isEdit()) {
@@ -66,19 +66,19 @@ record Access(Mark mark, Way way, String who, String what) {
         return switch (step.type()) {
             case "user" ->
                 step.name().contains(" ")
-                        ? other(Mark.REMOVED, Messages.text("Access.ends", step.subject()))
-                        : new Access(Mark.REMOVED, Way.ACCOUNT, step.name(), "");
+                        ? other(RowMark.REMOVED, Messages.text("Access.ends", step.subject()))
+                        : new Access(RowMark.REMOVED, Way.ACCOUNT, step.name(), "");
             case "authorized_key" ->
                 new Access(
-                        Mark.REMOVED,
+                        RowMark.REMOVED,
                         Way.KEY,
                         owner(step),
                         step.name().substring(owner(step).length()).strip());
-            default -> other(Mark.REMOVED, Messages.text("Access.ends", step.subject()));
+            default -> other(RowMark.REMOVED, Messages.text("Access.ends", step.subject()));
         };
     }
 
-    static Access other(Mark mark, String sentence) {
+    static Access other(RowMark mark, String sentence) {
         return new Access(mark, Way.OTHER, "", sentence);
     }
 
@@ -90,14 +90,14 @@ record Access(Mark mark, Way way, String who, String what) {
                         || step.change("shell")
                                 .filter(one -> String.valueOf(one.to()).matches(".*/(nologin|false)"))
                                 .isPresent();
-        if (step.kind() == Mark.REMOVED) {
+        if (step.kind() == RowMark.REMOVED) {
             if (step.changes().stream().anyMatch(ReportedStep::isRemoval)) {
-                found.add(new Access(Mark.REMOVED, Way.ACCOUNT, who, ""));
+                found.add(new Access(RowMark.REMOVED, Way.ACCOUNT, who, ""));
             }
             return;
         } else if (!service
-                && (step.kind() == Mark.NEW || step.changes().stream().anyMatch(one -> "open".equals(one.to())))) {
-            found.add(new Access(Mark.NEW, Way.ACCOUNT, who, ""));
+                && (step.kind() == RowMark.NEW || step.changes().stream().anyMatch(one -> "open".equals(one.to())))) {
+            found.add(new Access(RowMark.NEW, Way.ACCOUNT, who, ""));
         }
         for (ShownChange change : step.changes()) {
             if (database && !change.secret() && !NO_RIGHTS.contains(change.what())) {
@@ -105,7 +105,7 @@ record Access(Mark mark, Way way, String who, String what) {
             } else if (change.what().equals("groups")) {
                 add(Items.of(change), found, (mark, group) -> new Access(mark, Way.GROUP, who, group));
             } else if (change.what().equals("uid") && "0".equals(change.to())) {
-                found.add(other(Mark.NEW, Messages.text("Access.root", who)));
+                found.add(other(RowMark.NEW, Messages.text("Access.root", who)));
             }
         }
     }
@@ -113,11 +113,11 @@ record Access(Mark mark, Way way, String who, String what) {
     private static void ofKeys(ReportedStep step, List<Access> found) {
         for (ShownChange change : step.changes()) {
             if (change.what().endsWith("key") && (change.from() == null) != (change.to() == null)) {
-                boolean ends = change.to() == null || step.kind() == Mark.REMOVED;
+                boolean ends = change.to() == null || step.kind() == RowMark.REMOVED;
                 String key = Objects.toString(change.to(), change.from());
-                found.add(new Access(ends ? Mark.REMOVED : Mark.NEW, Way.KEY, owner(step), key));
-            } else if (change.what().matches("(.* )?key( line)?|options") && step.kind() != Mark.REMOVED) {
-                found.add(other(Mark.CHANGED, owner(step) + ": " + ChangeWords.of(change)));
+                found.add(new Access(ends ? RowMark.REMOVED : RowMark.NEW, Way.KEY, owner(step), key));
+            } else if (change.what().matches("(.* )?key( line)?|options") && step.kind() != RowMark.REMOVED) {
+                found.add(other(RowMark.CHANGED, owner(step) + ": " + ChangeWords.of(change)));
             }
         }
     }
@@ -144,7 +144,7 @@ record Access(Mark mark, Way way, String who, String what) {
                     && step.isEdit()
                     && step.remarks().isEmpty()) {
                 before.addAll(Stream.ofNullable(change.from()).toList());
-                (step.kind() == Mark.REMOVED ? before : after)
+                (step.kind() == RowMark.REMOVED ? before : after)
                         .addAll(Stream.ofNullable(change.to()).toList());
             }
         }
@@ -176,7 +176,7 @@ record Access(Mark mark, Way way, String who, String what) {
             String change = before.isEmpty() || after.isEmpty()
                     ? ChangeWords.of(new ShownChange(list, words(before), words(after), null, false))
                     : list + ": " + names;
-            found.add(other(Mark.CHANGED, "sshd " + change));
+            found.add(other(RowMark.CHANGED, "sshd " + change));
         }
     }
 
@@ -192,8 +192,8 @@ record Access(Mark mark, Way way, String who, String what) {
                 .toList();
     }
 
-    private static void add(Items items, List<Access> found, BiFunction<Mark, String, Access> access) {
-        items.added().forEach(item -> found.add(access.apply(Mark.NEW, item)));
-        items.removed().forEach(item -> found.add(access.apply(Mark.REMOVED, item)));
+    private static void add(Items items, List<Access> found, BiFunction<RowMark, String, Access> access) {
+        items.added().forEach(item -> found.add(access.apply(RowMark.NEW, item)));
+        items.removed().forEach(item -> found.add(access.apply(RowMark.REMOVED, item)));
     }
 }

@@ -19,7 +19,7 @@ final class AccessRows {
         Map<Access, Set<String>> left = new LinkedHashMap<>();
         // A rule that moves to another file neither begins nor ends.
         all.forEach((access, nodes) -> {
-            Mark opposite = access.mark() == Mark.NEW ? Mark.REMOVED : Mark.NEW;
+            RowMark opposite = access.mark() == RowMark.NEW ? RowMark.REMOVED : RowMark.NEW;
             Set<String> real = new LinkedHashSet<>(nodes);
             real.removeAll(all.getOrDefault(new Access(opposite, access.way(), access.who(), access.what()), Set.of()));
             if (!real.isEmpty()) {
@@ -40,7 +40,7 @@ final class AccessRows {
     }
 
     private static String words(Access access, List<Access> along) {
-        boolean begins = access.mark() == Mark.NEW;
+        boolean begins = access.mark() == RowMark.NEW;
         String who = access.who();
         String what = access.what();
         return switch (access.way()) {

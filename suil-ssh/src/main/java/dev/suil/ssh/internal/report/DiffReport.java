@@ -26,7 +26,7 @@ public final class DiffReport {
     private static final String NAMES = "\0";
 
     private final Layout layout;
-    private final Blocks blocks;
+    private final ReportBlocks blocks;
 
     /** The steps of each new node that its row stands for. */
     private final Map<String, Integer> folded = new HashMap<>();
@@ -45,7 +45,7 @@ public final class DiffReport {
 
     private DiffReport(Layout layout) {
         this.layout = layout;
-        this.blocks = new Blocks(layout);
+        this.blocks = new ReportBlocks(layout);
     }
 
     /** @param revisions says what was compared */
@@ -147,6 +147,6 @@ public final class DiffReport {
         int steps = folded.getOrDefault(difference.nodes().get(0), 0);
         List<String> notes =
                 steps == 0 ? List.of() : List.of(Messages.text("DiffReport.folded", Messages.count(steps, "step")));
-        return new Row(Mark.NEW, subject, parts, List.of(), notes, StepRow.place(step, layout));
+        return new Row(RowMark.NEW, subject, parts, List.of(), notes, StepRow.place(step, layout));
     }
 }

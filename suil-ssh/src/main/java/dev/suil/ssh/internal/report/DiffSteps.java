@@ -19,10 +19,10 @@ final class DiffSteps {
     }
 
     static ReportedStep of(Difference difference, Layout layout) {
-        Mark kind = switch (difference.kind()) {
-            case ADDED -> Mark.NEW;
-            case CHANGED -> Mark.CHANGED;
-            case REMOVED -> Mark.REMOVED;
+        RowMark kind = switch (difference.kind()) {
+            case ADDED -> RowMark.NEW;
+            case CHANGED -> RowMark.CHANGED;
+            case REMOVED -> RowMark.REMOVED;
         };
         ReportedStep step = ReportedStep.of(
                         difference.module(), kind, PlanSteps.name(difference.subject()), changes(difference, layout))
@@ -45,7 +45,7 @@ final class DiffSteps {
                 case REMOVED -> Messages.text("DiffSteps.mayGo");
             };
             return step.withDoubt(may + ": " + doubt);
-        } else if (kind == Mark.REMOVED && difference.details().isEmpty()) {
+        } else if (kind == RowMark.REMOVED && difference.details().isEmpty()) {
             return step.withRemarks(List.of(
                     isOfNode(difference)
                             ? Messages.text("DiffSteps.nodeGone")

@@ -63,7 +63,7 @@ public record Failure(
                 List.of(new Group(
                         "",
                         "",
-                        rows.stream().map(line -> Row.of(Mark.NONE, line)).toList())));
+                        rows.stream().map(line -> Row.of(RowMark.NONE, line)).toList())));
     }
 
     private @Nullable OperationEnded failedIn(String reason) {

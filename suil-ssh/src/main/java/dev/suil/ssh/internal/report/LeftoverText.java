@@ -24,7 +24,7 @@ public final class LeftoverText {
         fate = lasts ? Messages.text("LeftoverText.forget", fate) : fate;
         fate = leftover.access() ? Messages.text("LeftoverText.access", fate) : fate;
         return Row.of(
-                        Mark.NONE,
+                        RowMark.NONE,
                         leftover.name(),
                         isUrgent(leftover) ? Messages.text("LeftoverText.undeclared") + "; " + fate : fate)
                 .withAside("module " + leftover.module());

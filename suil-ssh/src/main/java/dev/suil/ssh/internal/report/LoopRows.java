@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -79,18 +80,19 @@ final class LoopRows {
     }
 
     private void foldByContent(List<ReportedStep> steps) {
-        groups(steps, this::content, ALIKE).forEach(same -> fold(same, "LoopRows.same"));
+        groups(steps, this::content, ALIKE)
+                .forEach(same -> fold(same, (count, names) -> Messages.text("LoopRows.same", count, names)));
         groups(rest(steps), step -> NUMBER.matcher(content(step)).replaceAll("0"), NEW)
-                .forEach(similar -> fold(similar, "LoopRows.numbers"));
-        groups(rest(steps), step -> "", steps.get(0).kind() == Mark.NEW ? NEW : CHANGED)
-                .forEach(different -> fold(different, "LoopRows.different"));
+                .forEach(similar -> fold(similar, (count, names) -> Messages.text("LoopRows.numbers", count, names)));
+        groups(rest(steps), step -> "", steps.get(0).kind() == RowMark.NEW ? NEW : CHANGED)
+                .forEach(other -> fold(other, (count, names) -> Messages.text("LoopRows.different", count, names)));
     }
 
-    private void fold(List<ReportedStep> steps, String note) {
+    private void fold(List<ReportedStep> steps, BinaryOperator<String> note) {
         ReportedStep first = steps.get(0);
         List<String> names = steps.stream().skip(1).map(ReportedStep::name).toList();
         // The name of a user or a command is the change itself.
-        boolean paths = first.name().startsWith("/") && first.kind() != Mark.RUNS
+        boolean paths = first.name().startsWith("/") && first.kind() != RowMark.RUNS
                 || groups(steps, step -> NUMBER.matcher(step.name()).replaceAll("0"), steps.size())
                                         .size()
                                 == 1
@@ -100,10 +102,9 @@ final class LoopRows {
                 .anyMatch(change -> change.secret()
                         || change.diff() != null
                                 && (change.preview() != null || !change.diff().startsWith("@@")));
-        String words = Messages.text(
-                unseen ? "LoopRows.unseen" : note,
-                Messages.count(names.size(), first.type()),
-                paths ? layout.some(names) : String.join(", ", names));
+        String count = Messages.count(names.size(), first.type());
+        String named = paths ? layout.some(names) : String.join(", ", names);
+        String words = unseen ? Messages.text("LoopRows.unseen", count, named) : note.apply(count, named);
         replace(steps, StepRow.of(first, layout).withNotes(List.of(words)));
     }
 
@@ -115,7 +116,7 @@ final class LoopRows {
                 .collect(Collectors.joining("\n", "@@\n", "\n"));
         ReportedStep file = ReportedStep.of(
                         first.module(),
-                        Mark.CHANGED,
+                        RowMark.CHANGED,
                         "file " + first.path(),
                         List.of(new ShownChange("content", null, null, diff, false)))
                 .withRemarks(List.of(Messages.count(edits.size(), "edit")))

@@ -26,7 +26,7 @@ final class ModuleRows {
                 .toList();
         // A phase's command after the changes stays after them.
         List<List<ReportedStep>> modules = LoopRows.groups(
-                needed, step -> step.module().isEmpty() && step.kind() == Mark.RUNS ? step : step.module(), 1);
+                needed, step -> step.module().isEmpty() && step.kind() == RowMark.RUNS ? step : step.module(), 1);
         Set<String> settingUp = modules.stream()
                 .filter(own -> layout.isBrief(own.get(0).module()))
                 .filter(own -> isNew == null
@@ -46,7 +46,7 @@ final class ModuleRows {
                     .toList();
             int inside = all.size() - own.size();
             if (settingUp.contains(module)
-                    || brief && newHost && own.stream().anyMatch(step -> step.kind() == Mark.NEW)) {
+                    || brief && newHost && own.stream().anyMatch(step -> step.kind() == RowMark.NEW)) {
                 settingUp.add(module);
                 groups.addAll(ReadyRows.setUp(module, own, inside, layout));
             } else {

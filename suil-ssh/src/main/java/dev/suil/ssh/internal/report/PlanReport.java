@@ -16,7 +16,7 @@ public final class PlanReport {
     private PlanReport() {}
 
     public static ChangeReport of(SavedPlan plan, Layout layout) {
-        Blocks blocks = new Blocks(layout);
+        ReportBlocks blocks = new ReportBlocks(layout);
         for (PlannedNode node : plan.nodes()) {
             blocks.add(node);
             if (node.message() != null) {

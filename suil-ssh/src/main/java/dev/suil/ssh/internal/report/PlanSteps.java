@@ -1,7 +1,9 @@
 package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.state.prune.Removing;
+import dev.suil.internal.step.StepKind;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.resource.Change;
 import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunEvent.ShownChange;
@@ -9,17 +11,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the steps of a node's plan. It goes by the values in the JSON, which are the same in all releases. */
+/** Reads the steps of a node's plan.  */
 final class PlanSteps {
-
-    private static final Set<String> RUNNING = Set.of("command", "wait_for", "http");
-
-    /** These changes remove what the resource does not declare. */
-    private static final Set<String> OF_OTHERS = Set.of("others", "old files");
 
     private PlanSteps() {}
 
@@ -43,10 +39,10 @@ final class PlanSteps {
         ReportedStep step;
         if (id.startsWith(Removing.TYPE + " ")) {
             String module = leftover == null ? module(resource.module()) : leftover.module();
-            step = ReportedStep.of(module, Mark.REMOVED, id.substring(Removing.TYPE.length() + 1), changes)
+            step = ReportedStep.of(module, RowMark.REMOVED, id.substring(Removing.TYPE.length() + 1), changes)
                     .withRemarks(LeftoverText.pruned(leftover));
         } else {
-            step = ReportedStep.of(module(resource.module()), Mark.CHANGED, name(id), changes);
+            step = ReportedStep.of(module(resource.module()), RowMark.CHANGED, id, changes);
             step = ReportedStep.of(step.module(), kind(step), name(id), changes)
                     .withRemarks(
                             changes.isEmpty() && !resource.undecided()
@@ -60,7 +56,9 @@ final class PlanSteps {
                         && !one.preview().startsWith("@@"));
         String doubt = holds
                 ? notNeeded()
-                : step.kind() == Mark.REMOVED ? Messages.text("PlanSteps.mayGo") : Messages.text("PlanSteps.undecided");
+                : step.kind() == RowMark.REMOVED
+                        ? Messages.text("PlanSteps.mayGo")
+                        : Messages.text("PlanSteps.undecided");
         return step.withDoubt(resource.undecided() ? doubt : null)
                 .withPlaces(Stream.ofNullable(resource.place())
                         .map(place -> place.replaceFirst("(:\\d+):\\d+$", "$1"))
@@ -83,37 +81,34 @@ final class PlanSteps {
         return module.startsWith("(") ? "" : module;
     }
 
-    private static Mark kind(ReportedStep step) {
+    /** Keys and edits change a file, but their own thing comes or goes. */
+    private static RowMark kind(ReportedStep step) {
         List<ShownChange> changes = step.changes();
-        if (RUNNING.contains(step.type()) || step.subject().equals(name("upgrade restart"))) {
-            return Mark.RUNS;
-        } else if (changes.isEmpty() || step.type().equals("upgrade")) {
-            return Mark.CHANGED;
-        }
-        ShownChange first = changes.get(0);
-        boolean keys = step.type().equals("authorized_key") && !first.secret();
+        List<Change.Attribute> values = changes.stream()
+                .map(one -> new Change.Attribute(one.what(), one.from(), one.to()))
+                .toList();
+        boolean keys = step.type().equals("authorized_key")
+                && !changes.isEmpty()
+                && !changes.get(0).secret();
         List<String> lines = step.diffs().stream()
                 .flatMap(diff -> DiffLines.changed(diff).stream())
                 .toList();
-        if (ReportedStep.isRemoval(first) && !OF_OTHERS.contains(first.what()) && !"undeclared".equals(first.from())
-                || keys && changes.stream().allMatch(change -> change.to() == null)
-                || !step.type().matches("file|firewall")
+        boolean onlyRemoves = keys
+                ? changes.stream().allMatch(change -> change.to() == null)
+                : !step.type().matches("file|firewall")
                         && !lines.isEmpty()
-                        && lines.stream().allMatch(line -> line.startsWith("-"))) {
-            return Mark.REMOVED;
-        }
-        boolean isNew = isMissing(first.from())
-                        && !(isUnknown(first.from()) && step.type().equals("service"))
-                || keys && changes.stream().allMatch(change -> change.from() == null);
-        return isNew ? Mark.NEW : Mark.CHANGED;
-    }
-
-    static boolean isMissing(@Nullable String state) {
-        return ReportedStep.ABSENT.equals(state) || isUnknown(state);
-    }
-
-    static boolean isUnknown(@Nullable String state) {
-        return Messages.text("Change.unknown").equals(state);
+                        && lines.stream().allMatch(line -> line.startsWith("-"));
+        return switch (StepKind.of(step.type(), step.name(), values)) {
+            case CREATE -> RowMark.NEW;
+            case REMOVE -> RowMark.REMOVED;
+            case RUN -> RowMark.RUNS;
+            case CHANGE ->
+                onlyRemoves
+                        ? RowMark.REMOVED
+                        : keys && changes.stream().allMatch(change -> change.from() == null)
+                                ? RowMark.NEW
+                                : RowMark.CHANGED;
+        };
     }
 
     private static List<ReportedStep> commands(PlannedNode node, String when) {

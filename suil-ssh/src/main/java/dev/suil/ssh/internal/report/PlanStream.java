@@ -33,7 +33,7 @@ public final class PlanStream {
     public List<Block> of(PlannedNode node) {
         List<String> nodes = List.of(node.name());
         List<ReportedStep> steps = PlanSteps.of(node);
-        Blocks blocks = new Blocks(layout);
+        ReportBlocks blocks = new ReportBlocks(layout);
         blocks.dangers(node, steps);
         Map<String, List<ReportedStep>> known = new LinkedHashMap<>();
         List<ReportedStep> own = new ArrayList<>();
@@ -53,7 +53,7 @@ public final class PlanStream {
                             "PlanStream.inModules", Messages.count(same.size(), "step"), String.join(", ", modules));
             blocks.step(
                     nodes,
-                    ReportedStep.of("", Mark.NONE, " " + Messages.text("PlanStream.asOn", other, what), List.of()));
+                    ReportedStep.of("", RowMark.NONE, " " + Messages.text("PlanStream.asOn", other, what), List.of()));
         });
         own.forEach(step -> blocks.step(nodes, step));
         return blocks.list();

@@ -37,12 +37,12 @@ final class PortAccess {
         String added = names(senders.added());
         String removed = names(senders.removed());
         if (senders.added().isEmpty()) {
-            return Access.other(Mark.REMOVED, Messages.text("PortAccess.closes", port, removed));
+            return Access.other(RowMark.REMOVED, Messages.text("PortAccess.closes", port, removed));
         } else if (senders.removed().contains("")) {
-            return Access.other(Mark.REMOVED, Messages.text("PortAccess.narrows", port, added));
+            return Access.other(RowMark.REMOVED, Messages.text("PortAccess.narrows", port, added));
         }
         return Access.other(
-                Mark.NEW,
+                RowMark.NEW,
                 senders.removed().isEmpty()
                         ? Messages.text("PortAccess.opens", port, added)
                         : Messages.text("PortAccess.moves", port, added, removed));

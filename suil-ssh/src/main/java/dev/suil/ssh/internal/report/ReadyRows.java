@@ -31,7 +31,7 @@ final class ReadyRows {
     /** Whether the module seems to be new on the host: it brings its package, or adds files while it changes much. */
     static boolean setsUp(List<ReportedStep> steps) {
         List<ReportedStep> created =
-                steps.stream().filter(step -> step.mark() == Mark.NEW).toList();
+                steps.stream().filter(step -> step.mark() == RowMark.NEW).toList();
         return created.stream()
                         .anyMatch(step ->
                                 step.type().equals("package") || step.subject().equals(Access.FIREWALL))
@@ -51,12 +51,12 @@ final class ReadyRows {
         ReportedStep effect = step.withChanges(changes);
         boolean script = step.type().matches("command|handler");
         boolean inside = CHECKS.contains(step.type())
-                || step.kind() == Mark.CHANGED
+                || step.kind() == RowMark.CHANGED
                         && changes.isEmpty()
                         && !step.changes().isEmpty()
-                || script && (step.kind() == Mark.REMOVED || step.doubt() != null && step.kind() != Mark.CHANGED)
+                || script && (step.kind() == RowMark.REMOVED || step.doubt() != null && step.kind() != RowMark.CHANGED)
                 || step.doubt() != null
-                        && step.kind() == Mark.NEW
+                        && step.kind() == RowMark.NEW
                         && effect.diffs().isEmpty()
                         && !isNamed(step)
                         && !step.type().equals("firewall");
@@ -65,11 +65,12 @@ final class ReadyRows {
 
     /** One row for a module that sets a host up, and a row for each step that a reader must still see. */
     static List<Group> setUp(String module, List<ReportedStep> steps, int inside, Layout layout) {
-        boolean few = steps.stream().filter(step -> step.kind() == Mark.CHANGED).count() < MANY;
+        boolean few =
+                steps.stream().filter(step -> step.kind() == RowMark.CHANGED).count() < MANY;
         Map<Boolean, List<ReportedStep>> kept = steps.stream()
                 .collect(Collectors.partitioningBy(step -> isNamed(step)
                         || few
-                                && step.kind() == Mark.CHANGED
+                                && step.kind() == RowMark.CHANGED
                                 && !rewrites(step)
                                 && !step.type().matches("package|service")));
         List<String> parts = new ArrayList<>();
@@ -80,7 +81,7 @@ final class ReadyRows {
         if (inside > 0) {
             parts.add(Messages.count(inside, "check"));
         }
-        Mark mark = counted.stream().anyMatch(ReadyRows::rewrites) && few ? Mark.CHANGED : Mark.NEW;
+        RowMark mark = counted.stream().anyMatch(ReadyRows::rewrites) && few ? RowMark.CHANGED : RowMark.NEW;
         List<Row> rows = LoopRows.of(kept.getOrDefault(true, List.of()), layout);
         Row summary = Row.of(mark, module, String.join(", ", parts));
         return rows.isEmpty()
@@ -100,7 +101,7 @@ final class ReadyRows {
             return first.name() + " (" + DiffLines.count(first.diffs().get(0)) + ")";
         }
         List<String> installed = same.stream()
-                .filter(step -> step.type().equals("package") && step.kind() == Mark.NEW)
+                .filter(step -> step.type().equals("package") && step.kind() == RowMark.NEW)
                 .flatMap(step -> Stream.of(step.name().split(", ", -1)))
                 .toList();
         return installed.isEmpty()
@@ -125,7 +126,7 @@ final class ReadyRows {
 
     /** Whether it replaces a file that a package has brought. */
     private static boolean rewrites(ReportedStep step) {
-        return step.kind() == Mark.CHANGED
+        return step.kind() == RowMark.CHANGED
                 && step.type().equals("file")
                 && step.diffs().stream()
                         .anyMatch(diff -> DiffLines.signed(diff, '-').size() > DiffLines.SHORT_LINES);

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.report;
 
+import dev.suil.internal.step.StepKind;
 import dev.suil.ssh.RunEvent.ShownChange;
 import java.util.Arrays;
 import java.util.List;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * What happens to one thing, as events, saved plans, records and diffs have it. Every report is made from these.
  *
  * @param module empty for what belongs to no module
- * @param kind never {@link Mark#UNKNOWN}: that is the mark of any step with a doubt
+ * @param kind never {@link RowMark#UNKNOWN}: that is the mark of any step with a doubt
  * @param type empty for a handler or a command of a phase that runs
  * @param doubt why it only may happen; null if it is certain
  * @param remarks sentences that come before the changes
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 record ReportedStep(
         String module,
-        Mark kind,
+        RowMark kind,
         String type,
         String name,
         @Nullable String title,
@@ -29,20 +30,18 @@ record ReportedStep(
         List<String> places,
         List<String> operations) {
 
-    static final String ABSENT = "absent";
-
     /** The types that change a part of a file. Their names start with its path. */
     private static final Set<String> EDITS = Set.of("line", "block", "replace");
 
     /** @param id a type and a name */
-    static ReportedStep of(String module, Mark kind, String id, List<ShownChange> changes) {
+    static ReportedStep of(String module, RowMark kind, String id, List<ShownChange> changes) {
         String[] words = id.split(" ", 2);
         String name = words.length > 1 ? words[1] : "";
         return new ReportedStep(module, kind, words[0], name, null, changes, null, List.of(), List.of(), List.of());
     }
 
     static ReportedStep running(String module, String name) {
-        return of(module, Mark.RUNS, " " + name, List.of());
+        return of(module, RowMark.RUNS, " " + name, List.of());
     }
 
     ReportedStep withChanges(List<ShownChange> other) {
@@ -69,8 +68,8 @@ record ReportedStep(
         return (type + " " + name).strip();
     }
 
-    Mark mark() {
-        return doubt == null ? kind : Mark.UNKNOWN;
+    RowMark mark() {
+        return doubt == null ? kind : RowMark.UNKNOWN;
     }
 
     boolean isEdit() {
@@ -88,11 +87,11 @@ record ReportedStep(
 
     /** Whether the thing goes, or something in it, such as the other files of a folder. */
     boolean removes() {
-        return kind == Mark.REMOVED || changes.stream().anyMatch(ReportedStep::isRemoval);
+        return kind == RowMark.REMOVED || changes.stream().anyMatch(ReportedStep::isRemoval);
     }
 
     static boolean isRemoval(ShownChange change) {
-        return ABSENT.equals(change.to()) || "purged".equals(change.to());
+        return StepKind.isGone(change.to());
     }
 
     List<String> diffs() {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param notes lines that follow the diffs
  * @param aside less important text, such as where it is declared
  */
-record Row(Mark mark, String subject, List<String> parts, List<String> diffs, List<String> notes, String aside) {
+record Row(RowMark mark, String subject, List<String> parts, List<String> diffs, List<String> notes, String aside) {
 
     Row {
         subject = line(subject);
@@ -23,7 +23,7 @@ record Row(Mark mark, String subject, List<String> parts, List<String> diffs, Li
         aside = line(aside);
     }
 
-    static Row of(Mark mark, String subject, String... parts) {
+    static Row of(RowMark mark, String subject, String... parts) {
         return new Row(mark, subject, List.of(parts), List.of(), List.of(), "");
     }
 

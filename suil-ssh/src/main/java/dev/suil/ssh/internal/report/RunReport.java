@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.report;
 
+import dev.suil.internal.step.StepKind;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.PastRun;
@@ -29,7 +30,7 @@ public final class RunReport {
 
     /** @param nodes the nodes to show */
     public static List<Block> blocks(PastRun run, List<String> nodes, Layout layout) {
-        Blocks blocks = new Blocks(layout);
+        ReportBlocks blocks = new ReportBlocks(layout);
         nodes.stream().flatMap(name -> run.node(name).stream()).forEach(node -> {
             add(node, blocks);
             if (layout.verbose()) {
@@ -41,9 +42,9 @@ public final class RunReport {
 
     private static Block times(NodeRecord node) {
         List<Row> rows = new ArrayList<>();
-        node.steps().forEach(step -> rows.add(Row.of(Mark.NONE, "step " + step.step(), step.took() + " ms")));
+        node.steps().forEach(step -> rows.add(Row.of(RowMark.NONE, "step " + step.step(), step.took() + " ms")));
         node.operations()
-                .forEach(one -> rows.add(Row.of(Mark.RUNS, one.summary(), one.outcome(), one.took() + " ms")
+                .forEach(one -> rows.add(Row.of(RowMark.RUNS, one.summary(), one.outcome(), one.took() + " ms")
                         .withNotes(
                                 one.outcome().equals("done")
                                         ? List.of()
@@ -52,7 +53,7 @@ public final class RunReport {
         return Block.of(Kind.CHANGES, Messages.text("RunReport.operations", node.node()), List.of(node.node()), rows);
     }
 
-    private static void add(NodeRecord node, Blocks blocks) {
+    private static void add(NodeRecord node, ReportBlocks blocks) {
         Set<String> started =
                 node.operations().stream().map(NodeRecord.Operation::resource).collect(Collectors.toSet());
         Set<String> done = node.operations().stream()
@@ -92,8 +93,8 @@ public final class RunReport {
                     ? done.contains(id)
                     : (ran || node.message() == null)
                             && !ALONE.contains(step.type())
-                            && step.kind() != Mark.RUNS
-                            && step.changes().stream().noneMatch(change -> PlanSteps.isUnknown(change.from()));
+                            && step.kind() != RowMark.RUNS
+                            && step.changes().stream().noneMatch(change -> StepKind.isUnknown(change.from()));
             if (ran) {
                 made.add(step);
             }

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.report;
 
+import dev.suil.internal.step.StepKind;
 import dev.suil.plan.Titles;
 import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.report.Diffs;
@@ -29,10 +30,11 @@ final class StepRow {
                     || !change.what().equals("content")
                     || !DiffLines.note(diff).isEmpty()
                     || step.diffs().size() > 1) {
-                boolean open = step.doubt() != null && PlanSteps.isUnknown(change.from());
-                String words = step.kind() == Mark.NEW || open || step.kind() == Mark.REMOVED && change.from() == null
-                        ? ChangeWords.wanted(change)
-                        : ChangeWords.of(change);
+                boolean open = step.doubt() != null && StepKind.isUnknown(change.from());
+                String words =
+                        step.kind() == RowMark.NEW || open || step.kind() == RowMark.REMOVED && change.from() == null
+                                ? ChangeWords.wanted(change)
+                                : ChangeWords.of(change);
                 parts.add(own.isEmpty() && isCopy(change) ? words + ", " + change.preview() : words);
             }
         }
@@ -53,7 +55,8 @@ final class StepRow {
         String what = change.what();
         boolean presence = what.equals(step.type())
                 || what.equals(step.name())
-                || what.matches("(.* )?type|state|exists|ready|role|database");
+                || what.matches("(.* )?type") && !step.type().startsWith("selinux_")
+                || what.matches("state|exists|ready|role|database");
         if (change.diff() != null
                 || change.secret()
                 || Objects.toString(change.preview(), "").startsWith("@@")) {
@@ -62,7 +65,7 @@ final class StepRow {
         return switch (step.kind()) {
             case NEW ->
                 change.from() == null && isImplied(step, change)
-                        || PlanSteps.isMissing(change.from()) && (presence || isInstalled(step, change));
+                        || StepKind.isMissing(change.from()) && (presence || isInstalled(step, change));
             case REMOVED -> presence && ReportedStep.isRemoval(change);
             case RUNS -> presence;
             default -> false;

@@ -3,7 +3,7 @@ package dev.suil.ssh.internal.report;
 import dev.suil.ssh.internal.text.Colours;
 
 /** The sign before a row. */
-enum Mark {
+enum RowMark {
     NEW("+ "),
     CHANGED("~ "),
     REMOVED("- "),
@@ -14,7 +14,7 @@ enum Mark {
 
     private final String sign;
 
-    Mark(String sign) {
+    RowMark(String sign) {
         this.sign = sign;
     }
 

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Collects what happens on each node, and arranges it: danger first, and each thing once, with all nodes that share it. */
-public final class Blocks {
+public final class ReportBlocks {
 
     private final Layout layout;
     private final Map<Row, Set<String>> risks = new LinkedHashMap<>();
@@ -37,7 +37,7 @@ public final class Blocks {
     /** A step as its first node has it. */
     private record Shared(ReportedStep step, Set<String> nodes, Set<String> places) {}
 
-    public Blocks(Layout layout) {
+    public ReportBlocks(Layout layout) {
         this.layout = layout;
     }
 
@@ -68,7 +68,7 @@ public final class Blocks {
                 access(nodes, step, ending.remove(step.subject()));
             }
         }
-        ending.forEach(name -> access(nodes, ReportedStep.of("", Mark.REMOVED, name, List.of()), true));
+        ending.forEach(name -> access(nodes, ReportedStep.of("", RowMark.REMOVED, name, List.of()), true));
         node.leftovers().stream()
                 .filter(LeftoverText::isUrgent)
                 .forEach(one -> add(risks, LeftoverText.row(one), nodes));
@@ -94,7 +94,7 @@ public final class Blocks {
     /** @param ends whether it is known to end some access, even if its changes do not show which */
     void access(List<String> nodes, ReportedStep step, boolean ends) {
         List<Access> found = new ArrayList<>(Access.of(step));
-        if (ends && found.stream().noneMatch(one -> one.mark() == Mark.REMOVED)) {
+        if (ends && found.stream().noneMatch(one -> one.mark() == RowMark.REMOVED)) {
             found.add(Access.ending(step));
         }
         found.forEach(one -> add(access, one, nodes));
@@ -111,15 +111,15 @@ public final class Blocks {
     }
 
     void warnings(List<String> all) {
-        List<Row> rows = all.stream().map(Blocks::sentence).toList();
+        List<Row> rows = all.stream().map(ReportBlocks::sentence).toList();
         if (!rows.isEmpty()) {
-            others.add(Block.of(Kind.WARNINGS, Messages.text("Blocks.warnings"), List.of(), rows));
+            others.add(Block.of(Kind.WARNINGS, Messages.text("ReportBlocks.warnings"), List.of(), rows));
         }
     }
 
     private static Row sentence(String text) {
         List<String> lines = text.lines().map(String::strip).toList();
-        return Row.of(Mark.NONE, lines.isEmpty() ? "" : lines.get(0))
+        return Row.of(RowMark.NONE, lines.isEmpty() ? "" : lines.get(0))
                 .withNotes(lines.stream().skip(1).toList());
     }
 
@@ -149,14 +149,15 @@ public final class Blocks {
         Map<Row, Set<String>> removed = new LinkedHashMap<>();
         removals.forEach((nodes, own) -> removalRows(own).forEach(row -> add(removed, row, List.copyOf(nodes))));
         List<Block> blocks = new ArrayList<>();
-        listed(Kind.RISKS, Messages.text("Blocks.risks"), risks).ifPresent(blocks::add);
-        listed(Kind.ACCESS, Messages.text("Blocks.access"), AccessRows.of(access))
+        listed(Kind.RISKS, Messages.text("ReportBlocks.risks"), risks).ifPresent(blocks::add);
+        listed(Kind.ACCESS, Messages.text("ReportBlocks.access"), AccessRows.of(access))
                 .ifPresent(blocks::add);
-        listed(Kind.REMOVALS, Messages.text("Blocks.removals"), removed).ifPresent(blocks::add);
+        listed(Kind.REMOVALS, Messages.text("ReportBlocks.removals"), removed).ifPresent(blocks::add);
         changes.entrySet().stream()
                 .sorted(Comparator.comparingInt(one -> -one.getKey().size()))
                 .forEach(one -> blocks.add(ModuleRows.block(List.copyOf(one.getKey()), one.getValue(), isNew, layout)));
-        listed(Kind.LEFTOVERS, Messages.text("Blocks.leftovers"), leftovers).ifPresent(blocks::add);
+        listed(Kind.LEFTOVERS, Messages.text("ReportBlocks.leftovers"), leftovers)
+                .ifPresent(blocks::add);
         failures.forEach((one, nodes) -> blocks.add(new Block(
                 one.kind(),
                 layout.names(List.copyOf(nodes)) + " " + one.heading(),
@@ -213,7 +214,7 @@ public final class Blocks {
         List<String> nodes =
                 rows.values().stream().flatMap(Set::stream).distinct().toList();
         if (rows.values().stream().allMatch(own -> own.size() == nodes.size())) {
-            String title = Messages.text("Blocks.on", heading, layout.names(nodes));
+            String title = Messages.text("ReportBlocks.on", heading, layout.names(nodes));
             return rows.isEmpty()
                     ? Optional.empty()
                     : Optional.of(Block.of(kind, title, nodes, List.copyOf(rows.keySet())));
