@@ -91,7 +91,9 @@ final class ReadyRows {
                         "",
                         parts.isEmpty()
                                 ? rows
-                                : Stream.concat(rows.stream(), Stream.of(Row.of(mark, String.join(", ", parts))))
+                                : Stream.concat(
+                                                rows.stream(),
+                                                Stream.of(Row.of(mark, "setup", String.join(", ", parts))))
                                         .toList()));
     }
 

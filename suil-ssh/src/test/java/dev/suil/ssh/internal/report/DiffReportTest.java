@@ -1,0 +1,156 @@
+package dev.suil.ssh.internal.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.suil.OsFacts;
+import dev.suil.Run;
+import dev.suil.Suil;
+import dev.suil.diff.Difference;
+import dev.suil.diff.WorkspaceDiff;
+import dev.suil.ssh.report.Diffs;
+import dev.suil.ssh.report.Report;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a reviewer sees of everyday commits to a workspace with ready modules. */
+final class DiffReportTest {
+
+    private static final String KEY =
+            "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIMXrQTb4zjlL4NnbE3hLaXwq1mOvBkDq8Yy8mN6nWQ0B ann@laptop";
+    private static final String ROLE =
+            "modules: [base, nginx]\nnginx: {sites: {www.example.com: {proxy: '127.0.0.1:8080'}}}";
+
+    @TempDir
+    Path folder;
+
+    @BeforeEach
+    void workspace() throws IOException {
+        both("data/common.yaml", "edition: 2\nlookups: workspace");
+        both("data/roles/web.yaml", ROLE);
+        both("data/nodes/web-01.yaml", "role: web");
+    }
+
+    @Test
+    void newNodeIsOneRowBesideItsDangersAndItsEffectOnOthers() throws IOException {
+        both("data/nodes/lb.yaml", "role: lb");
+        both(
+                "data/roles/lb.yaml",
+                "modules: [m]\nm: {webs: !LOOKUP {field: deployment.ssh_host, role: web, optional: yes}}");
+        both("modules/m/module.yaml", "resources: [{file: /etc/webs, content: \"{{ webs | join(' ') }}\\n\"}]");
+        write("new", "data/nodes/web-02.yaml", "role: web\ndeployment: {ssh_host: 192.0.2.2}");
+
+        String markdown = report().markdown();
+
+        assertThat(markdown.lines()).as(markdown).hasSizeLessThanOrEqualTo(40);
+        assertThat(markdown)
+                .contains(
+                        "`+ node web-02, role web: hardening, ",
+                        "`+ port 22 opens to everyone`",
+                        "`~ file /etc/webs`",
+                        "192.0.2.2")
+                .containsOnlyOnce("deletes configuration files")
+                .doesNotContain("sysctl");
+    }
+
+    @Test
+    void newSettingsOfSshdAreLinesInItsFile() throws IOException {
+        write("new", "data/modules/sshd.yaml", "sshd: {users: [deploy], groups: [ops, dev]}");
+
+        String text = report().text();
+
+        assertThat(text.lines()).as(text).hasSizeLessThanOrEqualTo(25);
+        assertThat(text)
+                .contains(
+                        "sshd AllowGroups: not set -> ops dev\n",
+                        "      +AllowGroups ops dev\n",
+                        "+Match User deploy",
+                        "checks not shown")
+                .doesNotContain("compare", "other questions");
+    }
+
+    @Test
+    void newColleagueIsAUserAndAKey() throws IOException {
+        write("new", "data/modules/users.yaml", "users: {accounts: {ann: {sudo: yes, keys: ['" + KEY + "']}}}");
+
+        assertThat(report().text())
+                .startsWith("Access on web-01\n  + ann logs in with 1 key, with sudo: ALL=(ALL:ALL) NOPASSWD: ALL\n\n")
+                .contains("+ user ann", "+ authorized_key ann  key ssh-ed25519 ...mN6nWQ0B ann@laptop")
+                .doesNotContain("Risks", "own-sudo", "give ann the home back");
+    }
+
+    @Test
+    void portThatOpensLeadsTheReportAndNodesWithOtherListsShareTheRow() throws IOException {
+        both(
+                "modules/m/module.yaml",
+                "resources: [{firewall: metrics, ports: [9100], from: ['{{ own }}', '{{ other }}']}]");
+        both("data/roles/web.yaml", "modules: [m]");
+        both("data/nodes/web-01.yaml", "role: web\nm: {own: 192.0.2.1}");
+        both("data/nodes/web-02.yaml", "role: web\nm: {own: 192.0.2.2}");
+        write("old", "data/modules/m.yaml", "m: {other: 192.0.2.90}");
+        write("new", "data/modules/m.yaml", "m: {other: 0.0.0.0/0}");
+
+        assertThat(report().text())
+                .startsWith("Access on web-01, web-02\n  + port 9100 opens to 0.0.0.0/0, instead of 192.0.2.90\n\n")
+                .containsOnlyOnce("~ firewall metrics  from: +0.0.0.0/0 -192.0.2.90");
+    }
+
+    @Test
+    void newFileShowsTheLinesOfItsSourceOnlyIfTheCommitHasThem() throws IOException {
+        both("data/roles/web.yaml", "modules: [m]");
+        both("modules/m/files/vimrc", "syntax on");
+        write("old", "modules/m/module.yaml", "resources: []");
+        write("new", "modules/m/module.yaml", "resources: [{file: /a, source: vimrc}, {file: /b, source: profile}]");
+        write("new", "modules/m/files/profile", "umask 0");
+
+        assertThat(report().text())
+                .contains("+ file /a  1 line, from files/vimrc", "+umask 0")
+                .doesNotContain("syntax on");
+    }
+
+    @Test
+    void sudoRuleThatMovesToAnotherFileIsNoNewAccess() throws IOException {
+        both("data/roles/web.yaml", "modules: [m]");
+        String files =
+                "resources: [{file: /etc/sudoers.d/%s, content: \"ann ALL=ALL\\n\"}, {file: /etc/sudoers.d/%s, content: \"%s\\n\"}]";
+        write("old", "modules/m/module.yaml", files.formatted("a", "b", "# none"));
+        write("new", "modules/m/module.yaml", files.formatted("b", "a", "bob ALL=ALL"));
+
+        assertThat(report().text()).startsWith("Access on web-01\n  + sudo rule: bob ALL=ALL\n\n");
+    }
+
+    /** The usual report. That with all diffs must have a row for each difference, and both must have each risk. */
+    private Report report() {
+        WorkspaceDiff diff = WorkspaceDiff.of(
+                Suil.open(folder.resolve("old")),
+                Suil.open(folder.resolve("new")),
+                Run.all(),
+                OsFacts.named("debian/12").orElseThrow());
+        assertThat(diff.problems()).isEmpty();
+        Report report = Report.of(diff, "edit").withWorkspace(folder.resolve("new"));
+        String full = report.text();
+        String usual = report.withDiffs(Diffs.SHORT).text();
+        for (Difference one : diff.differences()) {
+            assertThat(full).containsPattern("(?m)^ +[-+~?] " + Pattern.quote(one.subject()));
+            if (one.risk() != null || one.kind() == Difference.Kind.REMOVED) {
+                assertThat(usual).contains(one.subject().split(" ", 2)[1]);
+            }
+        }
+        return report.withDiffs(Diffs.SHORT);
+    }
+
+    private void both(String name, String text) throws IOException {
+        write("old", name, text);
+        write("new", name, text);
+    }
+
+    private void write(String side, String name, String text) throws IOException {
+        Path file = folder.resolve(side).resolve(name);
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, text + "\n");
+    }
+}

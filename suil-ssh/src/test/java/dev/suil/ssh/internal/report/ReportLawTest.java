@@ -1,0 +1,206 @@
+package dev.suil.ssh.internal.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.suil.Run;
+import dev.suil.internal.json.RunJson;
+import dev.suil.ssh.PlannedLeftover;
+import dev.suil.ssh.PlannedNode;
+import dev.suil.ssh.RunEvent.ShownChange;
+import dev.suil.ssh.SavedPlan;
+import dev.suil.ssh.report.Diffs;
+import dev.suil.ssh.report.Report;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Each step of a plan is a row of its report, or is counted in a fold. Risks, removals and access are always rows. */
+final class ReportLawTest {
+
+    private static final List<String> MODULES = List.of("own", "shop", "nginx", "hardening", "logs", "chrony");
+    private static final Pattern FOLD = Pattern.compile(
+            "(?m)^ +and (\\d+) \\w+ (?:like|with|whose)|~ file \\S+  (\\d+) edits|(\\d+) steps? not needed|(\\d+) checks? not shown");
+    private static final Pattern SUMMARY = Pattern.compile("(?m)^ +[+~] (?:nginx|hardening|logs|chrony|setup)  (.*)");
+
+    @TempDir
+    Path workspace;
+
+    private final List<PlannedNode.Resource> steps = new ArrayList<>();
+    private final List<PlannedLeftover> leftovers = new ArrayList<>();
+    private final List<String> removals = new ArrayList<>();
+    private final List<String> access = new ArrayList<>();
+    private int names;
+
+    static IntStream seeds() {
+        return IntStream.range(0, 100);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void nothingIsLost(int seed) {
+        Random random = new Random(seed);
+        List<List<PlannedNode.Resource>> items = IntStream.range(0, 1 + random.nextInt(14))
+                .mapToObj(item -> item(random, MODULES.get(random.nextInt(MODULES.size())), "m.yaml:" + item))
+                .toList();
+        String risk = "the data of n" + seed + " is deleted";
+        List<PlannedNode> nodes = IntStream.range(0, 1 + random.nextInt(3))
+                .mapToObj(node -> node(
+                        "host" + node,
+                        items.stream()
+                                .filter(item -> node == 0 || random.nextBoolean())
+                                .flatMap(List::stream)
+                                .toList(),
+                        "own: " + risk))
+                .toList();
+        Report report = Report.of(new SavedPlan(RunJson.of(Run.all()), null, false, List.of(), false, "now", nodes))
+                .withWorkspace(workspace);
+        String text = report.withDiffs(Diffs.SHORT).text();
+
+        String full = report.text();
+        assertThat(steps).allMatch(step -> isRow(full, step.resource()), "a row with --diff full");
+        String rows = SUMMARY.matcher(text).replaceAll("");
+        assertThat(steps.stream().filter(step -> !isRow(rows, step.resource())).count())
+                .as(text)
+                .isEqualTo(counted(text));
+        assertThat(text).startsWith("Risks on ").containsOnlyOnce(risk);
+        assertThat(removals).as(text).allMatch(removal -> isRow(block(text, "Removals"), removal));
+        assertThat(access).as(text).allMatch(block(text, "Access")::contains);
+        assertThat(List.of(
+                        report.withDiffs(Diffs.SHORT).markdown(),
+                        report.withDiffs(Diffs.SHORT).html()))
+                .allSatisfy(page -> assertThat(Stream.concat(access.stream(), Stream.of(risk)))
+                        .allMatch(page::contains));
+    }
+
+    private static boolean isRow(String text, String resource) {
+        String[] id = resource.replaceFirst("^leftover ", "").split(" ", 2);
+        return Pattern.compile("(?m)^ +[-+~>?] " + id[0] + " (\\S+, )*" + Pattern.quote(id[1]) + "(,| |$)")
+                .matcher(text)
+                .find();
+    }
+
+    private static long counted(String text) {
+        long count = FOLD.matcher(text)
+                .results()
+                .mapToLong(fold -> IntStream.rangeClosed(1, 4)
+                        .filter(group -> fold.group(group) != null)
+                        .map(group -> Integer.parseInt(fold.group(group)))
+                        .sum())
+                .sum();
+        for (MatchResult summary : SUMMARY.matcher(text).results().toList()) {
+            for (String part : summary.group(1).split(", ", -1)) {
+                String[] words = part.split(" ", -1);
+                count += words[0].matches("\\d+")
+                        ? Integer.parseInt(words[0])
+                        : words[0].equals("package") ? words.length - 1 : 1;
+            }
+        }
+        return count;
+    }
+
+    private static String block(String text, String heading) {
+        return Stream.of(text.split("\n\n", -1))
+                .filter(block -> block.startsWith(heading))
+                .findFirst()
+                .orElse("");
+    }
+
+    private PlannedNode node(String name, List<PlannedNode.Resource> own, String risk) {
+        List<PlannedLeftover> left = leftovers.stream()
+                .filter(one -> own.stream().anyMatch(step -> step.resource().equals("leftover " + one.name())))
+                .toList();
+        return new PlannedNode(name, "main", "would_change", null, List.of(), own, List.of(), List.of(risk), left);
+    }
+
+    /** The steps of one item, which can be a loop. */
+    private List<PlannedNode.Resource> item(Random random, String module, String place) {
+        int kind = random.nextInt(13);
+        String file = "/etc/" + name();
+        boolean alike = random.nextBoolean();
+        List<PlannedNode.Resource> item = new ArrayList<>();
+        for (int left = List.of(1, 1, 2, 9, 25).get(random.nextInt(5)); left > 0; left--) {
+            String name = name();
+            String line = alike && random.nextInt(10) > 0 ? "same" : name();
+            String id = "file /srv/" + name;
+            List<ShownChange> changes = List.of(value("type", "absent", "file"), diff("+" + line));
+            switch (kind) {
+                case 0 -> changes = List.of(diff("-old\n+" + line));
+                case 1 -> changes = List.of(value("mode", "0600", random.nextInt(10) > 0 ? "0644" : "0666"));
+                case 2 -> {
+                    changes = List.of(value("type", "file", "absent"));
+                    removals.add(id);
+                }
+                case 3 -> {
+                    id = "line " + file + ": " + name;
+                    changes = List.of(diff("+" + name));
+                }
+                case 4 -> {
+                    id = "package " + name;
+                    changes = List.of(alike ? value(name, "absent", "installed") : value(name, "1.0", "absent"));
+                    removals.addAll(alike ? List.of() : List.of(id));
+                }
+                case 5 -> {
+                    id = "user " + name;
+                    changes = List.of(alike ? value("user", "absent", "present") : value("groups", "adm", "adm,sudo"));
+                    access.add(name + (alike ? " gets an account" : " joins the group sudo"));
+                }
+                case 6 -> {
+                    id = "authorized_key " + name;
+                    changes = List.of(value("key", null, "ssh-ed25519 ..." + name));
+                    access.add(name + " logs in with the key ssh-ed25519 ..." + name);
+                }
+                case 7 -> {
+                    id = "file /etc/sudoers.d/" + name;
+                    changes = List.of(value("type", "absent", "file"), diff("+" + name + " ALL=ALL"));
+                    access.add("sudo rule: " + name + " ALL=ALL");
+                }
+                case 8 -> {
+                    id = "firewall " + name;
+                    changes = List.of(diff("-ip saddr 192.0.2.1 tcp dport { %1$s } accept\n+tcp dport { %1$s } accept"
+                            .formatted(names)));
+                    access.add("port " + names + " opens to everyone, instead of 192.0.2.1");
+                }
+                case 9 -> {
+                    id = "command " + name;
+                    changes = List.of(
+                            new ShownChange("command", "not done", "done", null, false, alike ? "holds" : null));
+                }
+                case 10 -> {
+                    leftovers.add(new PlannedLeftover(module, id, false, PlannedLeftover.PRUNED, null));
+                    id = "leftover " + id;
+                    changes = List.of(value("type", "file", "absent"));
+                    removals.add(id);
+                }
+                default -> {}
+            }
+            item.add(new PlannedNode.Resource(module, id, place, changes, List.of(), kind == 9 || kind == 11, null));
+        }
+        steps.addAll(item);
+        return item;
+    }
+
+    private String name() {
+        return "n"
+                + Integer.toString(++names + 1000, 26)
+                        .chars()
+                        .mapToObj(digit -> Character.toString('a' + Character.digit(digit, 26)))
+                        .collect(Collectors.joining());
+    }
+
+    private static ShownChange value(String what, String from, String to) {
+        return new ShownChange(what, from, to, null, false);
+    }
+
+    private static ShownChange diff(String lines) {
+        return new ShownChange("content", null, null, "@@ -1 +1 @@\n" + lines + "\n", false);
+    }
+}
