@@ -20,14 +20,19 @@ public final class LeftoverText {
             default ->
                 (leftover.waits() ? Messages.text("LeftoverText.waits") : Messages.text("LeftoverText.kept")) + reason;
         };
-        boolean lasts = leftover.fate().equals(PlannedLeftover.KEPT) && !isUrgent(leftover);
-        fate = lasts ? Messages.text("LeftoverText.forget", fate) : fate;
         fate = leftover.access() ? Messages.text("LeftoverText.access", fate) : fate;
-        return Row.of(
-                        RowMark.NONE,
-                        leftover.name(),
-                        isUrgent(leftover) ? Messages.text("LeftoverText.undeclared") + "; " + fate : fate)
-                .withAside("module " + leftover.module());
+        List<String> parts = isUrgent(leftover)
+                ? List.of(Messages.text("LeftoverText.undeclared"))
+                : leftover.fate().equals(PlannedLeftover.KEPT)
+                        ? List.of(Messages.text("LeftoverText.forget"))
+                        : List.of();
+        return new Row(
+                RowMark.NONE,
+                leftover.name() + " (" + fate + ")",
+                parts,
+                List.of(),
+                List.of(),
+                "module " + leftover.module());
     }
 
     /** What is said of a leftover in the row of its removal. */
