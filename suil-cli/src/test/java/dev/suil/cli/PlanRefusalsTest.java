@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class PlanRefusalsTest extends PruningHost {
     private static final String MODULE = """
             resources:
-              - {directory: HOST/shared}
+              - {directory: HOST/shared, retries: 2, delay: 1}
               - {file: HOST/conf, content: "one\\n", validate: test -s %s, notify: tell, title: first}
               - {command: cat >HOST/ran, name: run, creates: HOST/ran, stdin: input, environment: {A: b}}
             handlers: {tell: {command: touch HOST/told, chdir: HOST}}
@@ -32,6 +32,12 @@ final class PlanRefusalsTest extends PruningHost {
             stdin: input | stdin: other | command run would do something else: a field
             {A: b}       | {A: c}       | command run would do something else: a field
             chdir: HOST  | chdir: /     | handler tell would do something else: a field
+            name: run    | name: run, optional: yes | command run would do something else: a field
+            name: run    | name: run, retries: 3    | command run would do something else: a field
+            name: run    | name: run, once: yes     | command run would do something else: a field
+            title: first | once: yes    | file HOST/conf would do something else: a field
+            retries: 2   | retries: 9   | directory HOST/shared would do something else: a field
+            delay: 1     | delay: 60    | directory HOST/shared would do something else: a field
             one          | two          | file HOST/conf would be changed differently
             """)
     void editIsRefusedWithItsReason(String reviewed, String other, String reason) throws IOException {

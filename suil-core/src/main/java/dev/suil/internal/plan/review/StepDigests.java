@@ -19,6 +19,7 @@ import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Bytes;
+import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Facts;
 import dev.suil.resource.HostFiles;
 import dev.suil.resource.Operation;
@@ -40,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The digests by which a saved plan binds what its steps do not show, such as a command or a secret. They cover the public
- * fields of each step, and none of suil's scripts or messages. A secret counts by the digest of its ciphertext.
+ * fields and options of each step, and none of suil's scripts or messages. A secret counts by the digest of its ciphertext.
  *
  * <p>The commands of a ready module are suil's scripts, so the user's data for that module counts in their place. The
  * scripts of a custom type count by their text.
@@ -152,6 +153,9 @@ public final class StepDigests {
         }
         for (Declaration one : declarations.getOrDefault(thing(resource), List.of())) {
             parts.add(one.module(), one.item().declared().fields(), one.item().hasSecret());
+            DeclaredResource item = one.item().declared();
+            parts.others.add(
+                    List.of(item.optional(), item.once(), item.retries().toString()));
         }
         if (inner instanceof PreparedResource prepared) {
             parts.others.add(prepared.built());
