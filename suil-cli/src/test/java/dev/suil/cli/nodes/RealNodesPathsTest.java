@@ -72,6 +72,58 @@ final class RealNodesPathsTest {
         assertThat(nodes.shell(HOST, "cat /srv/busy; ls /srv")).contains("old").doesNotContain("mine", "later");
     }
 
+    @Test
+    void editAsAUserGetsOnlyAFileThatTheUserCanRead() {
+        // The wrapper records the input of each process of another user.
+        nodes.shell(HOST, """
+                install -d -o daemon /srv/open
+                install -d -m 700 /srv/closed
+                echo hidden | tee /srv/open/private /srv/closed/public
+                chmod 600 /srv/open/private
+                echo readable >/srv/open/own
+                chown daemon /srv/open/own /srv/closed/public
+                printf '#!/bin/sh\\n%s\\n' 'tee -a /root/sent | /usr/sbin/runuser "$@"' >/usr/local/sbin/runuser
+                chmod 755 /usr/local/sbin/runuser
+                """);
+        ExampleSite site = site("""
+                {line: /srv/open/private, text: mine, as: daemon, optional: yes},
+                {block: /srv/closed/public, content: mine, as: daemon, optional: yes},
+                {line: /srv/open/own, text: first, as: daemon},
+                {replace: /srv/open/own, match: readable, text: second, as: daemon},
+                {line: /srv/open/new, text: third, create: yes, as: daemon}""".indent(1));
+
+        SuilCommand.Result result = site.suil().run(ExampleSite.applyArguments("--all"));
+        nodes.shell(HOST, "rm /usr/local/sbin/runuser");
+
+        assertThat(nodes.shell(HOST, "cat /root/sent"))
+                .as(result.all())
+                .contains("readable")
+                .doesNotContain("hidden");
+        assertThat(result.all().replaceAll("\\s+", " "))
+                .contains("daemon cannot read /srv/open/private", "daemon cannot read /srv/closed/public");
+        assertThat(nodes.shell(HOST, "cd /srv/open; cat own new; stat -c %U own new")
+                        .lines())
+                .containsExactly("second", "first", "third", "daemon", "daemon");
+    }
+
+    @Test
+    void editAsAUserIsPlannedAgainIfItsFileHasChanged() {
+        nodes.shell(HOST, "install -d -o daemon /srv/app; echo old >/srv/app/conf; chown daemon /srv/app/conf");
+        // The wrapper changes the file once, after suil has read it.
+        nodes.shell(HOST, """
+                printf '%s\\n' '#!/bin/sh' 'grep -q theirs /srv/app/conf || echo theirs >>/srv/app/conf' \\
+                  'exec /usr/bin/setsid "$@"' >/usr/local/sbin/setsid
+                chmod 755 /usr/local/sbin/setsid
+                """);
+
+        SuilCommand.Result result =
+                site("{line: /srv/app/conf, text: mine, as: daemon}").suil().run(ExampleSite.applyArguments("--all"));
+        nodes.shell(HOST, "rm /usr/local/sbin/setsid");
+
+        assertThat(result.exit()).as(result.all()).isZero();
+        assertThat(nodes.shell(HOST, "uniq /srv/app/conf").lines()).containsExactly("old", "theirs", "mine");
+    }
+
     private ExampleSite site(String resources) {
         return ExampleSite.in(scratch, nodes.host(HOST))
                 .file("data/roles/web.yaml", "modules: [site]\n")

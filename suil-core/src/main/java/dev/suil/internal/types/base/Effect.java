@@ -5,6 +5,7 @@ import dev.suil.resource.Command;
 import dev.suil.resource.Operation;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What an operation does, as data. An apply can then do the work of several operations in one. */
@@ -84,9 +85,14 @@ public sealed interface Effect {
 
     /** Whether the operation sends the result of an edit, and so can end with {@link PathScript#OUTDATED}. */
     static boolean edits(Operation operation) {
+        return files(operation).anyMatch(file -> file.content() instanceof NewContent.Edited);
+    }
+
+    /** The files that the operation or its parts place. */
+    static Stream<PlacedFile> files(Operation operation) {
         return in(operation).stream()
-                .anyMatch(effect -> effect instanceof Several several
-                        ? several.parts().stream().anyMatch(Effect::edits)
-                        : effect instanceof PlacedFile file && file.content() instanceof NewContent.Edited);
+                .flatMap(effect -> effect instanceof Several several
+                        ? several.parts().stream().flatMap(Effect::files)
+                        : effect instanceof PlacedFile file ? Stream.of(file) : Stream.empty());
     }
 }

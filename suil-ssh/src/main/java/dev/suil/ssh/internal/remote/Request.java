@@ -2,6 +2,8 @@ package dev.suil.ssh.internal.remote;
 
 import dev.suil.internal.plan.shortcut.Shortcut;
 import dev.suil.internal.support.text.Bundled;
+import dev.suil.internal.types.base.Effect;
+import dev.suil.internal.types.base.NewContent;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Sh;
@@ -12,8 +14,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
@@ -149,6 +153,7 @@ public record Request(
                 + " op_trigger=" + Sh.quote(triggered(operation.trigger()))
                 + " op_saves=" + Sh.quote(String.join("\n", saves))
                 + " op_labels=" + Sh.quote(String.join("\n", labels))
+                + " op_edits=" + Sh.quote(user == null ? "" : edits())
                 + "\nentries="
                 + Sh.quote(entries.numbers().stream().map(String::valueOf).collect(Collectors.joining(" "))) + " sent="
                 + Sh.quote(entries.sent()) + " last=" + entries.last() + "\nop_script=" + Sh.quote(script)
@@ -156,6 +161,19 @@ public record Request(
                 + "\nop_input='"
                 + (input == null ? "" : inPieces(Base64.getEncoder().encodeToString(input)) + "\n")
                 + "'\n";
+    }
+
+    /** The input of an edit has the whole file, which root has read. So its user must first show that it can read it too. */
+    private String edits() {
+        Map<String, String> calls = new LinkedHashMap<>();
+        for (Effect.PlacedFile file : Effect.files(operation).toList()) {
+            Bytes old = file.content() instanceof NewContent.Edited edited ? edited.before() : null;
+            String path = file.path();
+            calls.putIfAbsent(
+                    path,
+                    old == null ? "" : Sh.words(List.of("user_has", path, Sh.quote(path), old.sha256())) + " && ");
+        }
+        return String.join("", calls.values());
     }
 
     /** Splits long input into chunks with heartbeats between them, so that a slow network does not trigger an undo. */

@@ -269,7 +269,21 @@ listing() {
   if [ -z "$wrote" ]; then bounded "$whole"; else bounded "suil_lists=yes$nl$whole" 7>"$wrote"; fi
 }
 
+# Succeeds if $op_user can print the file $1, whose digest is $3. $2 is its path as a shell word. A test would not do,
+# because the user controls its result. 76 is PathScript.OUTDATED.
+user_has() {
+  printed=$(bounded "cat $2 2>/dev/null" </dev/null | sha256sum)
+  [ "${printed%% *}" != "$3" ] || return 0
+  if [ -e "$1" ] && ! bounded "test -r $2" </dev/null; then
+    printf '%s\n' "$op_user cannot read $1: give this user access, or remove 'as'"
+    return 1
+  fi
+  printf '%s\n' "$1 has changed since it was read"
+  return 76
+}
+
 perform() {
+  eval "$op_edits:" || return
   whole="${suil_prelude}set -e
 umask 022
 $op_script"
@@ -298,6 +312,7 @@ $op_script"
 #   op_trigger     what to record if it succeeds
 #   op_saves       what to save before it
 #   op_labels      the paths to label
+#   op_edits       the calls of user_has that must succeed before it, each followed by &&
 #   entries        the entries of the journal that it works on
 #   sent           the lines that open these entries, if it is their first operation
 #   last           "true" if it is their last operation
