@@ -61,6 +61,15 @@ final class RealNodesMistakesTest {
         works(as("deploy"));
     }
 
+    @Test
+    void misspeltPackageDoesNotFailWhatNeedsTheOtherPackages() {
+        site.file(MODULE, "resources: [{package: [nginx, crul]}, {file: /etc/nginx/x, content: x}]\n");
+
+        SuilCommand.Result result = as("deploy").line(APPLY);
+
+        assertThat(result.all()).contains("has crul").doesNotContain("does not exist");
+    }
+
     private SuilCommand as(String user) {
         return site.node(nodes.host(HOST), "note", user).suil();
     }

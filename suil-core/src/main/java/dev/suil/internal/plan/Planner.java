@@ -286,6 +286,8 @@ public final class Planner {
         if (!missing.isEmpty()) {
             if (!shown.optional()) {
                 foresee(plan, true);
+                // The right package may bring what later resources need.
+                unforeseen |= plan.unforeseen() && id.type().equals("package");
             }
             throw new PlanException(String.join("; ", missing));
         }
