@@ -4,11 +4,7 @@ facts:
   # The user that suil logs in with
   login: {command: 'echo "${SUDO_USER:-${DOAS_USER:-root}}"'}
   homes: {command: '{% include "homes.sh" %}', output: lines}
-  own_sudo:
-    command: |
-      accounts={{ accounts | keys | join(" ") | sh }}
-      {% include "own-sudo.sh" %}
-    output: lines
+  own_sudo: {command: '{% include "own-sudo.sh" %}', output: lines}
 resources:
   - package: sudo
   - each: groups
@@ -40,7 +36,7 @@ resources:
   - file: /etc/sudoers.d/accounts
     template: sudoers
     mode: "0440"
-  - when: facts.own_sudo
+  - when: facts.own_sudo and facts.login not in accounts
     assert: only the declared accounts have sudo
     that: not facts.own_sudo
     optional: yes

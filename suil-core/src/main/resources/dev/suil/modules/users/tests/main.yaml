@@ -36,3 +36,9 @@ a name that is not one is refused:
   config: {accounts: {Ann: {keys: [ssh-ed25519 AAAA]}}}
   want:
     problems: [users.accounts]
+
+a declared login has its sudo rule once:
+  config: *example
+  facts: {login: ann, homes: [ann], own_sudo: ["ann ALL=(ALL:ALL) NOPASSWD: ALL"]}
+  state: applied
+  want: nothing
