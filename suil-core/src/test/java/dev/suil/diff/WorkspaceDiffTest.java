@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class WorkspaceDiffTest {
 
@@ -245,6 +246,96 @@ class WorkspaceDiffTest {
                 .containsExactly(
                         "changed directory /b! [a, b] [modules/m/module.yaml:5]",
                         "changed file /a [a, b] [modules/m/module.yaml:3]");
+    }
+
+    @Test
+    void anEditedItemIsNoCauseForOtherItems() throws IOException {
+        String module = """
+                resources:
+                  - {file: /port, content: '{{ port }}'}
+                  - {file: /a, content: %1$s}
+                  - {file: /b, content: %1$s}
+                  - {file: /never, content: %2$s, when: port == 1}
+                  - as: %3$s
+                    resources:
+                      - directory: /c
+                      - directory: /d
+                        mode: '%4$s'
+                """;
+        files.put("modules/m/module.yaml", module.formatted("old", "one", "ann", "0700"));
+
+        assertThat(diff(
+                        "modules/m/module.yaml",
+                        module.formatted("new", "two", "bob", "0750"),
+                        "data/roles/web.yaml",
+                        "modules: [m]\nm: {port: 81}"))
+                .map(line -> line.replaceAll("changed |modules/m/module.yaml| \\[a, b]", ""))
+                .containsExactlyInAnyOrder(
+                        "file /port [data/roles/web.yaml:2]",
+                        "file /a [:3]",
+                        "file /b [:4]",
+                        "directory /c [:6]",
+                        "directory /d [:6, :10]");
+    }
+
+    @Test
+    void aRemovedItemIsCausedByItsOwnLines() throws IOException {
+        String item = "  - file: /etc/%s\n    content: %s\n\n";
+        String same = "  - directory: /same\n";
+        files.put(
+                "modules/m/module.yaml",
+                "resources:\n" + item.formatted("aa", "gone") + same + item.formatted("bb", "gone"));
+
+        assertThat(diff(
+                        "modules/m/module.yaml",
+                        "resources:\n" + same + item.formatted("bb", "gone") + item.formatted("cc", "gone")
+                                + item.formatted("dd", "gone")))
+                .map(line -> line.replaceAll("modules/m/module.yaml| \\[a, b]", ""))
+                .containsExactlyInAnyOrder(
+                        "removed file /etc/aa [:2 in the old revision]",
+                        "added file /etc/cc [:6]",
+                        "added file /etc/dd [:9]");
+    }
+
+    @Test
+    void anotherLookupIsNoCauseForTheResultOfALookup() throws IOException {
+        files.put(
+                "data/roles/web.yaml",
+                "modules: [m]\nm: {port: !LOOKUP {field: store.port, format: '{role} {value}'}}");
+        files.put("data/roles/shop.yaml", "shop: {db: !LOOKUP {field: store.port, role: db}}");
+        files.put("data/nodes/shop.yaml", "role: shop");
+        files.put("data/nodes/z.yaml", "role: db");
+        files.put("data/modules/store.yaml", "store: {port: 1}");
+        files.put("modules/store/module.yaml", "resources: []");
+        files.put("data/roles/db.yaml", "modules: [store]");
+        files.put("data/roles/sql.yaml", "modules: [store]");
+        files.put("modules/m/module.yaml", "resources: [{file: /etc/m, content: '{{ port | join }}'}]");
+
+        assertThat(diff(
+                        "data/roles/shop.yaml", "shop: {db: !LOOKUP {field: store.port, role: sql}}",
+                        "data/nodes/z.yaml", "role: sql"))
+                .contains("changed file /etc/m [a, b] [data/nodes/z.yaml:1]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "users: {login: ann, homes: [ann], own_sudo: []}",
+                "users: {login: ann, homes: [ann], own_sudo: ['ann ALL=(ALL:ALL) NOPASSWD: ALL']}"
+            })
+    void aColleagueWhoComesOrGoesLeavesNoDoubtAboutTheModule(String facts) throws IOException {
+        String role = "modules: [users]\nusers: {accounts: {ann: {keys: [" + KEY + "], sudo: yes}%s}}";
+        files.put("data/roles/web.yaml", role.formatted(""));
+        files.put("modules.yaml", "modules: {users: {builtin: yes}}");
+        files.put("facts/a/facts.yaml", facts);
+        files.put("facts/b/facts.yaml", facts);
+        String[] bob = {"data/roles/web.yaml", role.formatted(", bob: {keys: [" + KEY + "], sudo: yes}")};
+
+        for (WorkspaceDiff diff : List.of(WorkspaceDiff.of(open(), open(bob)), WorkspaceDiff.of(open(bob), open()))) {
+            assertThat(lines(diff))
+                    .anyMatch(line -> line.startsWith("changed file /etc/sudoers.d/accounts"))
+                    .noneMatch(line -> line.startsWith("maybe"));
+        }
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.suil.internal.check.diff;
 import dev.suil.diff.Difference;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,22 @@ final class Causes {
         starts(path)
                 .forEach(start -> below.computeIfAbsent(start, any -> new LinkedHashSet<>())
                         .addAll(edits));
+    }
+
+    /** Adds an edit of a module's code. Its part in an item of {@code file} changes only what that item declares. */
+    void addCode(Edits.Edit edit, LayerEdits file) {
+        Difference.Cause start = edit.place();
+        Set<String> seen = new HashSet<>();
+        for (int line = start.line(); seen.isEmpty() || (start.line() > 0 && edit.covers(line)); line++) {
+            String item = file.item(line, start.old());
+            List<Edits.Edit> part =
+                    List.of(new Edits.Edit(new Difference.Cause(start.file(), line, start.old()), edit.traces()));
+            if (item.equals(LayerEdits.ITEMS) && seen.add(item)) {
+                add(part);
+            } else if (seen.add(item)) {
+                add(item, part);
+            }
+        }
     }
 
     /** Notes the words by which a resource can be named after the entry that {@code edits} are in. */
@@ -104,6 +121,9 @@ final class Causes {
             Difference one = differences.get(i);
             String text = texts.get(i);
             Set<Edits.Edit> own = seen(reads.apply(one.subject()), one.subject());
+            // The lines of a removed item can be in the edit of the item that replaces it.
+            Set<Edits.Edit> ofItems = own.isEmpty() ? below.getOrDefault(LayerEdits.ITEMS, Set.of()) : Set.of();
+            ofItems.stream().filter(edit -> shows(edit, text)).forEach(own::add);
             general.stream()
                     .filter(edit -> !explained.contains(edit) || shows(edit, text))
                     .forEach(own::add);

@@ -86,8 +86,13 @@ final class Edits {
                 // A lookup finds other nodes, or a reference another value.
                 () -> layer(place.file()).changes().isEmpty() ? List.of() : file(place.file()),
                 () -> inLayers(node, change -> true),
+                () -> anywhere().stream().filter(this::isOfStructure).toList(),
                 this::anywhere,
                 () -> List.of(new Edit(new Difference.Cause(place.file(), place.line(), now == null), edit.traces()))));
+    }
+
+    private boolean isOfStructure(Edit edit) {
+        return layer(edit.place().file()).changes().stream().anyMatch(Edits::isStructure);
     }
 
     private Optional<Difference.Cause> at(@Nullable Origin place, boolean old) {
@@ -172,7 +177,7 @@ final class Edits {
         return anywhere;
     }
 
-    private LayerEdits layer(String path) {
+    LayerEdits layer(String path) {
         return layers.computeIfAbsent(
                 path,
                 unused -> Revision.covers(path) && !file(path).isEmpty()

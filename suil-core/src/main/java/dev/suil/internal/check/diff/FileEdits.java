@@ -77,9 +77,10 @@ final class FileEdits {
                 common++;
             } else if (!YamlFiles.isYaml(file)
                     || !(line.isBlank() || line.strip().startsWith("#"))) {
-                runs.computeIfAbsent(common, any -> new Run(number, new ArrayList<>()))
-                        .lines()
-                        .add(line);
+                Run run = runs.computeIfAbsent(common, any -> new Run(number, new ArrayList<>()));
+                while (run.line() + run.lines().size() <= number) { // skipped lines count as empty
+                    run.lines().add(run.line() + run.lines().size() < number ? "" : line);
+                }
             }
         }
         return runs;

@@ -13,12 +13,16 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The keys and items that differ between two versions of a data file. Comments and layout do not count. */
 final class LayerEdits {
+    /** Starts the read that stands for an item of a module. That of its group is a prefix too. */
+    static final String ITEMS = "/module.yaml/";
     /** @param words the scalars and the key that were edited */
     record Change(KeyPath path, Difference.Cause place, List<String> words) {}
 
@@ -28,11 +32,32 @@ final class LayerEdits {
     private final Map<Origin, Difference.Cause> added = new HashMap<>();
     private final Map<Origin, Difference.Cause> removed = new HashMap<>();
 
+    /** For a {@code module.yaml}: the item that each key is in, by its line. Lines of the old version are negative. */
+    private final NavigableMap<Integer, String> items = new TreeMap<>(Map.of(0, ITEMS));
+
     /** @param lines the places where the text differs */
     LayerEdits(String file, @Nullable Written before, @Nullable Written after, List<Edits.Edit> lines) {
         this.file = file;
         this.lines = lines;
         compare(KeyPath.ROOT, before, after, Origin.file(file));
+        noteItems(before, ITEMS, -1);
+        noteItems(after, ITEMS, 1);
+    }
+
+    private void noteItems(@Nullable Written item, String read, int sign) {
+        Entries<? extends Written> keys = item == null ? null : Contents.entries(item);
+        for (int i = 0; keys != null && i < keys.size(); i++) {
+            items.putIfAbsent(sign * keys.keyOrigin(i).line(), read);
+            for (Written inner : keys.key(i).equals("resources") ? Contents.items(keys.value(i)) : List.<Written>of()) {
+                noteItems(inner, read + sign * inner.origin().line() + "/", sign);
+            }
+        }
+    }
+
+    /** The read for the item that has this line; {@link #ITEMS} outside the items. */
+    String item(int line, boolean old) {
+        return Objects.requireNonNull(old ? items.ceilingEntry(-line) : items.floorEntry(line))
+                .getValue();
     }
 
     List<Change> changes() {

@@ -188,7 +188,9 @@ final class ModuleComparison {
         if (found.isEmpty()) {
             return found;
         }
-        Causes causes = causes(any, general, values);
+        ModuleFolder folder = any.code().folder();
+        String source = folder == null ? "" : folder.place(ModuleFolder.YAML).file();
+        Causes causes = causes(any, source, general, values);
         if (moved) {
             causes.add("node/", edits.ofNode(any.node()));
         }
@@ -196,12 +198,12 @@ final class ModuleComparison {
                 found,
                 subject -> subject.equals("module " + module)
                         ? Set.of("")
-                        : outcome.traces().reads(subject)));
+                        : outcome.traces().readsAndItems(subject, edits.layer(source))));
         all.addAll(DifferenceList.rules(found, outcome.before(), outcome.after()));
         return all;
     }
 
-    private Causes causes(Input input, List<Edits.Edit> ofFiles, List<ValueEdit> values) {
+    private Causes causes(Input input, String source, List<Edits.Edit> ofFiles, List<ValueEdit> values) {
         Causes causes = new Causes();
         ModuleFolder folder = input.code().folder();
         String home = folder == null ? "" : folder.shown();
@@ -209,6 +211,8 @@ final class ModuleComparison {
             String file = edit.place().file();
             if (file.startsWith(home + "/files/") || file.startsWith(home + "/templates/")) {
                 causes.add(file.substring(home.length()) + "/", List.of(edit));
+            } else if (file.equals(source)) {
+                causes.addCode(edit, edits.layer(file));
             } else {
                 causes.add(List.of(edit));
             }

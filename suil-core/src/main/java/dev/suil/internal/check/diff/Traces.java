@@ -83,6 +83,17 @@ final class Traces {
                 : all;
     }
 
+    Set<String> readsAndItems(String subject, LayerEdits code) {
+        Set<String> reads = new HashSet<>(reads(subject));
+        for (boolean isOld : List.of(true, false)) {
+            (isOld ? old : now)
+                    .getOrDefault(subject, List.of()).stream()
+                            .flatMap(trace -> trace.resources().stream().flatMap(one -> Stream.ofNullable(one.place())))
+                            .forEach(place -> reads.add(code.item(place.line(), isOld)));
+        }
+        return reads;
+    }
+
     /** Whether something was declared with an answer to another question. */
     boolean usesOtherQuestions() {
         return isReasked(all);
