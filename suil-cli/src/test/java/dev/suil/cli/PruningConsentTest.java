@@ -41,6 +41,20 @@ final class PruningConsentTest extends PruningHost {
     }
 
     @Test
+    void dryRunCountsTheRemovalsAndNamesTheCommandThatAgrees() throws IOException {
+        prune("reviewed");
+        resources("{file: HOST/a, content: a}", "{file: HOST/b, content: b}");
+        apply();
+        resources();
+        String command = "apply --node a --confirm --prune";
+
+        assertThat(suil(0, "apply --all --dry-run --json"))
+                .contains("this removes 2 things. To agree: suil " + command);
+        suil(0, command);
+        assertThat(host.resolve("a")).doesNotExist();
+    }
+
+    @Test
     void savedPlanWhoseRemovalsAreDoneHasNothingToDo() throws IOException {
         resources("{file: HOST/gone, content: a}");
         prune();

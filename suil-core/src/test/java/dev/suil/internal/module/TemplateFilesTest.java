@@ -164,7 +164,7 @@ class TemplateFilesTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "a {{ nothing }} | unknown variable 'nothing' | known: facts, host, name, node, os; if it is optional, write 'when: nothing is defined' or list it in schema.yaml; for a value from outside the module, add this to its data: nothing: !REF \"{nothing}\"",
+                "a {{ nothing }} | unknown variable 'nothing' | this node has no nothing in the module's data: set it. If it is optional, write 'when: nothing is defined' or list it in schema.yaml. If it is outside the module's data, add nothing: !REF \"{nothing}\" (known: facts, host, name, node, os)",
                 "{{ nme }} | unknown variable 'nme' | did you mean 'name'?",
                 "{{ name.first }} | there is no 'first' here | there are none to choose from",
                 "{{ node.nme }} | 'node' has no 'nme' | did you mean 'name'?",

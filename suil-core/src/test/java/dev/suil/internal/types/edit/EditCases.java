@@ -62,6 +62,7 @@ final class EditCases implements TypeCases {
                 new Bad("line", "/a", Map.of(), "needs text"),
                 new Bad("line", "/a", Map.of("text", "a\nb"), "must be one line"),
                 new Bad("line", "/a", Map.of("text", "a", "match", "^b"), "match must also match text"),
+                new Bad("line", "/a", Map.of("text", "$a[0] = 1", "match", "$a[0]"), "search_string is plain text"),
                 new Bad("line", "/a", Map.of("text", "a", "match", "^a", "absent", "true"), "not both"),
                 new Bad("line", "/a", Map.of("text", "a", "after", "a", "before", "b"), "not both"),
                 new Bad("line", "/a", Map.of("text", "a", "match", "\\w+"), "[[:space:]]"),

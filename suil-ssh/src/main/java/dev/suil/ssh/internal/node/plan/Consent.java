@@ -85,9 +85,12 @@ public record Consent(NodeSession session, Inspection found, NodePlanner.Result 
         }
         List<String> removals = planned.leftovers().needingConsent();
         if (!removals.isEmpty() && !settings.prune() && DeploymentReader.isReviewed(found.node())) {
-            refuse(
-                    Messages.text("Consent.needed", String.join("\n  ", removals)),
-                    Messages.text("Consent.neededHint", command("--prune", settings.pruneAnyway())));
+            String things = Messages.count(removals.size(), "thing");
+            String hint = Messages.text("Consent.removes", things, command("--prune", settings.pruneAnyway()));
+            if (session.context().applies()) {
+                refuse(Messages.text("Consent.needed", String.join("\n  ", removals)), hint);
+            }
+            session.notice(NoticeCode.NEEDS_REVIEW, hint);
         }
     }
 
