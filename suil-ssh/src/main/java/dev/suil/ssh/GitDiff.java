@@ -6,6 +6,7 @@ import dev.suil.Run;
 import dev.suil.Suil;
 import dev.suil.SuilException;
 import dev.suil.WorkspaceOptions;
+import dev.suil.data.Origin;
 import dev.suil.diff.Difference;
 import dev.suil.diff.WorkspaceDiff;
 import dev.suil.internal.check.diff.DifferenceCopies;
@@ -16,6 +17,7 @@ import dev.suil.internal.support.problem.Rejections;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Surroundings;
 import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
 import dev.suil.ssh.internal.git.RevisionCopies;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -119,6 +121,11 @@ public final class GitDiff {
                 throw Rejections.usage(Messages.text("GitDiff.noNodes"), Messages.text("GitDiff.noNodesHint"));
             }
             warnings.addAll(diff.warnings());
+            List<String> facts = copies.changedFacts(older, commit);
+            if (!facts.isEmpty()) {
+                String message = Messages.text("GitDiff.otherFacts", Messages.count(facts.size(), "file"));
+                warnings.add(Problem.of(ProblemCode.WORKSPACE_UNUSED_FILE, Origin.file(facts.get(0)), message));
+            }
             List<Difference> differences = broken
                     ? diff.differences().stream()
                             .map(one -> DifferenceCopies.doubted(one, Messages.text("GitDiff.wasBroken")))

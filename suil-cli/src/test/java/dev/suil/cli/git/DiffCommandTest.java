@@ -57,6 +57,21 @@ class DiffCommandTest {
     }
 
     @Test
+    void changedSavedFactsAreAWarningButThoseOfANewNodeAreNot() {
+        Repository site = site();
+        site.file("site/facts/a/suil.yaml", "{family: debian, release: '12'}\n").commit();
+        assertThat(suil("diff HEAD~1 HEAD --json").out()).doesNotContain("saved facts");
+
+        site.file("site/facts/a/suil.yaml", "{family: debian, release: '13'}\n");
+        assertThat(suil("diff --json").out()).contains("saved facts differ", "facts/a/suil.yaml");
+        site.commit();
+        SuilCommand.Result committed = suil("diff HEAD~1 HEAD --detailed-exit-code");
+
+        assertThat(committed.all()).contains("saved facts differ");
+        assertThat(committed.exit()).isZero();
+    }
+
+    @Test
     void aBranchIsComparedWithWhereItBeganAndTheCheckoutStaysAsItIs() {
         Repository site = site();
         site.git("checkout", "-qb", "mine");

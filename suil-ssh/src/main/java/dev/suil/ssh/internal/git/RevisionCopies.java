@@ -166,6 +166,13 @@ public final class RevisionCopies implements AutoCloseable {
                 .toList();
     }
 
+    /** The files of saved facts that both commits have, with different content. */
+    public List<String> changedFacts(String from, @Nullable String to) {
+        String diff = "--no-optional-locks diff --relative --no-renames --diff-filter=M --name-only -z " + from;
+        String names = required((diff + (to == null ? "" : " " + to) + " -- facts/*.yaml").split(" "));
+        return names.isEmpty() ? List.of() : List.of(names.split("\0", 0));
+    }
+
     /**
      * @param input the paths that a workspace can read; null for a whole submodule
      * @param links receives the links that are written
