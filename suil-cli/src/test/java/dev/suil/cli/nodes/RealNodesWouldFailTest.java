@@ -39,6 +39,8 @@ final class RealNodesWouldFailTest {
                 uid: 1
               - group: new
                 gid: 1
+              - package: curl
+                version: "99"
               - service: nosuch
                 running: yes
               - mount: /srv/data
@@ -54,8 +56,6 @@ final class RealNodesWouldFailTest {
                 creates: /srv/made
               - link: /no/such/l
                 target: /etc/hosts
-              - package: curl
-                version: "99"
               - file: /etc/other
                 absent: no
             """;

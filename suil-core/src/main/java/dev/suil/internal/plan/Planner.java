@@ -286,8 +286,9 @@ public final class Planner {
         if (!missing.isEmpty()) {
             if (!shown.optional()) {
                 foresee(plan, true);
-                // The right package may bring what later resources need.
-                unforeseen |= plan.unforeseen() && id.type().equals("package");
+                // The other packages of a list with a misspelt name may bring what later resources need.
+                unforeseen |=
+                        publicly.needs().stream().anyMatch(one -> AptTrials.decides(one) && !one.isMet(open, changed));
             }
             throw new PlanException(String.join("; ", missing));
         }
