@@ -12,7 +12,7 @@ steps:
     role: {modules: [redis, nginx, node-exporter, postgresql]}
     plan: [nginx.settings.http.deny, redis.password, "web.listen-address: '127.0.0.1:9100'", local hr nobody reject]
     exit: 1
-    says: ["failed with status 1: redis.conf has requirepass"]
+    says: ["redis.conf has requirepass"]
     works: |
       curl -s -H 'Host: www.example.com' http://127.0.0.1/missing | grep 403
       ss -Hltn | grep 127.0.0.1:9100

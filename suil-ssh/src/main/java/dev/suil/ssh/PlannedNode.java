@@ -5,9 +5,11 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunEvent.ShownChange;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -132,6 +134,32 @@ public record PlannedNode(
                     .toList();
             return new Resource(module, resource, null, bound, List.of(), undecided, null);
         }
+
+        /** Quotes a change that only {@code now} shows, or else one that only this plan shows. */
+        private String difference(Resource now) {
+            Set<String> planned = lines();
+            for (String line : now.lines()) {
+                if (!planned.remove(line)) {
+                    return Messages.text("PlannedNode.onlyNow", line);
+                }
+            }
+            return planned.isEmpty()
+                    ? ""
+                    : Messages.text("PlannedNode.onlyInPlan", planned.iterator().next());
+        }
+
+        private Set<String> lines() {
+            Set<String> lines = new LinkedHashSet<>();
+            for (ShownChange one : changes) {
+                String from = one.from() == null ? "" : one.from() + " -> ";
+                if (one.diff() != null) {
+                    one.diff().lines().filter(line -> line.matches("[+-].*")).forEach(lines::add);
+                } else {
+                    lines.add(one.secret() || one.to() == null ? one.what() : one.what() + ": " + from + one.to());
+                }
+            }
+            return lines;
+        }
     }
 
     /** @param undecided whether it is needed only if an undecided resource is changed */
@@ -204,7 +232,8 @@ public record PlannedNode(
             if (reviewed == null) {
                 differences.add(Messages.text("PlannedNode.notInPlan", step));
             } else if (!reviewed.equals(value)) {
-                differences.add(Messages.text("PlannedNode.otherChange", step));
+                differences.add(Messages.text("PlannedNode.otherChange", step)
+                        + (reviewed instanceof Resource was && value instanceof Resource is ? was.difference(is) : ""));
             }
         });
         before.keySet().stream()
@@ -212,7 +241,8 @@ public record PlannedNode(
                 .forEach(step -> differences.add(Messages.text("PlannedNode.noLongerNeeded", step)));
         now.risks.stream()
                 .filter(risk -> !risks.contains(risk))
-                .forEach(risk -> differences.add(Messages.text("PlannedNode.newRisk", risk)));
+                .forEach(risk ->
+                        differences.add(Messages.text("PlannedNode.newRisk", risk.replaceFirst("^\\(\\w+\\): ", ""))));
         if (differences.isEmpty() && !List.copyOf(before.keySet()).equals(List.copyOf(after.keySet()))) {
             differences.add(Messages.text("PlannedNode.changeOrder"));
         }

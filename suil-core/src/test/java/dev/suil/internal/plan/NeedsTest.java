@@ -86,7 +86,8 @@ class NeedsTest {
         assertThat(plan(member("ann", "nosuch", null), file("/home/ann/.profile", new Attributes("ann", "ann", null)))
                         .problems())
                 .extracting(Problem::message)
-                .containsExactly("user ann would fail: the group 'nosuch' does not exist");
+                .containsExactly(
+                        "user ann would fail: the group 'nosuch' does not exist: correct the name, or declare the group first");
     }
 
     @Test

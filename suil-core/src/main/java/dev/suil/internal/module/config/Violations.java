@@ -225,6 +225,16 @@ record Violations(Value data, KeyPath above, JsonNode schema) {
                 NodePath keyword = error.getSchemaLocation().getFragment();
                 at(schema, keyword.getParent()).path("properties").fieldNames().forEachRemaining(known::add);
                 return known.isEmpty() ? null : Suggest.hint(property, known);
+            } else if (error.getKeyword().equals("required") && property != null) {
+                NodePath holder = error.getSchemaLocation().getFragment().getParent();
+                // A key that is required only in some cases is described beside the condition.
+                holder = "then".equals(holder.getName(-1)) ? holder.getParent() : holder;
+                String description = at(schema, holder)
+                        .path("properties")
+                        .path(property)
+                        .path("description")
+                        .asText();
+                return description.isBlank() ? null : Messages.text("Violations.addKey", property, description.strip());
             } else if (error.getKeyword().equals("enum") && value instanceof Scalar scalar) {
                 return Suggest.nearest(scalar.text(), texts(error.getSchemaNode()))
                         .map(near -> Messages.text("Suggest.didYouMean", near))

@@ -174,7 +174,7 @@ public final class RollbackPrechecks {
                     Messages.text("RollbackPrechecks.noUnit", unit.name())
                             + (UnitFiles.namesReload(handler.name())
                                     ? "; " + Messages.text("UnitFiles.reloadHint")
-                                    : ""),
+                                    : ": " + Messages.text("RollbackPrechecks.noUnitHint")),
                     cause,
                     cause.undecided() || earlier.stream().anyMatch(RollbackPrechecks::mayBringUnit));
         }

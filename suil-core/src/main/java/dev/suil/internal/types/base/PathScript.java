@@ -32,6 +32,9 @@ public final class PathScript {
     /** The status of a script that has changed nothing, because a file is not the one that its edit was planned for. */
     public static final int OUTDATED = 76;
 
+    /** What the script prints after the output of a validation that has failed. */
+    public static final String REJECTED = "suil: rejected by its validation";
+
     /** Starts the name of a folder in the archive whose files belong in another folder. */
     public static final String ASIDE = ".suil.";
 

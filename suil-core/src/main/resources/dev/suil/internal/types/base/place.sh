@@ -222,8 +222,9 @@ suil_show() {
     return 1
   fi
 }
-# Its status must not pass for one of an outdated file, or of a group that was cut off.
+# The line is PathScript.REJECTED. Its status must not pass for one of an outdated file, or of a group that was cut off.
 suil_rejected() {
+  echo 'suil: rejected by its validation' >&2
   [ "$1" != "$outdated" ] && [ -z "$cut_off" ] || exit 1
   exit "$1"
 }

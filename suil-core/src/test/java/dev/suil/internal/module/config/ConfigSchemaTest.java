@@ -111,6 +111,15 @@ class ConfigSchemaTest {
     }
 
     @Test
+    void missingKeyIsDescribed() {
+        for (String required : List.of("required: [keys]", "if: {}\nthen: {required: [keys]}")) {
+            assertThat(problems("properties: {keys: {description: The public keys.}}\n" + required, "a: 1"))
+                    .extracting(Problem::hint)
+                    .containsExactly("add 'keys': The public keys.");
+        }
+    }
+
+    @Test
     void typoIsReportedWithTheKnownNames() {
         assertThat(problems("port: 80\nnmae: a")).extracting(Problem::hint).containsExactly("did you mean 'name'?");
         assertThat(problems(

@@ -3,7 +3,8 @@ package dev.suil.ssh.internal.node;
 import dev.suil.internal.support.text.Messages;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -19,7 +20,23 @@ public final class Reason {
 
     /** Matches lines that follow the cause, such as advice or an exit message. */
     private static final Pattern AFTERWARDS = Pattern.compile(
-            "^\\s|^(hint|note|see|try|usage|please)\\b|not recoverable|^tar: Exiting", Pattern.CASE_INSENSITIVE);
+            "^\\s|^(hint|note|see|try|usage|please)\\b|not recoverable|^tar: Exiting|: terminating, \\d+ bad",
+            Pattern.CASE_INSENSITIVE);
+
+    /** The time and the process before a line of nginx. They differ from host to host, and say nothing about the cause. */
+    private static final Pattern STAMP = Pattern.compile("^\\d{4}/\\d\\d/\\d\\d [\\d:]{8} \\[\\w+] \\d+#\\d+: ");
+
+    private static final List<Function<String, Optional<String>>> ADVICE = List.of(
+            on("Operation not permitted", any -> Messages.text("Reason.notPermitted")),
+            on("would be overwritten by checkout", any -> Messages.text("Reason.changedTree")),
+            on("Unable to locate package ([a-z0-9][a-z0-9.+-]*)", name -> Messages.text("Reason.unknownPackage", name)),
+            on("Unable to find a match: (.+)", name -> Messages.text("Reason.unknownRpm", name)),
+            on("Unit (?:file )?(\\S+) (?:not found|does not exist)", unit -> Messages.text("Reason.unknownUnit", unit)),
+            on("(?i)address already in use", any -> Messages.text("Reason.portInUse")),
+            on(
+                    "(?m)sh: (?:(?:line )?\\d+: )?(\\S+): (?:command )?not found$",
+                    name -> Messages.text("Reason.unknownProgram", name)),
+            on("URL returned error: 404|ERROR 404", any -> Messages.text("Reason.notAtUrl")));
 
     private Reason() {}
 
@@ -48,24 +65,20 @@ public final class Reason {
                         .reduce((first, second) -> second))
                 .or(() -> SystemdLines.outcome(all))
                 .or(() -> lines.stream().reduce((first, second) -> second))
-                .map(String::strip);
+                .map(line -> STAMP.matcher(line.strip()).replaceFirst(""));
     }
 
-    /** Returns a hint for a command that failed with {@code output}. */
-    public static String advice(String output) {
-        return advice(output, Messages.text("Reason.fixCause"));
+    /** What to do about a failure with {@code output}; empty if the output points to nothing. */
+    public static Optional<String> advice(String output) {
+        return ADVICE.stream().flatMap(known -> known.apply(output).stream()).findFirst();
     }
 
-    /** @param usual the advice if the output points to nothing better */
-    public static String advice(String output, String usual) {
-        if (output.contains("Operation not permitted")) {
-            return Messages.text("Reason.notPermitted");
-        }
-        if (output.contains("would be overwritten by checkout")) {
-            return Messages.text("Reason.changedTree");
-        }
-        Matcher unknown = Pattern.compile("Unable to locate package ([a-z0-9][a-z0-9.+-]*)")
-                .matcher(output);
-        return unknown.find() ? Messages.text("Reason.unknownPackage", unknown.group(1)) : usual;
+    /** @param words gets the first group of {@code regex}, or the whole match */
+    private static Function<String, Optional<String>> on(String regex, UnaryOperator<String> words) {
+        Pattern pattern = Pattern.compile(regex);
+        return output -> pattern.matcher(output)
+                .results()
+                .findFirst()
+                .map(match -> words.apply(match.group(match.groupCount())));
     }
 }

@@ -80,6 +80,7 @@ public record Failure(
             if (id.startsWith("file ")
                     && !place.isEmpty()
                     && !id.equals(failed.resource())
+                    && !message.contains(id + " (")
                     && reason.contains(id.substring("file ".length()))) {
                 rows.add(Messages.text("Failure.place", id + " (" + place + ")"));
             }

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 final class ReasonTest {
@@ -84,6 +85,8 @@ final class ReasonTest {
                         Dec 30 12:00:00 web-01 shop[70]: Failed to start the server: the port is in use
                         Dec 30 12:00:00 web-01 systemd[1]: Failed to start shop.service - Shop.
                         """, "Dec 30 12:00:00 web-01 shop[70]: Failed to start the server"),
+                Arguments.of(
+                        "2026/12/31 05:14:32 [emerg] 13#13: invalid parameter in /a:3\n", "invalid parameter in /a:3"),
                 Arguments.of("step 1\nstep 2\nthe disk is full\n", "the disk is full"),
                 Arguments.of("\tonly this\n", "only this"));
     }
@@ -93,6 +96,18 @@ final class ReasonTest {
     void theLineThatNamesTheCauseIsFound(String output, String line) {
         assertThat(Reason.in(output))
                 .hasValueSatisfying(found -> assertThat(found).startsWith(line));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            E: Unable to locate package ngnix                     | correct the name 'ngnix'
+            Error: Unable to find a match: ngnix                  | correct the name 'ngnix'
+            bash: line 1: mkae: command not found                 | no program 'mkae'
+            curl: (22) The requested URL returned error: 404      | correct the URL
+            """)
+    void knownOutputHasAdvice(String output, String advice) {
+        assertThat(Reason.advice(output))
+                .hasValueSatisfying(found -> assertThat(found).contains(advice));
     }
 
     @Test

@@ -72,7 +72,7 @@ final class ReviewedPlanTest extends WorkspaceFixture {
 
         assertThat(ended("a").message())
                 .isEqualTo("the node no longer matches the reviewed plan: file " + root
-                        + "/a would be changed differently");
+                        + "/a would be changed differently: the plan does not have the change '-edited'");
         assertThat(root.resolve("a")).hasContent("edited\n");
         assertThat(nodes.state("a")).as("the host is not even locked").doesNotExist();
     }

@@ -20,6 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Sorts what differs after a round of an apply: new work, and resources that have had their turn. */
 final class AfterApply {
@@ -27,10 +28,13 @@ final class AfterApply {
     private final Set<ResourceId> givenUp;
     private final List<NodeRecord.Remaining> remaining = new ArrayList<>();
     private final List<String> texts = new ArrayList<>();
+    private final List<String> failures = new ArrayList<>();
     private final List<ResourceId> changedBack = new ArrayList<>();
 
     /** The optional resources that differ again. */
     private final Set<ResourceId> passed = new LinkedHashSet<>();
+
+    private String hint = Messages.text("NodeApply.stillDiffersHint");
 
     /** @param left the plan from the facts that were read again */
     AfterApply(NodePlan left, Journal journal) {
@@ -73,7 +77,16 @@ final class AfterApply {
                 .map(change -> change.change().what())
                 .toList();
         remaining.add(new NodeRecord.Remaining(module, resource.id().toString(), differs));
-        texts.add(Titles.beside(resource.id(), resource.declared().title()) + " (" + String.join(", ", differs) + ")");
+        String text =
+                Titles.beside(resource.id(), resource.declared().title()) + " (" + String.join(", ", differs) + ")";
+        texts.add(text);
+        failures.add(resource.place() == null ? text : Messages.text("AfterApply.at", text, resource.place()));
+        if (tried && resource.id().type().equals("command")) {
+            @Nullable Object creates = resource.declared().fields().get("creates");
+            hint = creates == null
+                    ? Messages.text("AfterApply.conditionHint")
+                    : Messages.text("AfterApply.createsHint", creates);
+        }
     }
 
     /** The resources that differ although they were changed. They fail the node. */
@@ -88,8 +101,8 @@ final class AfterApply {
     ApplyFailure failure() {
         NodeFailure cause = new NodeFailure(
                 FailureCode.CHECK_FAILED,
-                Messages.text("NodeApply.stillDiffersAfterApply", String.join("; ", texts)),
-                Messages.text("NodeApply.stillDiffersHint"));
+                Messages.text("NodeApply.stillDiffersAfterApply", String.join("; ", failures)),
+                hint);
         return ApplyFailure.ofResources(cause, changedBack(), false, null);
     }
 

@@ -1,5 +1,7 @@
 package dev.suil.ssh.internal.node.apply;
 
+import dev.suil.plan.Titles;
+import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.internal.node.Reason;
 import java.util.regex.Pattern;
@@ -24,6 +26,12 @@ final class Culprit {
                         task.request(),
                         task.retries()))
                 .orElse(task);
+    }
+
+    /** The name of a resource in a failure, with its title and its place. */
+    static String placed(DeclaredResource item) {
+        return Titles.beside(item.resource().id(), item.title())
+                + (item.place() == null ? "" : " (" + item.place() + ")");
     }
 
     /** A script works inside a file's folder, so it prints only the last part of the path. */

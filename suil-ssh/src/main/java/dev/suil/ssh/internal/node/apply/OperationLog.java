@@ -2,6 +2,8 @@ package dev.suil.ssh.internal.node.apply;
 
 import dev.suil.Node;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.PathScript;
+import dev.suil.plan.PlannedHandler;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent;
@@ -19,10 +21,16 @@ import java.time.Duration;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Reports the operations of one node's apply, and notes them in its journal. */
 final class OperationLog {
+    /** The temporary folder in which a new file is validated. Users know the file by its final path. */
+    private static final Pattern STAGE = Pattern.compile("(?<=/)\\.suil\\.[^/\\s]+/new/|/proc/\\d+/fd/8/new/");
+
+    private static final int MOST_CAUSES = 3;
 
     private final String node;
     private final Node resolved;
@@ -48,10 +56,9 @@ final class OperationLog {
                         node, task.module(), task.resource(), task.summary(), bytes, total));
     }
 
-    /** Records an outcome, and returns its output without secrets. */
-    String ended(Task sent, Outcome outcome) {
+    void ended(Task sent, Outcome outcome) {
         int status = outcome.status();
-        String output = safe.ofOutput(outcome.output().strip());
+        String output = shown(outcome);
         Task task = status == 0 ? sent : Culprit.of(sent, output);
         report(task, status, output, outcome.took());
         keep(
@@ -60,10 +67,24 @@ final class OperationLog {
                 status,
                 output,
                 outcome.took());
-        return output;
     }
 
-    NodeFailure failed(Task sent, int status, String output) {
+    /** The output without secrets. */
+    String shown(Outcome outcome) {
+        String output = outcome.output();
+        if (isRejected(outcome)) {
+            output = STAGE.matcher(output.replace(PathScript.REJECTED, "")).replaceAll("");
+        }
+        return safe.ofOutput(output.strip());
+    }
+
+    private static boolean isRejected(Outcome outcome) {
+        return outcome.status() != 0 && outcome.output().contains(PathScript.REJECTED);
+    }
+
+    NodeFailure failed(Task sent, Outcome outcome) {
+        int status = outcome.status();
+        String output = shown(outcome);
         Task task = Culprit.of(sent, output);
         String where = task.titled() + (task.place() == null ? "" : " (" + task.place() + ")");
         String reason = Reason.in(output).map(line -> ": " + line).orElse("");
@@ -84,21 +105,37 @@ final class OperationLog {
                     Messages.text("Applier.failed", where, task.summary(), status, reason),
                     Messages.text("Replans.keepsChanging", Replans.MOST + 1));
         }
+        String said = reason.isEmpty() ? Messages.text("OperationLog.silent") : reason;
+        if (isRejected(outcome)) {
+            return new NodeFailure(
+                    FailureCode.STEP_FAILED,
+                    Messages.text("OperationLog.rejected", where, task.summary(), said),
+                    hint(task.module(), reason).orElse(Messages.text("OperationLog.rejectedHint")));
+        }
         return new NodeFailure(
                 FailureCode.STEP_FAILED,
-                Messages.text("Applier.failed", where, task.summary(), status, reason),
-                output.isBlank()
-                                && task.changes().stream()
-                                        .anyMatch(change ->
-                                                change.declared().fields().containsKey("validate"))
-                        ? Messages.text("OperationLog.silentValidation")
-                        : hint(task.module(), reason).orElseGet(() -> advice(output)));
+                Messages.text("Applier.failed", where, task.summary(), status, said),
+                hint(task.module(), reason).or(() -> Reason.advice(output)).orElseGet(() -> usualAdvice(output)));
     }
 
-    private String advice(String output) {
-        return context.directory().run().job() == null
-                ? Reason.advice(output)
-                : Reason.advice(output, Messages.text("OperationLog.jobAgain"));
+    private String usualAdvice(String output) {
+        if (context.directory().run().job() != null) {
+            return Messages.text("OperationLog.jobAgain");
+        }
+        return output.isBlank() ? Messages.text("OperationLog.silentHint") : Messages.text("Reason.fixCause");
+    }
+
+    /** Adds the changes for which a failed handler ran. A handler has no place of its own. */
+    NodeFailure withCauses(NodeFailure failure, PlannedHandler handler) {
+        String causes = journal.entries()
+                .filter(entry -> entry.isDone() && handler.notifiedBy().contains(entry.id()))
+                .map(entry -> Culprit.placed(entry.resource().declared()))
+                .distinct()
+                .limit(MOST_CAUSES)
+                .collect(Collectors.joining(", "));
+        return causes.isEmpty()
+                ? failure
+                : failure.and(new NodeFailure(Messages.text("OperationLog.notifiedBy", causes), failure.hint()));
     }
 
     /**
@@ -107,11 +144,10 @@ final class OperationLog {
      * @return false if the run was interrupted
      */
     boolean awaitRetry(Task task, Outcome outcome, ApplyChannel channel) throws TransportException {
-        String output = safe.ofOutput(outcome.output().strip());
         long seconds = task.retries().delay().toSeconds();
         String message = Messages.text(
                 "OperationLog.retry",
-                failed(task, outcome.status(), output).getMessage(),
+                failed(task, outcome).getMessage(),
                 Long.toString(seconds),
                 Integer.toString(task.retries().times()));
         context.listener().on(new RunEvent.Notice(node, message, NoticeCode.RETRY));

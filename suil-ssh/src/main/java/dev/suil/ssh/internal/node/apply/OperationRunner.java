@@ -120,7 +120,7 @@ public final class OperationRunner implements AutoCloseable {
             status = failure.isPresent()
                     ? ChangeStatus.FAILED
                     : journal.operations().size() > before ? ChangeStatus.DONE : ChangeStatus.SKIPPED;
-            return failure;
+            return failure.map(cause -> log.withCauses(cause, handler));
         } finally {
             journal.ran(handler, status);
         }
@@ -146,9 +146,9 @@ public final class OperationRunner implements AutoCloseable {
     private String recover(Task task) throws NodeFailure, TransportException {
         channel.send(task.request());
         Outcome outcome = channel.await(number -> log.started(task));
-        String output = log.ended(task, outcome);
+        log.ended(task, outcome);
         if (outcome.status() != 0) {
-            throw log.failed(task, outcome.status(), output);
+            throw log.failed(task, outcome);
         }
         return outcome.output();
     }
@@ -304,7 +304,8 @@ public final class OperationRunner implements AutoCloseable {
     }
 
     private void succeeded(Task task, Outcome outcome) {
-        String output = log.ended(task, outcome);
+        log.ended(task, outcome);
+        String output = log.shown(outcome);
         Undo.setAside(output).forEach(text -> session.notice(NoticeCode.SET_ASIDE, text));
         List<String> errors = Undo.loggedErrors(output);
         if (task.changes().isEmpty() && !errors.isEmpty()) {
@@ -320,7 +321,8 @@ public final class OperationRunner implements AutoCloseable {
     /** Empty if the task is optional. */
     private Optional<NodeFailure> failed(Task task, Outcome outcome) {
         move(task, ChangeStatus.SENT, ChangeStatus.FAILED);
-        NodeFailure failure = log.failed(task, outcome.status(), log.ended(task, outcome));
+        log.ended(task, outcome);
+        NodeFailure failure = log.failed(task, outcome);
         if (task.optional()) {
             session.notice(NoticeCode.OPTIONAL_FAILED, Messages.text("Applier.optionalFailed", failure.getMessage()));
         }

@@ -197,7 +197,11 @@ public final class Assertions {
                     Messages.text(
                             "Assertions.pending", verdict.declared().resource().id()));
         } else {
-            session.notice(NoticeCode.NOT_IN_FORCE, text(verdict));
+            session.notice(
+                    NoticeCode.NOT_IN_FORCE,
+                    verdict.declared().optional() || fails(verdict, Set.of())
+                            ? text(verdict)
+                            : Messages.text("Assertions.onlyWarning", text(verdict)));
         }
     }
 
@@ -206,8 +210,11 @@ public final class Assertions {
                 "Assertions.notInForce",
                 verdict.module(),
                 Titles.beside(
-                        "'" + verdict.declared().resource().id().name() + "'",
-                        verdict.declared().title()),
+                                "'" + verdict.declared().resource().id().name() + "'",
+                                verdict.declared().title())
+                        + (verdict.declared().place() == null
+                                ? ""
+                                : " (" + verdict.declared().place() + ")"),
                 String.join("\n  ", verdict.obstacles()));
     }
 }
