@@ -77,7 +77,7 @@ final class HostileHostTest {
         assertThat(suil.waitFor(5, TimeUnit.MINUTES)).isTrue();
         String text = Files.readString(printed);
         assertThat(suil.exitValue()).as(text).isEqualTo(1);
-        assertThat(text).contains("9 changed, 1 failed").contains("host-3: failed: the host answered with " + message);
+        assertThat(text).contains("9 changed, 1 failed").contains("host-3 failed: the host answered with " + message);
         assertThat(hosts)
                 .filteredOn(host -> Files.exists(host.root().resolve("motd")))
                 .hasSize(HOSTS - 1);

@@ -185,18 +185,18 @@ final class InForceTest {
     @Test
     void risksLeadEveryFormOfThePlanAndMustBeReviewed() throws IOException {
         module(SERVICE.replace("CHECK", "{risk: these sites stop, command: cat HOST/sites 2>/dev/null}"));
-        assertThat(run(0, "--dry-run --out plan.json")).doesNotContain("RISK");
+        assertThat(run(0, "--dry-run --out plan.json")).doesNotContain("Risks");
         Files.writeString(host.resolve("sites"), "wiki\nblog\n");
 
         String risk = "these sites stop: wiki, blog";
-        assertThat(run(0, "--dry-run")).containsSubsequence("RISK in m: " + risk, "/conf");
+        assertThat(run(0, "--dry-run")).containsSubsequence("Risks on ", "m: " + risk, "/conf");
         assertThat(run(0, "--dry-run --format markdown")).containsSubsequence("**Risk** on a: `m: " + risk, "/conf");
         assertThat(run(0, "--dry-run --json")).containsSubsequence("risk_planned", risk, "resource_planned");
         assertThat(suil(1, "apply --plan plan.json --confirm")).contains("the plan did not show the risk");
 
         run(0, "--dry-run --out plan.json");
         suil(0, "apply --plan plan.json --confirm");
-        assertThat(run(0, "--dry-run")).doesNotContain("RISK");
+        assertThat(run(0, "--dry-run")).doesNotContain("Risks");
     }
 
     @Test

@@ -92,18 +92,15 @@ final class MergeRequestTest {
     }
 
     @Test
-    void markdownHasOneTableAndFoldedDiffsAndNoCiLog() {
+    void markdownHasRowsAndFoldedDiffsAndNoCiLog() {
         SuilCommand.Result result = suil().with("GITHUB_ACTIONS", "true")
                 .run("apply", "--role", "web", "--dry-run", "--format", "markdown");
 
         assertThat(result.exit()).as(result.all()).isZero();
         assertThat(result.out())
                 .startsWith("### Plan for role web: 1 node would change\n")
-                .contains("| web | `file " + node.root()
-                        + "/secret` | `new file, mode 0600`<br>"
-                        + "`content differs (secret)` |")
-                .contains("<details><summary><code>file " + node.root()
-                        + "/text: +30 lines</code></summary>\n\n```diff\n@@ ")
+                .contains("  - `+ file " + node.root() + "/secret` `mode 0600, content differs (secret)`")
+                .contains("<details><summary>+30 lines</summary>\n\n    ```diff\n    @@ ")
                 .doesNotContain("::group::", PLAIN);
     }
 
@@ -126,7 +123,7 @@ final class MergeRequestTest {
 
         SuilCommand.Result drift = suil().shell("git init -q && " + commit + "git clone -q . ../night && " + night);
         assertThat(drift.exit()).as(drift.all()).isEqualTo(4);
-        assertThat(drift.out()).contains("### Plan", "+long").doesNotContain(": started");
+        assertThat(drift.out()).contains("### Plan", "+long");
 
         ok("apply", "--all", "--confirm");
         SuilCommand.Result same = suil().shell(commit + night);

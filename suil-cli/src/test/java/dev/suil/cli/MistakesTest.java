@@ -179,7 +179,7 @@ final class MistakesTest {
             }
         }
 
-        assertThat(suil.line(DRY_RUN).out()).contains("new file");
+        assertThat(suil.line(DRY_RUN).out()).contains("+ file ");
     }
 
     @Test

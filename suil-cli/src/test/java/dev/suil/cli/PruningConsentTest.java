@@ -72,7 +72,7 @@ final class PruningConsentTest extends PruningHost {
         apply();
         resources("{file: HOST/new, content: a}");
 
-        assertThat(suil(4, DRIFT)).contains("file HOST/old (to be pruned)", "--prune");
+        assertThat(suil(4, DRIFT)).contains("- file HOST/old no longer declared", "--prune");
         assertThat(suil(1, "apply --all --confirm")).contains("suil apply --node a --confirm --prune");
         assertThat(host.resolve("old")).exists();
         assertThat(host.resolve("new")).doesNotExist();
@@ -114,7 +114,7 @@ final class PruningConsentTest extends PruningHost {
         apply();
         resources();
 
-        assertThat(typed("web\na\nno\nq\n")).contains("old (to be pruned)");
+        assertThat(typed("web\na\nno\nq\n")).contains("Removals on a", "/old");
         assertThat(host.resolve("old")).exists();
         typed("web\na\nyes\n");
         assertThat(host.resolve("old")).doesNotExist();

@@ -20,11 +20,12 @@ final class PruningTest extends PruningHost {
         apply();
         resources();
 
-        assertThat(apply()).contains("leftover of m: file HOST/d/a (can be pruned)", "3 leftovers");
+        assertThat(apply()).contains("file HOST/d/a (can be pruned) module m", "3 leftovers");
         assertThat(suil(0, "apply --all --dry-run --detailed-exit-code")).contains("link HOST/d/l", "directory HOST/d");
         assertThat(suil(0, "apply --all --dry-run --json")).contains("leftover_found", "prunable");
-        assertThat(suil(0, "apply --all --dry-run --format markdown")).contains("3 leftovers", "`file HOST/d/a`");
-        assertThat(suil(0, "runs show last --html")).contains("<li>leftover of m: file");
+        assertThat(suil(0, "apply --all --dry-run --format markdown"))
+                .contains("3 leftovers", "`file HOST/d/a (can be pruned)`");
+        assertThat(suil(0, "runs show last --html")).contains("file HOST/d/a (can be pruned)</span>");
         assertThat(host.resolve("d/a")).exists();
 
         suil(0, "apply --all --dry-run --prune --out " + folder.resolve("plan.json"));
@@ -219,7 +220,7 @@ final class PruningTest extends PruningHost {
         Files.writeString(keys, "both\nadded\nby hand\n");
         resources();
 
-        assertThat(prune()).contains("gives access");
+        assertThat(prune()).contains("Access on a - access ends: file HOST/authorized_keys");
         assertThat(keys).hasContent("both\nby hand\n");
     }
 }

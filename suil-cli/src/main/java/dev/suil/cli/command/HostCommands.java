@@ -26,7 +26,6 @@ import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SuilRun;
-import dev.suil.ssh.internal.report.Layout;
 import dev.suil.ssh.report.Diffs;
 import java.io.PrintStream;
 import java.time.Clock;
@@ -99,7 +98,9 @@ final class HostCommands {
                 new ProgressText.Target(new WrappingStream(out, invocation::width), invocation.colours()),
                 new ProgressText.Target(invocation.err(), invocation.errColours()),
                 new ProgressText.View(
-                        Layout.of(invocation.workspace(), invocation.width(), diffs, invocation.verbosity() > 0),
+                        invocation.workspace(),
+                        invocation.width(),
+                        diffs,
                         invocation.context().directory(),
                         sections(invocation)),
                 invocation.verbosity(),

@@ -13,11 +13,7 @@ import dev.suil.ssh.PastRun;
 import dev.suil.ssh.PastRuns;
 import dev.suil.ssh.RunsDiff;
 import dev.suil.ssh.RunsJson;
-import dev.suil.ssh.internal.report.ChangeReport;
-import dev.suil.ssh.internal.report.Layout;
-import dev.suil.ssh.internal.report.ReportHtml;
-import dev.suil.ssh.internal.report.ReportMarkdown;
-import dev.suil.ssh.internal.report.ReportText;
+import dev.suil.ssh.internal.report.RunReport;
 import java.util.List;
 
 /** {@code suil runs}: shows recorded runs. */
@@ -89,18 +85,15 @@ final class RunsCommand implements Subcommand {
         ReportFormat format = invocation.has(HTML)
                 ? ReportFormat.HTML
                 : ReportOptions.format(invocation).orElse(ReportFormat.TEXT);
-        boolean text = format == ReportFormat.TEXT;
-        Layout layout = Layout.of(
-                invocation.workspace(),
-                invocation.width(),
-                ReportOptions.diffs(invocation),
-                text && invocation.verbosity() > 0);
-        ChangeReport report = RunsText.report(run, nodes, layout, invocation.times());
+        boolean verbose = format == ReportFormat.TEXT && invocation.verbosity() > 0;
+        RunReport report = new RunReport(
+                run, nodes, invocation.workspace(), invocation.width(), ReportOptions.diffs(invocation), verbose);
+        List<String> heading = RunsText.heading(run, invocation.times());
         invocation.pageData(
                 switch (format) {
-                    case TEXT -> new ReportText(layout, invocation.colours()).of(report);
-                    case MARKDOWN -> ReportMarkdown.of(report);
-                    case HTML -> ReportHtml.of(report, TimelineHtml.of(run, nodes));
+                    case TEXT -> report.text(heading, invocation.colours());
+                    case MARKDOWN -> report.markdown(heading);
+                    case HTML -> report.html(heading, TimelineHtml.of(run, nodes));
                 });
     }
 

@@ -5,7 +5,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.OperationEnded;
-import dev.suil.ssh.internal.report.Layout;
+import dev.suil.ssh.internal.report.PlanStream;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -27,7 +27,8 @@ final class Activity {
     private static final int MAX_NOTICE_LINES = 10;
 
     private final RunOutput output;
-    private final Layout layout;
+    private final PlanStream plans;
+    private final boolean readingOnly;
     private final int verbosity;
     private final Map<String, Work> working = new TreeMap<>();
     private final Set<String> started = new HashSet<>();
@@ -51,9 +52,10 @@ final class Activity {
         }
     }
 
-    Activity(RunOutput output, Layout layout, int verbosity) {
+    Activity(RunOutput output, PlanStream plans, int verbosity, boolean readingOnly) {
         this.output = output;
-        this.layout = layout;
+        this.plans = plans;
+        this.readingOnly = readingOnly;
         this.verbosity = verbosity;
     }
 
@@ -91,7 +93,7 @@ final class Activity {
             // The operations of an apply speak for themselves.
             took(e.node(), step(e.step()), e.took(), e.step() != RunEvent.Step.APPLY && isSlow(e.took()));
         } else if (event instanceof RunEvent.ResourcePlanned e && e.undecided() && !dryRun) {
-            if (!layout.ready().test(e.module())) {
+            if (!plans.isReady(e.module())) {
                 undecided.add(List.of(e.node(), e.resource().toString()));
             }
         } else if (event instanceof RunEvent.OperationStarted e) {
@@ -106,19 +108,20 @@ final class Activity {
         } else if (event instanceof RunEvent.Notice e) {
             notice(e);
         } else if (event instanceof RunEvent.NodeEnded e) {
-            took(e.node(), ProgressText.words(e.result(), false), e.took(), false);
+            took(e.node(), ProgressText.words(e.result(), readingOnly), e.took(), false);
             working.remove(e.node());
             started.remove(e.node());
             undecided.removeIf(step -> step.get(0).equals(e.node()));
         } else if (event instanceof RunEvent.RunEnded) {
             working.clear();
+            showHeldNotices();
         }
     }
 
-    void showHeldNotices() {
+    private void showHeldNotices() {
         StringBuilder text = new StringBuilder();
         held.forEach((notice, nodes) ->
-                text.append(nodes.isEmpty() ? "" : layout.names(List.copyOf(nodes)) + ": " + notice + "\n"));
+                text.append(nodes.isEmpty() ? "" : plans.names(List.copyOf(nodes)) + ": " + notice + "\n"));
         if (!text.isEmpty()) {
             output.remark(text.toString());
         }

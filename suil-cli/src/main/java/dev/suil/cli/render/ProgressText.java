@@ -1,67 +1,37 @@
 package dev.suil.cli.render;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
-import dev.suil.ssh.RunEvent.OperationEnded;
 import dev.suil.ssh.RunListener;
-import dev.suil.ssh.internal.report.ChangeReport;
-import dev.suil.ssh.internal.report.ChangeReport.Block;
-import dev.suil.ssh.internal.report.Failure;
-import dev.suil.ssh.internal.report.Layout;
 import dev.suil.ssh.internal.report.PlanStream;
-import dev.suil.ssh.internal.report.ReportBlocks;
-import dev.suil.ssh.internal.report.ReportText;
 import dev.suil.ssh.internal.text.Colours;
+import dev.suil.ssh.report.Diffs;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reports a run as text. A dry run shows its whole plan at the end, and an apply that of each node before it changes the
- * node. Failures come last, before the summary. Plans go to standard output; progress and failures go to standard error.
- */
+/** Reports a run as text. Plans and the summary go to standard output; progress and failures go to standard error. */
 public final class ProgressText implements RunListener {
 
     /** A stream and its colours. */
     public record Target(PrintStream stream, Colours colours) {}
 
     /**
-     * How changes are shown.
+     * How changes are shown. The ready modules of the workspace are shown briefly.
      *
      * @param folder the current folder, from which the record is named
      * @param sections what can be collapsed in a build's log
      */
-    public record View(Layout layout, Path folder, CiSections sections) {}
+    public record View(@Nullable Path workspace, int width, Diffs diffs, Path folder, CiSections sections) {}
 
-    private final RunOutput output;
-    private final View view;
     private final int verbosity;
-    private final ReportText results;
-    private final ReportText errors;
     private final PlanStream plans;
+    private final RunOutput output;
     private final Activity activity;
     private final SummaryText summary;
-
-    /** What is shown at the end. */
-    private final ReportBlocks end;
-
-    /** The events of each node's plan, until it is complete. */
-    private final Map<String, List<RunEvent>> planned = new HashMap<>();
-
-    /** The resources in the plan of each running node, and its operations so far. */
-    private final Map<String, Map<String, String>> resources = new HashMap<>();
-
-    private final Map<String, List<OperationEnded>> operations = new HashMap<>();
     private boolean dryRun;
 
     /**
@@ -69,19 +39,16 @@ public final class ProgressText implements RunListener {
      * @param readingOnly whether the run only reads facts and compares nothing
      */
     public ProgressText(Target out, Target err, View view, int verbosity, boolean readingOnly) {
-        this.output = new RunOutput(out, err, view);
-        this.view = view;
         this.verbosity = verbosity;
-        this.results = new ReportText(view.layout(), out.colours());
-        this.errors = new ReportText(view.layout(), err.colours());
-        this.plans = new PlanStream(view.layout());
-        this.activity = new Activity(output, view.layout(), verbosity);
+        this.plans = new PlanStream(
+                view.workspace(), view.width(), view.diffs(), verbosity > 0, out.colours(), err.colours());
+        this.output = new RunOutput(out, err, view.sections(), plans::names);
+        this.activity = new Activity(output, plans, verbosity, readingOnly);
         this.summary = new SummaryText(view.folder(), readingOnly);
-        this.end = new ReportBlocks(view.layout());
     }
 
     /** Reports what has been running for long. Call it every second, unless {@link LiveProgress} shows that. */
-    public synchronized void tick() {
+    synchronized void tick() {
         output.tick();
         activity.tick();
     }
@@ -91,93 +58,27 @@ public final class ProgressText implements RunListener {
         summary.note(event);
         if (event instanceof RunEvent.RunStarted e) {
             dryRun = e.dryRun();
-        } else if (event instanceof RunEvent.StepStarted e) {
-            showPlan(e.node());
-        } else if (event instanceof RunEvent.RiskPlanned e) {
-            plan(e.node(), e);
-        } else if (event instanceof RunEvent.LeftoverFound e) {
-            plan(e.node(), e);
-        } else if (event instanceof RunEvent.ResourcePlanned e) {
-            plan(e.node(), e);
-            if (!e.undecided()) {
-                resources
-                        .computeIfAbsent(e.node(), any -> new LinkedHashMap<>())
-                        .put(e.resource().toString(), Objects.toString(e.place(), ""));
-            }
-        } else if (event instanceof RunEvent.HandlerPlanned e) {
-            plan(e.node(), e);
-        } else if (event instanceof RunEvent.CommandPlanned e) {
-            plan(e.node(), e);
-        } else if (event instanceof OperationEnded e) {
-            operations.computeIfAbsent(e.node(), any -> new ArrayList<>()).add(e);
-        } else if (event instanceof RunEvent.NodeEnded e) {
-            showPlan(e.node());
-            ended(e);
-        }
-        activity.on(event);
-        if (event instanceof RunEvent.RunEnded e) {
+        } else if (event instanceof RunEvent.RunEnded) {
             output.dropFailures();
-            List<Block> blocks = end.list();
-            show(blocks.stream()
-                    .filter(block -> block.kind() != ChangeReport.Kind.FAILURE)
-                    .toList());
-            activity.showHeldNotices();
-            show(blocks.stream()
-                    .filter(block -> block.kind() == ChangeReport.Kind.FAILURE)
-                    .toList());
+        }
+        List<PlanStream.Part> parts = plans.on(event);
+        parts.forEach(this::show);
+        activity.on(event);
+        if (event instanceof RunEvent.NodeEnded e && e.message() != null && verbosity >= 0 && !dryRun) {
+            output.failed(Messages.text("ProgressText.failed", e.node(), words(e.result(), false)));
+        } else if (event instanceof RunEvent.RunEnded e) {
+            parts.stream()
+                    .filter(part -> part.kind() == PlanStream.Kind.FAILURE)
+                    .forEach(part -> output.remark(part.text()));
             output.result(summary.of(e, dryRun));
         }
     }
 
-    private void plan(String node, RunEvent event) {
-        planned.computeIfAbsent(node, any -> new ArrayList<>()).add(event);
-    }
-
-    /** A node's plan is complete when its next step begins. */
-    private void showPlan(String name) {
-        List<RunEvent> events = planned.remove(name);
-        if (events == null) {
-            return;
-        }
-        PlannedNode node = PlannedNode.of(name, "", "", null, events);
-        if (dryRun) {
-            end.add(node);
-            return;
-        }
-        end.leftovers(node);
-        Optional<String> same = plans.sameAs(node);
-        if (same.isPresent() && verbosity >= 0) {
-            output.same(name, same.get());
-        } else {
-            show(plans.of(node));
-        }
-    }
-
-    private void show(List<Block> blocks) {
-        for (Block block : blocks) {
-            if (block.kind() == ChangeReport.Kind.FAILURE) {
-                output.remark(errors.of(block));
-            } else if (verbosity >= 0 || block.kind() == ChangeReport.Kind.RISKS) {
-                String text = results.of(block);
-                output.block(block.kind().isDanger() ? text : view.sections().around(block.heading(), text), block);
-            }
-        }
-    }
-
-    private void ended(RunEvent.NodeEnded event) {
-        Map<String, String> steps = Objects.requireNonNullElse(resources.remove(event.node()), Map.of());
-        List<OperationEnded> done = Objects.requireNonNullElse(operations.remove(event.node()), List.of());
-        String message = event.message();
-        if (message != null) {
-            String result = words(event.result(), false);
-            // The summary has the command for that.
-            String hint = Messages.text("Reason.fixCause").equals(event.hint()) ? null : event.hint();
-            end.failure(
-                    event.node(),
-                    new Failure(result, message, hint, dryRun || summary.readingOnly() ? null : steps, done));
-            if (verbosity >= 0 && !dryRun) {
-                output.failed(Messages.text("ProgressText.failed", event.node(), result));
-            }
+    private void show(PlanStream.Part part) {
+        if (part.kind() == PlanStream.Kind.SAME && verbosity >= 0) {
+            output.same(part.nodes().get(0), part.text());
+        } else if (part.kind() == PlanStream.Kind.RISKS || part.kind() != PlanStream.Kind.FAILURE && verbosity >= 0) {
+            output.block(part);
         }
     }
 

@@ -1,12 +1,12 @@
 package dev.suil.cli.render;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.ssh.internal.report.ChangeReport;
-import dev.suil.ssh.internal.report.ChangeReport.Block;
+import dev.suil.ssh.internal.report.PlanStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** Writes the text of a run, with empty lines between its blocks. It holds back what a later event can shorten. */
 final class RunOutput {
@@ -16,7 +16,8 @@ final class RunOutput {
 
     private final ProgressText.Target out;
     private final ProgressText.Target err;
-    private final ProgressText.View view;
+    private final CiSections sections;
+    private final Function<List<String>, String> names;
 
     /** The nodes that have the plan of an earlier one, by that node. */
     private final Map<String, List<String>> same = new LinkedHashMap<>();
@@ -35,10 +36,15 @@ final class RunOutput {
     private boolean written;
     private int waited;
 
-    RunOutput(ProgressText.Target out, ProgressText.Target err, ProgressText.View view) {
+    RunOutput(
+            ProgressText.Target out,
+            ProgressText.Target err,
+            CiSections sections,
+            Function<List<String>, String> names) {
         this.out = out;
         this.err = err;
-        this.view = view;
+        this.sections = sections;
+        this.names = names;
     }
 
     void tick() {
@@ -52,7 +58,7 @@ final class RunOutput {
         if (!same.isEmpty()) {
             flush();
         }
-        print(out, view.sections().endPhase(openPhase));
+        print(out, sections.endPhase(openPhase));
         openPhase = "";
         phase = heading;
     }
@@ -69,9 +75,10 @@ final class RunOutput {
         failures.clear();
     }
 
-    void block(String text, Block block) {
-        paragraph(out, text);
-        above = block.kind() == ChangeReport.Kind.CHANGES ? block.nodes() : List.of();
+    void block(PlanStream.Part part) {
+        boolean changes = part.kind() == PlanStream.Kind.CHANGES;
+        paragraph(out, changes ? sections.around(part.heading(), part.text()) : part.text());
+        above = changes ? part.nodes() : List.of();
     }
 
     /** A paragraph on standard error. */
@@ -106,7 +113,7 @@ final class RunOutput {
         if (!phase.isEmpty()) {
             print(
                     out,
-                    (written ? "\n" : "") + view.sections().startPhase(phase)
+                    (written ? "\n" : "") + sections.startPhase(phase)
                             + out.colours().heading(phase) + "\n");
             openPhase = phase;
             phase = "";
@@ -116,8 +123,8 @@ final class RunOutput {
         written |= !failures.isEmpty();
         failures.clear();
         same.forEach((earlier, nodes) -> {
-            String names = out.colours().heading(view.layout().names(nodes));
-            print(out, (written ? "\n" : "") + Messages.text("RunOutput.same", names, earlier) + "\n");
+            String heading = out.colours().heading(names.apply(nodes));
+            print(out, (written ? "\n" : "") + Messages.text("RunOutput.same", heading, earlier) + "\n");
             above = nodes;
             written = true;
         });

@@ -5,9 +5,6 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.PastRun;
 import dev.suil.ssh.RunRecord;
 import dev.suil.ssh.RunsDiff;
-import dev.suil.ssh.internal.report.ChangeReport;
-import dev.suil.ssh.internal.report.Layout;
-import dev.suil.ssh.internal.report.RunReport;
 import dev.suil.ssh.internal.text.Colours;
 import dev.suil.ssh.internal.text.Table;
 import java.util.ArrayList;
@@ -42,33 +39,20 @@ public final class RunsText {
         return table.toString();
     }
 
-    /**
-     * What a run did. A verbose layout adds the steps and the operations of each node.
-     *
-     * @param nodes the nodes to show
-     */
-    public static ChangeReport report(PastRun run, List<String> nodes, Layout layout, Times times) {
+    /** The title of a run's report, then who has started the run, from what, and when. */
+    public static List<String> heading(PastRun run, Times times) {
         RunRecord record = run.record();
-        List<String> facts = new ArrayList<>(List.of("by " + who(record)));
-        approval(record.approver(), record.reason()).ifPresent(facts::add);
-        if (record.commit() != null) {
-            facts.add("commit " + record.workspace());
-        }
-        facts.add("from " + times.exact(record.started())
-                + (record.ended() == null ? "" : " to " + times.exact(record.ended())));
-        for (String result : List.of("unchanged", "not_reached", "interrupted")) {
-            List<String> same = nodes.stream()
-                    .filter(node -> result.equals(record.nodes().get(node)))
-                    .toList();
-            if (!same.isEmpty()) {
-                facts.add(words(result) + ": " + layout.names(same));
-            }
-        }
         String end = end(record);
-        return new ChangeReport(
-                run.name() + ", " + what(record) + ": " + counts(record) + (end.isEmpty() ? "" : "; " + end),
-                facts.stream().map(TerminalSanitizer::inLine).toList(),
-                RunReport.blocks(run, nodes, layout));
+        List<String> lines = new ArrayList<>();
+        lines.add(run.name() + ", " + what(record) + ": " + counts(record) + (end.isEmpty() ? "" : "; " + end));
+        lines.add("by " + who(record));
+        approval(record.approver(), record.reason()).ifPresent(lines::add);
+        if (record.commit() != null) {
+            lines.add("commit " + record.workspace());
+        }
+        lines.add("from " + times.exact(record.started())
+                + (record.ended() == null ? "" : " to " + times.exact(record.ended())));
+        return lines;
     }
 
     /** Shows the differences between two runs. Nodes without differences are only counted. */

@@ -6,7 +6,6 @@ import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunEvent.OperationEnded;
 import dev.suil.ssh.RunResult;
-import dev.suil.ssh.internal.report.LeftoverText;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -33,10 +32,6 @@ final class SummaryText {
     SummaryText(Path folder, boolean readingOnly) {
         this.folder = folder.toAbsolutePath().normalize();
         this.readingOnly = readingOnly;
-    }
-
-    boolean readingOnly() {
-        return readingOnly;
     }
 
     void note(RunEvent event) {
@@ -96,8 +91,10 @@ final class SummaryText {
         }
         text.append('\n');
         if (waiting > 0) {
-            text.append(Messages.text("SummaryText.waiting", LeftoverText.waiting(waiting)))
-                    .append('\n');
+            String removals = waiting == 1
+                    ? Messages.text("LeftoverText.oneWaits")
+                    : Messages.text("LeftoverText.manyWait", waiting);
+            text.append(Messages.text("SummaryText.waiting", removals)).append('\n');
         }
         if (leftovers > 0) {
             text.append(Messages.text("SummaryText.leftovers", RunText.count(leftovers, "leftover")))

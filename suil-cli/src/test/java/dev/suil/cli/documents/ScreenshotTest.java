@@ -92,7 +92,7 @@ final class ScreenshotTest {
         assertThat(rows).doesNotContain("\u001B");
         return """
                 <svg xmlns="http://www.w3.org/2000/svg" width="720" height="%s" font-family="monospace" font-size="13" fill="#e6edf3">
-                <style>.c1{font-weight:bold} .c2{fill:#9198a1} .c31{fill:#ff7b72} .c32{fill:#56d364} .c36{fill:#79c0ff}</style>
+                <style>.c1{font-weight:bold} .c2{fill:#9198a1} .c31{fill:#ff7b72} .c32{fill:#56d364} .c33{fill:#e3b341} .c36{fill:#79c0ff}</style>
                 <rect width="100%%" height="100%%" rx="8" fill="#161b22"/>
                 %s</svg>
                 """.formatted(y + LINE_HEIGHT, rows);

@@ -85,8 +85,8 @@ final class SettingsInDocumentsTest {
             SuilCommand.Result result = world.suil().run(words.toArray(String[]::new));
             assertThat(result.exit()).as(result.all()).isZero();
             assertThat(result.all())
-                    .contains("web-01.example.com: changed")
-                    .doesNotContain("web-02.example.com: changed");
+                    .contains("web-01.example.com\n", "1 changed")
+                    .doesNotContain("web-02.example.com");
         }
     }
 

@@ -51,7 +51,7 @@ final class SnippetsTest {
                         "git init && git add . && git -c user.name=ann -c user.email=ann@example.com commit -m web"));
         printed(suil, "suil init");
 
-        assertThat(readme.follow(suil, true)).contains("because of data/roles/web.yaml");
+        assertThat(readme.follow(suil, true)).contains(" data/roles/web.yaml:4");
     }
 
     @ParameterizedTest

@@ -185,7 +185,7 @@ class DiffCommandTest {
         site.file("site/modules.yaml", "modules: {firewall: {builtin: true}}\n").commit();
         site.file("site/data/modules/firewall.yaml", "firewall: {open: {db: {ports: 5432}}}\n");
 
-        assertThat(suil("diff").out()).contains("new, ports 5432");
+        assertThat(suil("diff").out()).contains("+ port 5432 opens to everyone", "+ firewall db  ports 5432");
     }
 
     @Test

@@ -27,7 +27,7 @@ final class ManualPagesTest {
             assertThat(overview).contains("suil\\-" + name.replace("-", "\\-") + "(1)");
         }
         assertThat(Files.readString(folder.resolve("suil-apply.1")))
-                .contains("\n.TP\n\\fB\\-\\-diff full|short|none\\fR\nHow to show changed files");
+                .contains("\n.TP\n\\fB\\-\\-diff full|short|none\\fR\nHow much to show");
     }
 
     @Test

@@ -15,7 +15,6 @@ import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult;
-import dev.suil.ssh.internal.report.Layout;
 import dev.suil.ssh.internal.text.Colours;
 import dev.suil.ssh.report.Diffs;
 import java.io.ByteArrayOutputStream;
@@ -430,7 +429,7 @@ final class ProgressTest {
         return new ProgressText(
                 new ProgressText.Target(print(out), colours),
                 new ProgressText.Target(print(err), new Colours(false)),
-                new ProgressText.View(Layout.of(null, width, diffs, verbosity > 0), Path.of("/w"), sections),
+                new ProgressText.View(null, width, diffs, Path.of("/w"), sections),
                 verbosity,
                 readingOnly);
     }

@@ -150,7 +150,7 @@ public abstract class Screens {
             compare("run-live", screen);
             site.put("web-02", "broken");
             site.put("web-01", "go");
-            screen.showing("web-01.example.com: changed");
+            screen.showing("web-02.example.com: as on");
             site.put("web-02", "go");
             screen.showing("(exit 1)");
             compare("run-end", screen);

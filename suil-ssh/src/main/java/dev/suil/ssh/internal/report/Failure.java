@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param planned the resources that were to change, in order, each with its place or empty text; null in a dry run
  * @param operations those that have ended
  */
-public record Failure(
+record Failure(
         String result,
         String message,
         @Nullable String hint,

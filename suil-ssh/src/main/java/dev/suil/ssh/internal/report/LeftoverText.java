@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The words for leftovers, which all formats share. */
-public final class LeftoverText {
+final class LeftoverText {
 
     private LeftoverText() {}
 
@@ -47,7 +47,7 @@ public final class LeftoverText {
         return leftover.reason() == null ? "" : Messages.text("LeftoverText.partStays", leftover.reason());
     }
 
-    public static String waiting(int removals) {
+    static String waiting(int removals) {
         return removals == 1
                 ? Messages.text("LeftoverText.oneWaits")
                 : Messages.text("LeftoverText.manyWait", removals);

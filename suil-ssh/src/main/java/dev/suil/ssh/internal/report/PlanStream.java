@@ -1,66 +1,153 @@
 package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.resource.Bytes;
 import dev.suil.ssh.PlannedNode;
+import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.RunEvent.OperationEnded;
 import dev.suil.ssh.internal.report.ChangeReport.Block;
+import dev.suil.ssh.internal.text.Colours;
+import dev.suil.ssh.report.Diffs;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
-/** Shows the plans of an apply's nodes as they arrive. What an earlier node has shown is only counted. */
+/**
+ * Turns the events of a run into the blocks of its report. A dry run has them all at its end. An apply has the plan of each
+ * node before it changes the node, and the failures at its end.
+ */
 public final class PlanStream {
 
     private final Layout layout;
+    private final ReportText results;
+    private final ReportText errors;
+    private final RepeatedPlans plans;
+    private final ReportBlocks end;
 
-    /** The first node with each step and with each plan, by digest: a fleet's diffs need not stay in memory. */
-    private final Map<String, String> first = new HashMap<>();
+    /** The events of each node's plan, until it is complete. */
+    private final Map<String, List<RunEvent>> planned = new HashMap<>();
 
-    public PlanStream(Layout layout) {
-        this.layout = layout;
+    /** The resources that are to change on each running node, with their places. */
+    private final Map<String, Map<String, String>> resources = new HashMap<>();
+
+    private final Map<String, List<OperationEnded>> operations = new HashMap<>();
+    private boolean dryRun;
+
+    public enum Kind {
+        RISKS,
+        /** Access or removals. */
+        DANGER,
+        CHANGES,
+        OTHER,
+        FAILURE,
+        /** The plan of the earlier node that its text names. */
+        SAME
     }
 
-    /** The earlier node that has the same plan. */
-    public Optional<String> sameAs(PlannedNode node) {
-        List<?> steps = PlanSteps.of(node).stream().map(ReportedStep::identity).toList();
-        return node.isEmpty() ? Optional.empty() : earlier(List.of(steps, node.risks(), node.leftovers()), node);
+    /** A block as text. */
+    public record Part(Kind kind, String heading, List<String> nodes, String text) {}
+
+    /** @param ofErrors the colours for failures */
+    public PlanStream(
+            @Nullable Path workspace, int width, Diffs diffs, boolean verbose, Colours colours, Colours ofErrors) {
+        this.layout = Layout.of(workspace, width, diffs, verbose);
+        this.results = new ReportText(layout, colours);
+        this.errors = new ReportText(layout, ofErrors);
+        this.plans = new RepeatedPlans(layout);
+        this.end = new ReportBlocks(layout);
     }
 
-    /** Its blocks, without the leftovers that ask for nothing. */
-    public List<Block> of(PlannedNode node) {
-        List<String> nodes = List.of(node.name());
-        List<ReportedStep> steps = PlanSteps.of(node);
-        ReportBlocks blocks = new ReportBlocks(layout);
-        blocks.dangers(node, steps);
-        Map<String, List<ReportedStep>> known = new LinkedHashMap<>();
-        List<ReportedStep> own = new ArrayList<>();
-        for (ReportedStep step : steps) {
-            Optional<String> other = earlier(step.identity(), node)
-                    .filter(any -> !step.removes() && !step.type().isEmpty());
-            other.map(name -> known.computeIfAbsent(name, any -> new ArrayList<>()))
-                    .orElse(own)
-                    .add(step);
+    public String names(List<String> nodes) {
+        return layout.names(nodes);
+    }
+
+    public boolean isReady(String module) {
+        return layout.ready().test(module);
+    }
+
+    /** Returns the blocks that are complete with this event. */
+    public List<Part> on(RunEvent event) {
+        if (event instanceof RunEvent.RunStarted e) {
+            dryRun = e.dryRun();
+        } else if (event instanceof RunEvent.RiskPlanned e) {
+            plan(e.node(), e);
+        } else if (event instanceof RunEvent.LeftoverFound e) {
+            plan(e.node(), e);
+        } else if (event instanceof RunEvent.ResourcePlanned e) {
+            plan(e.node(), e);
+            if (!e.undecided()) {
+                resources
+                        .computeIfAbsent(e.node(), any -> new LinkedHashMap<>())
+                        .put(e.resource().toString(), Objects.toString(e.place(), ""));
+            }
+        } else if (event instanceof RunEvent.HandlerPlanned e) {
+            plan(e.node(), e);
+        } else if (event instanceof RunEvent.CommandPlanned e) {
+            plan(e.node(), e);
+        } else if (event instanceof OperationEnded e) {
+            operations.computeIfAbsent(e.node(), any -> new ArrayList<>()).add(e);
+        } else if (event instanceof RunEvent.StepStarted e) {
+            return complete(e.node());
+        } else if (event instanceof RunEvent.NodeEnded e) {
+            ended(e);
+            return complete(e.node());
+        } else if (event instanceof RunEvent.RunEnded) {
+            return parts(end.list());
         }
-        known.forEach((other, same) -> {
-            List<String> modules =
-                    same.stream().map(ReportedStep::module).distinct().toList();
-            String what = same.size() == 1
-                    ? same.get(0).subject()
-                    : Messages.text(
-                            "PlanStream.inModules", Messages.count(same.size(), "step"), String.join(", ", modules));
-            blocks.step(
-                    nodes,
-                    ReportedStep.of("", RowMark.NONE, " " + Messages.text("PlanStream.asOn", other, what), List.of()));
-        });
-        own.forEach(step -> blocks.step(nodes, step));
-        return blocks.list();
+        return List.of();
     }
 
-    private Optional<String> earlier(List<?> identity, PlannedNode node) {
-        return Optional.of(first.computeIfAbsent(Bytes.of(identity.toString()).sha256(), any -> node.name()))
-                .filter(other -> !layout.verbose() && !other.equals(node.name()));
+    private void plan(String node, RunEvent event) {
+        planned.computeIfAbsent(node, any -> new ArrayList<>()).add(event);
+    }
+
+    /** A node's plan is complete when its next step begins. */
+    private List<Part> complete(String name) {
+        List<RunEvent> events = planned.remove(name);
+        if (events == null) {
+            return List.of();
+        }
+        PlannedNode node = PlannedNode.of(name, "", "", null, events);
+        if (dryRun) {
+            end.add(node);
+            return List.of();
+        }
+        end.leftovers(node);
+        return plans.sameAs(node)
+                .map(earlier -> List.of(new Part(Kind.SAME, "", List.of(name), earlier)))
+                .orElseGet(() -> parts(plans.of(node)));
+    }
+
+    private void ended(RunEvent.NodeEnded event) {
+        Map<String, String> steps = Objects.requireNonNullElse(resources.remove(event.node()), Map.of());
+        List<OperationEnded> done = Objects.requireNonNullElse(operations.remove(event.node()), List.of());
+        String message = event.message();
+        if (message != null) {
+            // The summary has the command for that.
+            String hint = Messages.text("Reason.fixCause").equals(event.hint()) ? null : event.hint();
+            String result = event.result().name().toLowerCase(Locale.ROOT);
+            end.failure(event.node(), new Failure(result, message, hint, dryRun ? null : steps, done));
+        }
+    }
+
+    private List<Part> parts(List<Block> blocks) {
+        return blocks.stream()
+                .map(block -> {
+                    Kind kind = switch (block.kind()) {
+                        case RISKS -> Kind.RISKS;
+                        case ACCESS, REMOVALS -> Kind.DANGER;
+                        case CHANGES -> Kind.CHANGES;
+                        case WARNINGS, LEFTOVERS -> Kind.OTHER;
+                        case FAILURE -> Kind.FAILURE;
+                    };
+                    return new Part(
+                            kind, block.heading(), block.nodes(), (kind == Kind.FAILURE ? errors : results).of(block));
+                })
+                .toList();
     }
 }

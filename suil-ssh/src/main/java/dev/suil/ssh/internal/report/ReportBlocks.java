@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Collects what happens on each node, and arranges it: danger first, and each thing once, with all nodes that share it. */
-public final class ReportBlocks {
+final class ReportBlocks {
 
     private final Layout layout;
     private final Map<Row, Set<String>> risks = new LinkedHashMap<>();
@@ -37,12 +37,12 @@ public final class ReportBlocks {
     /** A step as its first node has it. */
     private record Shared(ReportedStep step, Set<String> nodes, Set<String> places) {}
 
-    public ReportBlocks(Layout layout) {
+    ReportBlocks(Layout layout) {
         this.layout = layout;
     }
 
     /** Adds the plan of a node. */
-    public void add(PlannedNode node) {
+    void add(PlannedNode node) {
         List<ReportedStep> all = PlanSteps.of(node);
         dangers(node, all);
         all.forEach(step -> step(List.of(node.name()), step));
@@ -75,7 +75,7 @@ public final class ReportBlocks {
     }
 
     /** Adds the leftovers that this plan does not remove. */
-    public void leftovers(PlannedNode node) {
+    void leftovers(PlannedNode node) {
         Set<String> removed =
                 node.resources().stream().map(PlannedNode.Resource::resource).collect(Collectors.toSet());
         node.leftovers().stream()
@@ -83,7 +83,7 @@ public final class ReportBlocks {
                 .forEach(one -> add(leftovers, LeftoverText.row(one), List.of(node.name())));
     }
 
-    public void failure(String node, Failure failure) {
+    void failure(String node, Failure failure) {
         add(failures, failure.block(layout), List.of(node));
     }
 
@@ -135,7 +135,7 @@ public final class ReportBlocks {
         all.computeIfAbsent(one, any -> new LinkedHashSet<>()).addAll(nodes);
     }
 
-    public List<Block> list() {
+    List<Block> list() {
         Map<Set<String>, List<ReportedStep>> removals = new LinkedHashMap<>();
         Map<Set<String>, List<ReportedStep>> changes = new LinkedHashMap<>();
         for (Shared shared : steps.values()) {

@@ -1,6 +1,7 @@
 package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.step.StepKind;
+import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.PastRun;
@@ -8,6 +9,9 @@ import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunEvent.OperationEnded;
 import dev.suil.ssh.internal.report.ChangeReport.Block;
 import dev.suil.ssh.internal.report.ChangeReport.Kind;
+import dev.suil.ssh.internal.text.Colours;
+import dev.suil.ssh.report.Diffs;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -17,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The report for a past run. */
 public final class RunReport {
@@ -26,18 +31,54 @@ public final class RunReport {
 
     private static final String HANDLER = "handler ";
 
-    private RunReport() {}
+    private final PastRun run;
+    private final List<String> nodes;
+    private final Layout layout;
 
-    /** @param nodes the nodes to show */
-    public static List<Block> blocks(PastRun run, List<String> nodes, Layout layout) {
+    /**
+     * @param nodes the nodes to show
+     * @param verbose whether to add the steps and the operations of each node
+     */
+    public RunReport(PastRun run, List<String> nodes, Path workspace, int width, Diffs diffs, boolean verbose) {
+        this.run = run;
+        this.nodes = nodes;
+        this.layout = Layout.of(workspace, width, diffs, verbose);
+    }
+
+    /** @param heading the title, and the sentences that go with it */
+    public String text(List<String> heading, Colours colours) {
+        return new ReportText(layout, colours).of(report(heading));
+    }
+
+    public String markdown(List<String> heading) {
+        return ReportMarkdown.of(report(heading));
+    }
+
+    /** @param appendix HTML that follows the report */
+    public String html(List<String> heading, String appendix) {
+        return ReportHtml.of(report(heading), appendix);
+    }
+
+    private ChangeReport report(List<String> heading) {
         ReportBlocks blocks = new ReportBlocks(layout);
-        nodes.stream().flatMap(name -> run.node(name).stream()).forEach(node -> {
+        for (NodeRecord node :
+                nodes.stream().flatMap(name -> run.node(name).stream()).toList()) {
             add(node, blocks);
             if (layout.verbose()) {
                 blocks.block(times(node));
             }
-        });
-        return blocks.list();
+        }
+        List<String> lines = new ArrayList<>(heading);
+        for (String result : List.of("unchanged", "not_reached", "interrupted")) {
+            List<String> same = nodes.stream()
+                    .filter(node -> result.equals(run.record().nodes().get(node)))
+                    .toList();
+            if (!same.isEmpty()) {
+                lines.add(result.replace('_', ' ') + ": " + layout.names(same));
+            }
+        }
+        lines.replaceAll(TerminalSanitizer::inLine);
+        return new ChangeReport(lines.get(0), lines.subList(1, lines.size()), blocks.list());
     }
 
     private static Block times(NodeRecord node) {
@@ -51,6 +92,16 @@ public final class RunReport {
                                         : one.output().lines().map("| "::concat).toList())
                         .withAside(PlanSteps.module(one.module()))));
         return Block.of(Kind.CHANGES, Messages.text("RunReport.operations", node.node()), List.of(node.node()), rows);
+    }
+
+    /** The message, and what else the record says of the failure. */
+    private static String message(NodeRecord node, String message) {
+        Stream<String> remaining = node.remaining().stream()
+                .filter(left -> !message.contains(left.resource()))
+                .map(left ->
+                        Messages.text("RunReport.stillDiffers", left.resource(), String.join(", ", left.differs())));
+        Stream<String> problems = node.problems().stream().filter(problem -> !message.contains(problem));
+        return message + Stream.concat(remaining, problems).map("\n"::concat).collect(Collectors.joining());
     }
 
     private static void add(NodeRecord node, ReportBlocks blocks) {
@@ -118,7 +169,9 @@ public final class RunReport {
                     .toList();
             Map<String, String> planned = new LinkedHashMap<>();
             resources.forEach(one -> planned.put(one.resource(), Objects.toString(one.place(), "")));
-            blocks.failure(node.node(), new Failure(node.result(), node.message(), node.hint(), planned, operations));
+            blocks.failure(
+                    node.node(),
+                    new Failure(node.result(), message(node, node.message()), node.hint(), planned, operations));
         }
     }
 }

@@ -1,0 +1,66 @@
+package dev.suil.ssh.internal.report;
+
+import dev.suil.internal.support.text.Messages;
+import dev.suil.resource.Bytes;
+import dev.suil.ssh.PlannedNode;
+import dev.suil.ssh.internal.report.ChangeReport.Block;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Arranges the plans of an apply's nodes, one at a time. What an earlier node has shown is only counted. */
+final class RepeatedPlans {
+
+    private final Layout layout;
+
+    /** The first node with each step and with each plan, by digest: a fleet's diffs need not stay in memory. */
+    private final Map<String, String> first = new HashMap<>();
+
+    RepeatedPlans(Layout layout) {
+        this.layout = layout;
+    }
+
+    /** The earlier node that has the same plan. */
+    Optional<String> sameAs(PlannedNode node) {
+        List<?> steps = PlanSteps.of(node).stream().map(ReportedStep::identity).toList();
+        return node.isEmpty() ? Optional.empty() : earlier(List.of(steps, node.risks(), node.leftovers()), node);
+    }
+
+    /** Its blocks, without the leftovers that ask for nothing. */
+    List<Block> of(PlannedNode node) {
+        List<String> nodes = List.of(node.name());
+        List<ReportedStep> steps = PlanSteps.of(node);
+        ReportBlocks blocks = new ReportBlocks(layout);
+        blocks.dangers(node, steps);
+        Map<String, List<ReportedStep>> known = new LinkedHashMap<>();
+        List<ReportedStep> own = new ArrayList<>();
+        for (ReportedStep step : steps) {
+            Optional<String> other = earlier(step.identity(), node)
+                    .filter(any -> !step.removes() && !step.type().isEmpty());
+            other.map(name -> known.computeIfAbsent(name, any -> new ArrayList<>()))
+                    .orElse(own)
+                    .add(step);
+        }
+        known.forEach((other, same) -> {
+            List<String> modules =
+                    same.stream().map(ReportedStep::module).distinct().toList();
+            String what = same.size() == 1
+                    ? same.get(0).subject()
+                    : Messages.text(
+                            "PlanStream.inModules", Messages.count(same.size(), "step"), String.join(", ", modules));
+            blocks.step(
+                    nodes,
+                    ReportedStep.of("", RowMark.NONE, " " + Messages.text("PlanStream.asOn", other, what), List.of()));
+        });
+        own.forEach(step -> blocks.step(nodes, step));
+        return blocks.list();
+    }
+
+    private Optional<String> earlier(List<?> identity, PlannedNode node) {
+        return Optional.of(first.computeIfAbsent(Bytes.of(identity.toString()).sha256(), any -> node.name()))
+                .filter(other -> !layout.verbose() && !other.equals(node.name()));
+    }
+}
