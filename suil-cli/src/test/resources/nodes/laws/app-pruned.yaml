@@ -38,7 +38,7 @@ steps:
       nginx: {sites: {localhost: *site}}
       haproxy: *haproxy
       app: {apps: {shop: {<<: *shop, version: v2, processes: {jobs: *worker}, timers: {sums: *timer}}}}
-    hides: [leftover, Leftover]
+    hides: [no longer declared, No longer declared]
     holds: |
       systemctl is-active shop-jobs shop-sums.timer
       ! systemctl is-active shop-worker shop-report.timer || exit 1

@@ -1,5 +1,5 @@
 packages: [chrony]
 steps:
   - role: {modules: [chrony]}
-    hides: [RISK]
+    hides: [Risks]
     holds: grep -x 'sourcedir /run/chrony-dhcp' /etc/chrony/chrony.conf

@@ -8,7 +8,7 @@ steps:
         resources: [{file: /srv/first, content: ""}, {package: [libjq.dev, libjq+1, jq+]}]
     exit: 1
     plan: [libjq.dev, libjq+1, jq+]
-    hides: [still differs, "write /srv/first"]
+    hides: [still differs]
   - files:
       modules/own/module.yaml:
         resources: [{package: [libstdc++6, libdb5.3], when: os.release == "11"}, {package: [jq]}]

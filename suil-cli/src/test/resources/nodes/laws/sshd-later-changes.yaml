@@ -14,7 +14,7 @@ steps:
     holds: login-as fay
   - before: printf 'Match User olduser\nForceCommand echo limited\n' >/var/google-users.d/olduser
     role: {modules: [sshd], sshd: {settings: {Banner: /etc/hostname}, match: {User carl: {PermitTTY: no}}}}
-    hides: [RISK]
+    hides: [Risks]
     holds: login-as fay && login-as olduser | grep limited
   - before: |
       echo >/etc/os-login && google-agent

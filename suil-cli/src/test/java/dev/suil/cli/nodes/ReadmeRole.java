@@ -58,7 +58,7 @@ final class ReadmeRole {
 
     /**
      * On a new host with these pasts, the role applies, serves a request, survives a reboot, and then has nothing to
-     * do.
+     * do. Without a past, the first apply prints at most 45 lines.
      *
      * @param pasts separated by spaces
      * @return what the dry run and the apply printed
@@ -73,7 +73,10 @@ final class ReadmeRole {
 
         SuilCommand.Result plan = site.suil().run("apply", "--role", "web", "--dry-run");
         assertThat(plan.exit()).as(plan.all()).isZero();
-        String printed = plan.all() + site.apply("--role", "web").all();
+        String applied = site.apply("--role", "web").all();
+        if (pasts.isEmpty()) {
+            assertThat(applied.lines()).as(applied).hasSizeLessThanOrEqualTo(45);
+        }
         nodes.outside(host, FROM_OUTSIDE);
         nodes.shell(host, FROM_INSIDE);
 
@@ -82,6 +85,6 @@ final class ReadmeRole {
         nodes.shell(host, FROM_INSIDE);
         SuilCommand.Result again = site.suil().run("apply", "--role", "web", "--dry-run", "--detailed-exit-code");
         assertThat(again.exit()).as(again.all()).isZero();
-        return printed;
+        return plan.all() + applied;
     }
 }

@@ -101,7 +101,7 @@ final class ReadyRun {
 
         site.file("data/roles/server.yaml", "modules: []\n");
         SuilCommand.Result without = site.apply("--role", "server", "-v");
-        assertThat(without.all()).contains("leftover of").contains(TypeSteps.list(test, "left"));
+        assertThat(without.all()).containsIgnoringCase("no longer declared").contains(TypeSteps.list(test, "left"));
 
         site.apply("--role", "server", "--prune");
         assertThat(site.apply("--role", "server", "--prune").all()).contains("nothing to do");

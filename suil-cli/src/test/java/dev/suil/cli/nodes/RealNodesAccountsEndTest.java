@@ -56,7 +56,7 @@ final class RealNodesAccountsEndTest {
 
         assertThat(site.suil().run("apply", "--all", "--confirm").all())
                 .containsPattern("No space left.*authorized_key u5")
-                .contains("after changing 9 resources");
+                .contains("not reached: user u6, authorized_key u6");
 
         nodes.shell(HOST, "mount -o remount,nr_blocks=100 /srv/homes");
         apply();
@@ -96,7 +96,7 @@ final class RealNodesAccountsEndTest {
         assertThat(apply()).contains("user ann", "membership of user ann in adm", "gives access");
         assertThat(logsIn("ann", "ann")).isTrue();
 
-        assertThat(apply("--prune")).contains("access ends: user ann");
+        assertThat(apply("--prune")).contains("- ann no longer logs in");
         assertThat(logsIn("ann", "ann")).isFalse();
         assertThat(logsIn("ann", "own")).isFalse();
         assertThat(logsIn("ann", "certified")).isFalse();
@@ -110,12 +110,12 @@ final class RealNodesAccountsEndTest {
                         .lines())
                 .containsExactly("mine", "0");
         assertThat(logsIn("ann", "own")).isFalse();
-        assertThat(settled()).doesNotContain("leftover");
+        assertThat(settled()).doesNotContainIgnoringCase("no longer declared");
 
         site.file(
                 "data/roles/server.yaml",
                 "modules: [users]\nusers: {accounts: {ann: {absent: yes}}, groups: {team: {absent: yes}}}");
-        assertThat(apply()).doesNotContain("leftover");
+        assertThat(apply()).doesNotContainIgnoringCase("no longer declared");
     }
 
     @Test

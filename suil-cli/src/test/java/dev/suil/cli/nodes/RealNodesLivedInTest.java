@@ -53,7 +53,7 @@ final class RealNodesLivedInTest {
         nodes.shell(HOST, "umount /srv/joined");
         assertThat(printed)
                 .contains("file /srv/joined/second (modules/own/module.yaml:4", "immutable")
-                .doesNotContain("while applying file /srv/joined/first");
+                .doesNotContain("in file /srv/joined/first");
     }
 
     @Test

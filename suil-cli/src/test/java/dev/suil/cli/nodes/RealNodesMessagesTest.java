@@ -57,8 +57,8 @@ final class RealNodesMessagesTest {
           - {file: /etc/apache2/conf-enabled/own.conf, content: "%s 5\\n", notify: restart apache2}
           - {service: apache2, running: yes}
           """;
-        assertThat(suil(0, "--confirm", module.formatted("Timeout")))
-                .containsSubsequence("run a2dissite", "write /etc/apache2");
+        assertThat(suil(0, "--confirm -v", module.formatted("Timeout")))
+                .containsSubsequence("own: run a2dissite", "own: write /etc/apache2");
         suil(1, "--confirm", module.formatted("FirstTypo"));
 
         assertThat(suil(1, "--confirm", module.formatted("SecondTypo")))
@@ -84,10 +84,10 @@ final class RealNodesMessagesTest {
                 .doesNotContain("warning: handler");
     }
 
-    private String suil(int exit, String option, String resources) {
+    private String suil(int exit, String options, String resources) {
         SuilCommand.Result result = site.file("modules/own/module.yaml", "resources:\n" + resources)
                 .suil()
-                .run("apply", "--all", option);
+                .line("suil apply --all " + options);
         assertThat(result.exit()).as(result.all()).isEqualTo(exit);
         return result.all();
     }

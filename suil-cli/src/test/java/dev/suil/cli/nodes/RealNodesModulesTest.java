@@ -25,7 +25,7 @@ class RealNodesModulesTest {
     private static final String WEB = "web-01.example.com";
     private static final String RESOLVER = "web-02.example.com";
     private static final String APP = "web-03.example.com";
-    private static final String[] RUN = {"--all", "--parallel", "3"};
+    private static final String[] RUN = {"--all", "--parallel", "3", "-v"};
 
     private final RealNodes nodes = RealNodes.of(WEB, RESOLVER, APP);
     private final ExampleSite site;
@@ -50,7 +50,7 @@ class RealNodesModulesTest {
 
     @Test
     void everyModuleChangesTheHostOnlyOnTheFirstApply() {
-        assertThat(first.out())
+        assertThat(first.err().replaceAll(".*: nothing to do", ""))
                 .contains(
                         WEB + ": nginx: ",
                         RESOLVER + ": chrony: ",

@@ -100,7 +100,7 @@ class RealNodesNixosFaultsTest extends NixHosts {
         site.run(0, APPLY);
         node(ONE, "version: 2, dbus: broker, goal: " + goal + ", kernel: " + kernel);
         assertThat(site.run(0, "apply --all --dry-run"))
-                .contains("switch inhibitor dbus-implementation: dbus -> broker", "handler reboot");
+                .contains("switch inhibitor dbus-implementation: dbus -> broker", "> reboot");
         site.run(0, APPLY);
         assertThat(activations(ONE)).isEqualTo("switch boot test");
         assertThat(versions(ONE)).isEqualTo("2 2 2");

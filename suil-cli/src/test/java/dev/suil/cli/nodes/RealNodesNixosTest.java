@@ -65,7 +65,7 @@ class RealNodesNixosTest extends NixHosts {
     @Test
     void changedKernelCausesARebootInsteadOfASwitch() throws IOException {
         node(ONE, "kernel: 6.1.9");
-        assertThat(site.run(0, APPLY)).containsSubsequence("handler activate nixos", "handler reboot", "handler check");
+        assertThat(site.run(0, APPLY)).containsSubsequence("> activate nixos", "> reboot", "> check");
         assertThat(activations(ONE)).isEqualTo("boot test");
         assertThat(nodes.shell(ONE, "readlink /run/booted-system/kernel")).contains("linux-6.1.9");
     }

@@ -24,6 +24,7 @@ final class RealNodesQuietApplyTest {
     private static final String FIRST = "web-01.example.com";
     private static final String SECOND = "web-02.example.com";
 
+    private static final String ONE_CHANGE = "node_ended.*\"changes\":1\\b";
     private static final String WEB = """
             description: Web server
             resources:
@@ -89,7 +90,7 @@ final class RealNodesQuietApplyTest {
         String before = started(FIRST);
         site.file("modules/web/module.yaml", WEB.replace("description: Web server\n", head));
 
-        SuilCommand.Result result = site.apply("--node", FIRST);
+        SuilCommand.Result result = site.apply("--node", FIRST, "-v");
 
         assertThat(result.all()).contains("the code of web has changed").contains("unchanged");
         assertThat(started(FIRST)).isEqualTo(before);
@@ -100,9 +101,9 @@ final class RealNodesQuietApplyTest {
         String before = started(FIRST);
         site.file("modules/web/module.yaml", WEB + "  - file: /etc/motd\n    content: hello\n");
 
-        SuilCommand.Result result = site.apply("--node", FIRST);
+        SuilCommand.Result result = site.apply("--node", FIRST, "--json");
 
-        assertThat(result.all()).contains("changed, 1 resource").doesNotContain("handler");
+        assertThat(result.out()).containsPattern(ONE_CHANGE).doesNotContain("restart nginx");
         assertThat(started(FIRST)).isEqualTo(before);
     }
 
@@ -115,10 +116,14 @@ final class RealNodesQuietApplyTest {
         SuilCommand.Result dry = site.suil().run(with(more, "apply", "--dry-run"));
         assertThat(dry.out())
                 .containsPattern("file /etc/nginx/conf.d/default.conf +decided during the apply")
-                .containsPattern("handler restart nginx +decided during the apply")
-                .doesNotContain("would run");
+                .containsPattern("\\? restart nginx +decided during the apply")
+                .doesNotContain("> restart nginx");
 
-        assertThat(site.apply(more).all()).contains("changed, 1 resource").doesNotContain(": restart nginx");
+        String applied = site.apply(with(more, "--json")).out();
+        assertThat(applied).containsPattern(ONE_CHANGE);
+        assertThat(applied.lines().filter(line -> line.contains("operation_ended")))
+                .isNotEmpty()
+                .noneMatch(line -> line.contains("restart nginx"));
         assertThat(started(FIRST)).isEqualTo(before);
     }
 
@@ -133,7 +138,7 @@ final class RealNodesQuietApplyTest {
 
         assertThat(bad.exit()).as(bad.all()).isEqualTo(1);
         assertThat(bad.all())
-                .contains(FIRST + ": failed")
+                .contains(FIRST + " failed: ")
                 .contains("wait_for the shop")
                 .contains("1 not reached");
         assertThat(started(SECOND)).isEqualTo(second);

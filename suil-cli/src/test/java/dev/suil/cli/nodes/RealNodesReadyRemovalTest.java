@@ -52,7 +52,7 @@ final class RealNodesReadyRemovalTest {
                 sshd: {port: 2222}
                 firewall: {open: {web: {ports: 8080}}}
                 """);
-        assertThat(site.apply("--all").all()).doesNotContainIgnoringCase("leftover");
+        assertThat(site.apply("--all").all()).doesNotContainIgnoringCase("no longer declared");
         assertThat(site.apply("--all", "--detailed-exit-code").all()).doesNotContain("debug");
         assertThat(nodes.outside(host, ssh.formatted(8081, "deploy"))).contains("timed out");
 

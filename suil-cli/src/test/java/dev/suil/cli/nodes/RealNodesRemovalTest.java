@@ -126,7 +126,7 @@ final class RealNodesRemovalTest {
         assertThat(get(8080)).isEqualTo("store");
         assertThat(apply(0, service("store", 8080, "")))
                 .contains("nothing to do")
-                .doesNotContain("leftover");
+                .doesNotContainIgnoringCase("no longer declared");
     }
 
     @Test
@@ -183,7 +183,7 @@ final class RealNodesRemovalTest {
         String before = process("shop");
 
         String renamed = service("shop", 8080, "").replace("{service: shop", "{service: shop-alias");
-        assertThat(apply(0, renamed)).contains("nothing to do").doesNotContain("leftover");
+        assertThat(apply(0, renamed)).contains("nothing to do").doesNotContainIgnoringCase("no longer declared");
         assertThat(process("shop")).isEqualTo(before);
 
         apply(0);

@@ -116,7 +116,7 @@ final class RealNodesRightsEndTest {
         assertThat(psql("ann", "x", "")).isEqualTo("yes");
         assertThat(psql("bob", "x", "FROM a")).isEqualTo("yes");
         assertThat(apply(site, unlocked.replaceFirst("bob: .*", "bob: {absent: yes}")))
-                .doesNotContain("leftover");
+                .doesNotContainIgnoringCase("no longer declared");
 
         apply(site, "modules: []", "--prune");
         assertThat(nodes.shell(SERVER, "ss -Hltn; pgrep -l postgres; :")).doesNotContain("5432", "postgres");
@@ -195,7 +195,7 @@ final class RealNodesRightsEndTest {
         apply(site, given);
         assertThat(mariadb("bob", "x", "DO (SELECT 1 FROM shop.a)")).isEqualTo("yes");
         assertThat(apply(site, given.replaceFirst("bob: .*", "bob: {absent: yes}")))
-                .doesNotContain("leftover");
+                .doesNotContainIgnoringCase("no longer declared");
 
         apply(site, "modules: []", "--prune");
         assertThat(nodes.shell(SERVER, "ss -Hltn; pgrep -l mariadb; :")).doesNotContain("3306", "mariadb");

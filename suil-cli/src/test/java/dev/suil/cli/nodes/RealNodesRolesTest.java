@@ -40,7 +40,7 @@ class RealNodesRolesTest {
         assertThat(dry.exit()).as(dry.all()).isZero();
         assertThat(dry.out()).contains(MODULES).contains("would change");
 
-        assertThat(site.apply("--node", HOST).out()).contains(HOST + ": changed");
+        assertThat(site.apply("--node", HOST).out()).contains("1 changed");
 
         SuilCommand.Result second = site.apply("--node", HOST, "--json");
         assertThat(second.out()).doesNotContain("\"operation").contains("unchanged");
