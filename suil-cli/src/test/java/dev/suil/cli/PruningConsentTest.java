@@ -197,7 +197,7 @@ final class PruningConsentTest extends PruningHost {
         apply();
 
         assertThat(suil(0, DRIFT))
-                .containsOnlyOnce("leftover")
+                .containsOnlyOnce("(stays")
                 .contains("HOST/a", "HOST/b", "private key", "nothing to do");
     }
 

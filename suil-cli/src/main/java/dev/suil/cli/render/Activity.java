@@ -183,6 +183,9 @@ final class Activity {
     private static String step(RunEvent.Step step) {
         return switch (step) {
             case FACTS, FACTS_AGAIN, PROBE -> Messages.text("Activity.reading");
+            case CONFIGS, QUEUE -> "planning";
+            case CONNECT -> "connecting";
+            case APPLY -> "applying";
             default -> ProgressText.step(step);
         };
     }

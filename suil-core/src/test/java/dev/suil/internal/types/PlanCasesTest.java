@@ -15,6 +15,7 @@ import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -112,7 +113,8 @@ class PlanCasesTest {
     private static String text(Change change) {
         if (change instanceof Change.Content content) {
             byte[] from = content.from();
-            return content.what() + ": " + (from == null ? null : new String(from)) + " -> " + new String(content.to());
+            return content.what() + ": " + (from == null ? null : new String(from, StandardCharsets.UTF_8)) + " -> "
+                    + new String(content.to(), StandardCharsets.UTF_8);
         }
         Change.Attribute attribute = (Change.Attribute) change;
         return attribute.what() + ": " + attribute.from() + " -> " + attribute.to();

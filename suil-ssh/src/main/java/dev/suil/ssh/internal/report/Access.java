@@ -114,7 +114,7 @@ record Access(RowMark mark, Way way, String who, String what) {
         for (ShownChange change : step.changes()) {
             if (change.what().endsWith("key") && (change.from() == null) != (change.to() == null)) {
                 boolean ends = change.to() == null || step.kind() == RowMark.REMOVED;
-                String key = Objects.toString(change.to(), change.from());
+                String key = Objects.toString(change.to(), String.valueOf(change.from()));
                 found.add(new Access(ends ? RowMark.REMOVED : RowMark.NEW, Way.KEY, owner(step), key));
             } else if (change.what().matches("(.* )?key( line)?|options") && step.kind() != RowMark.REMOVED) {
                 found.add(other(RowMark.CHANGED, owner(step) + ": " + ChangeWords.of(change)));

@@ -95,11 +95,7 @@ public final class DiffReport {
                     nodes,
                     newNodes.stream().map(this::newNode).toList()));
         }
-        blocks.warnings(diff.warnings().stream()
-                .map(warning -> Messages.text(
-                        "DiffReport.inOld",
-                        warning.toString().lines().findFirst().orElse("")))
-                .toList());
+        blocks.warnings(diff.warnings().stream().map(DiffReport::warning).toList());
         diff.problems()
                 .forEach(problem ->
                         blocks.block(new Failure("Error", problem.toString(), null, null, List.of()).block(layout)));
@@ -128,6 +124,11 @@ public final class DiffReport {
         List<String> old =
                 all.stream().filter(node -> !folded.containsKey(node)).toList();
         difference.handlers().forEach(handler -> blocks.step(old, ReportedStep.running(step.module(), handler)));
+    }
+
+    private static String warning(Problem warning) {
+        String line = warning.toString().lines().findFirst().orElse("");
+        return warning.code() == ProblemCode.WORKSPACE_UNUSED_FILE ? line : Messages.text("DiffReport.inOld", line);
     }
 
     private Row newNode(Difference difference) {

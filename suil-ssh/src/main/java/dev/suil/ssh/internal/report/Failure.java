@@ -38,7 +38,8 @@ record Failure(
         OperationEnded failed = failedIn(reason);
         if (failed != null) {
             List<String> output = SystemdLines.telling(failed.output().lines().toList());
-            if (!output.stream().allMatch(line -> message.contains(line.strip()))) {
+            // A single line is the reason.
+            if (output.size() > 1 && !output.stream().allMatch(line -> message.contains(line.strip()))) {
                 output.forEach(line -> rows.add("| " + line));
             }
             int at = reason.indexOf(": '" + failed.summary() + "'");

@@ -10,8 +10,10 @@ final class LeftoverText {
 
     private LeftoverText() {}
 
-    /** The row of a leftover that no step removes. */
-    static Row row(PlannedLeftover leftover) {
+    /** The row of leftovers with one fate, which no step removes. */
+    static Row row(List<PlannedLeftover> same) {
+        PlannedLeftover leftover = same.get(0);
+        String names = same.stream().map(PlannedLeftover::name).collect(Collectors.joining(", "));
         String reason = leftover.reason() == null ? "" : ": " + leftover.reason();
         String fate = switch (leftover.fate()) {
             case PlannedLeftover.PRUNED -> Messages.text("LeftoverText.pruned") + rest(leftover);
@@ -27,12 +29,7 @@ final class LeftoverText {
                         ? List.of(Messages.text("LeftoverText.forget"))
                         : List.of();
         return new Row(
-                RowMark.NONE,
-                leftover.name() + " (" + fate + ")",
-                parts,
-                List.of(),
-                List.of(),
-                "module " + leftover.module());
+                RowMark.NONE, names + " (" + fate + ")", parts, List.of(), List.of(), "module " + leftover.module());
     }
 
     /** What is said of a leftover in the row of its removal. */

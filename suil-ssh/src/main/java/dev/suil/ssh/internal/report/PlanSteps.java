@@ -81,7 +81,7 @@ final class PlanSteps {
         return module.startsWith("(") ? "" : module;
     }
 
-    /** Keys and edits change a file, but their own thing comes or goes. */
+    /** Some types have no change for their presence: keys and edits come and go with their lines, and a tree with its values. */
     private static RowMark kind(ReportedStep step) {
         List<ShownChange> changes = step.changes();
         List<Change.Attribute> values = changes.stream()
@@ -98,16 +98,14 @@ final class PlanSteps {
                 : !step.type().matches("file|firewall")
                         && !lines.isEmpty()
                         && lines.stream().allMatch(line -> line.startsWith("-"));
+        boolean isNew = (keys || step.type().matches("git|archive|certificate"))
+                && !changes.isEmpty()
+                && changes.stream().allMatch(change -> change.from() == null && !change.secret());
         return switch (StepKind.of(step.type(), step.name(), values)) {
             case CREATE -> RowMark.NEW;
             case REMOVE -> RowMark.REMOVED;
             case RUN -> RowMark.RUNS;
-            case CHANGE ->
-                onlyRemoves
-                        ? RowMark.REMOVED
-                        : keys && changes.stream().allMatch(change -> change.from() == null)
-                                ? RowMark.NEW
-                                : RowMark.CHANGED;
+            case CHANGE -> onlyRemoves ? RowMark.REMOVED : isNew ? RowMark.NEW : RowMark.CHANGED;
         };
     }
 

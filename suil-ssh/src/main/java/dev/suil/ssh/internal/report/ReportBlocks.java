@@ -71,16 +71,24 @@ final class ReportBlocks {
         ending.forEach(name -> access(nodes, ReportedStep.of("", RowMark.REMOVED, name, List.of()), true));
         node.leftovers().stream()
                 .filter(LeftoverText::isUrgent)
-                .forEach(one -> add(risks, LeftoverText.row(one), nodes));
+                .forEach(one -> add(risks, LeftoverText.row(List.of(one)), nodes));
     }
 
     /** Adds the leftovers that this plan does not remove. */
     void leftovers(PlannedNode node) {
         Set<String> removed =
                 node.resources().stream().map(PlannedNode.Resource::resource).collect(Collectors.toSet());
-        node.leftovers().stream()
+        List<PlannedLeftover> staying = node.leftovers().stream()
                 .filter(one -> !LeftoverText.isUrgent(one) && !removed.contains(Removing.TYPE + " " + one.name()))
-                .forEach(one -> add(leftovers, LeftoverText.row(one), List.of(node.name())));
+                .toList();
+        // Those that stay on purpose are in every plan, so they share a row for each reason.
+        LoopRows.groups(
+                        staying,
+                        one -> one.fate().equals(PlannedLeftover.KEPT)
+                                ? Arrays.asList(one.module(), one.reason())
+                                : one,
+                        1)
+                .forEach(same -> add(leftovers, LeftoverText.row(same), List.of(node.name())));
     }
 
     void failure(String node, Failure failure) {
