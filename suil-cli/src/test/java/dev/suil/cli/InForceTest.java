@@ -190,7 +190,8 @@ final class InForceTest {
 
         String risk = "these sites stop: wiki, blog";
         assertThat(run(0, "--dry-run")).containsSubsequence("Risks on ", "m: " + risk, "/conf");
-        assertThat(run(0, "--dry-run --format markdown")).containsSubsequence("**Risk** on a: `m: " + risk, "/conf");
+        assertThat(run(0, "--dry-run --format markdown"))
+                .containsSubsequence("**Risks on a**\n\n- `m: " + risk, "/conf");
         assertThat(run(0, "--dry-run --json")).containsSubsequence("risk_planned", risk, "resource_planned");
         assertThat(suil(1, "apply --plan plan.json --confirm")).contains("the plan did not show the risk");
 

@@ -178,11 +178,11 @@ final class PruningConsentTest extends PruningHost {
         String plan = folder.resolve("plan.json").toString();
 
         assertThat(suil(0, "apply --all --dry-run --format markdown"))
-                .contains("1 removal waits", "**Warning:**", "deploymnet")
+                .contains("1 removal waits", "**Warnings**", "deploymnet")
                 .doesNotContainIgnoringCase("nothing to change");
         assertThat(suil(0, "apply --all --dry-run --json")).contains("\"waits\":true", "deploymnet");
         suil(0, "apply --all --dry-run --prune-anyway 'file HOST/a' --out " + plan);
-        assertThat(suil(0, "apply --plan " + plan)).contains("**Warning:**", "deploymnet");
+        assertThat(suil(0, "apply --plan " + plan)).contains("**Warnings**", "deploymnet");
         suil(0, "apply --confirm --plan " + plan);
 
         assertThat(host.resolve("a")).doesNotExist();

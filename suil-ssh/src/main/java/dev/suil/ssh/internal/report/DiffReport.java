@@ -4,6 +4,8 @@ import dev.suil.diff.Difference;
 import dev.suil.diff.WorkspaceDiff;
 import dev.suil.internal.check.diff.DifferenceList;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
 import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.internal.report.ChangeReport.Block;
 import dev.suil.ssh.internal.report.ChangeReport.Kind;

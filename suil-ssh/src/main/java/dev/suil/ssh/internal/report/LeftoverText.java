@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.report;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.PlannedLeftover;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The words for leftovers, which all formats share. */

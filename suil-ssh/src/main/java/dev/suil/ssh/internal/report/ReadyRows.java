@@ -26,6 +26,9 @@ final class ReadyRows {
     /** So many changed settings are only counted while a module sets a host up. */
     private static final int MANY = 8;
 
+    /** A line of a diff that only stands for what a template does with facts that are not saved. */
+    private static final Pattern LOGIC = Pattern.compile("(?m)^[-+ ](<(each|end|[^<>\n]*facts\\.[^<>\n]*)>)+\n");
+
     private ReadyRows() {}
 
     /** Whether the module seems to be new on the host: it brings its package, or adds files while it changes much. */
@@ -47,6 +50,7 @@ final class ReadyRows {
     static Optional<ReportedStep> effect(ReportedStep step) {
         List<ShownChange> changes = step.changes().stream()
                 .filter(change -> !CHECKS.contains(change.what()))
+                .flatMap(change -> withoutLogic(change).stream())
                 .toList();
         ReportedStep effect = step.withChanges(changes);
         boolean script = step.type().matches("command|handler");
@@ -61,6 +65,17 @@ final class ReadyRows {
                         && !isNamed(step)
                         && !step.type().equals("firewall");
         return inside ? Optional.empty() : Optional.of(effect);
+    }
+
+    private static Optional<ShownChange> withoutLogic(ShownChange change) {
+        String diff = change.diff();
+        if (diff == null || !LOGIC.matcher(diff).find()) {
+            return Optional.of(change);
+        }
+        String rest = LOGIC.matcher(diff).replaceAll("");
+        return DiffLines.changed(rest).isEmpty()
+                ? Optional.empty()
+                : Optional.of(new ShownChange(change.what(), null, null, rest, change.secret(), change.preview()));
     }
 
     /** One row for a module that sets a host up, and a row for each step that a reader must still see. */

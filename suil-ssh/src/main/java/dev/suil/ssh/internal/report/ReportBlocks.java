@@ -8,6 +8,7 @@ import dev.suil.ssh.internal.report.ChangeReport.Block;
 import dev.suil.ssh.internal.report.ChangeReport.Group;
 import dev.suil.ssh.internal.report.ChangeReport.Kind;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

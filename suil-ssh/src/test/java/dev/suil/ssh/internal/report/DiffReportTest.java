@@ -80,7 +80,7 @@ final class DiffReportTest {
         assertThat(report().text())
                 .startsWith("Access on web-01\n  + ann logs in with 1 key, with sudo: ALL=(ALL:ALL) NOPASSWD: ALL\n\n")
                 .contains("+ user ann", "+ authorized_key ann  key ssh-ed25519 ...mN6nWQ0B ann@laptop")
-                .doesNotContain("Risks", "own-sudo", "give ann the home back");
+                .doesNotContain("Risks", "facts.", "own-sudo", "give ann the home back");
     }
 
     @Test
