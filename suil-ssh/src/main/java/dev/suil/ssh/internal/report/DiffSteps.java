@@ -34,9 +34,13 @@ final class DiffSteps {
         String doubt = difference.doubt();
         if (layout.isBrief(step.module())
                 && Messages.text("ModuleComparison.otherQuestions").equals(doubt)) {
-            // What a ready module asks its host is one of its checks.
+            // What a ready module asks its host is one of its checks. The edited data says the rest.
+            List<ShownChange> data = step.changes().stream()
+                    .filter(one -> !one.what().startsWith("how facts."))
+                    .toList();
             return step.type().equals("module")
-                    ? ReportedStep.of(step.module(), kind, "assert " + step.name(), List.of())
+                    ? ReportedStep.of(step.module(), kind, data.isEmpty() ? "assert" : ReadyRows.SETTINGS, data)
+                            .withPlaces(step.places())
                     : step;
         } else if (doubt != null) {
             String may = switch (difference.kind()) {

@@ -6,8 +6,9 @@ import dev.suil.ssh.internal.report.ChangeReport.Group;
 import dev.suil.ssh.internal.report.ChangeReport.Kind;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
@@ -37,20 +38,24 @@ final class ModuleRows {
                 .collect(Collectors.toSet());
         boolean newHost = isNew == null && settingUp.size() > 2;
         List<Group> groups = new ArrayList<>();
+        Set<String> doubts = new HashSet<>();
         for (List<ReportedStep> all : modules) {
             String module = all.get(0).module();
             boolean brief = layout.isBrief(module);
-            List<ReportedStep> own = all.stream()
-                    .flatMap(step -> (brief ? ReadyRows.effect(step) : Optional.of(step)).stream())
-                    .sorted(Comparator.comparing(step -> step.type().isEmpty()))
-                    .toList();
+            List<ReportedStep> own = (brief ? ReadyRows.effects(all) : all)
+                    .stream()
+                            .sorted(Comparator.comparing(step -> step.type().isEmpty()))
+                            .toList();
             int inside = all.size() - own.size();
             if (settingUp.contains(module)
                     || brief && newHost && own.stream().anyMatch(step -> step.kind() == RowMark.NEW)) {
                 settingUp.add(module);
                 groups.addAll(ReadyRows.setUp(module, own, inside, layout));
             } else {
-                groups.add(group(module, LoopRows.of(own, layout), inside));
+                List<ReportedStep> shown = own.stream()
+                        .map(step -> layout.folds() ? explainedOnce(step, doubts) : step)
+                        .toList();
+                groups.add(group(module, LoopRows.of(shown, layout), inside));
             }
         }
         List<String> aside = new ArrayList<>();
@@ -61,6 +66,12 @@ final class ModuleRows {
             aside.add(Messages.text("ModuleRows.folded"));
         }
         return new Block(Kind.CHANGES, layout.names(nodes), "", nodes, String.join("; ", aside), groups);
+    }
+
+    /** The reason of a doubt follows a colon, and is given only in its first row. */
+    private static ReportedStep explainedOnce(ReportedStep step, Set<String> reasons) {
+        String[] doubt = Objects.toString(step.doubt(), "").split(": ", 2);
+        return doubt.length < 2 || reasons.add(doubt[1]) ? step : step.withDoubt(doubt[0]);
     }
 
     /** A place that several rows have in common stands beside the module, or beside the first of them. */

@@ -16,6 +16,9 @@ import java.util.stream.Stream;
 /** Shows what a ready module does to a host, and only counts how it does that. */
 final class ReadyRows {
 
+    /** The type of the step that lists the edited data of a module. */
+    static final String SETTINGS = "settings";
+
     /** The fields and the types that only check. */
     private static final Set<String> CHECKS =
             Set.of("validate", "unless", "only_if", "template", "when", "risk", "assert", "order");
@@ -46,24 +49,30 @@ final class ReadyRows {
                                         >= MANY);
     }
 
-    /** The step without the module's own checks; empty if nothing else is left. */
+    /** The steps that have an effect. The edited settings are named only if no other step shows what they do. */
+    static List<ReportedStep> effects(List<ReportedStep> steps) {
+        List<ReportedStep> all =
+                steps.stream().flatMap(step -> effect(step).stream()).toList();
+        List<ReportedStep> others =
+                all.stream().filter(step -> !step.type().equals(SETTINGS)).toList();
+        return others.stream().allMatch(step -> step.type().isEmpty()) ? all : others;
+    }
+
+    /** The step without the module's own checks and scripts, which hold none of the user's commands; empty if nothing else is left. */
     static Optional<ReportedStep> effect(ReportedStep step) {
+        boolean script = step.type().matches("command|handler");
         List<ShownChange> changes = step.changes().stream()
-                .filter(change -> !CHECKS.contains(change.what()))
+                .filter(change -> !CHECKS.contains(change.what())
+                        && !(script && change.what().matches("command|name")))
                 .flatMap(change -> withoutLogic(change).stream())
                 .toList();
         ReportedStep effect = step.withChanges(changes);
-        boolean script = step.type().matches("command|handler");
         boolean inside = CHECKS.contains(step.type())
-                || step.kind() == RowMark.CHANGED
-                        && changes.isEmpty()
-                        && !step.changes().isEmpty()
-                || script && (step.kind() == RowMark.REMOVED || step.doubt() != null && step.kind() != RowMark.CHANGED)
-                || step.doubt() != null
-                        && step.kind() == RowMark.NEW
-                        && effect.diffs().isEmpty()
-                        && !isNamed(step)
-                        && !step.type().equals("firewall");
+                || script && step.kind() == RowMark.REMOVED
+                || changes.isEmpty()
+                        && (step.kind() == RowMark.CHANGED && !step.changes().isEmpty()
+                                || script && step.doubt() != null)
+                || step.type().equals("directory") && step.kind() == RowMark.NEW && step.doubt() != null;
         return inside ? Optional.empty() : Optional.of(effect);
     }
 

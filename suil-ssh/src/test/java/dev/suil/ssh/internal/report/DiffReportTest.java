@@ -74,6 +74,17 @@ final class DiffReportTest {
     }
 
     @Test
+    void settingThatDependsOnTheHostIsARowAndAScriptIsNot() throws IOException {
+        write("new", "data/modules/hardening.yaml", "hardening: {sysctl: {vm.swappiness: 10}}");
+        write("new", "data/modules/fail2ban.yaml", "fail2ban: {settings: {bantime: 1h}}");
+
+        assertThat(report().text())
+                .contains("? sysctl vm.swappiness", "value 10", "+bantime = 1h")
+                .containsOnlyOnce("the answers are not saved")
+                .doesNotContain("declared=", "how facts");
+    }
+
+    @Test
     void newColleagueIsAUserAndAKey() throws IOException {
         write("new", "data/modules/users.yaml", "users: {accounts: {ann: {sudo: yes, keys: ['" + KEY + "']}}}");
 
