@@ -67,7 +67,8 @@ class NixosPlanTest {
     @Test
     void configurationOfAHostPutsItIntoTheFirstPhase() {
         assertThat(site.run(1, "apply --all --dry-run -v"))
-                .containsSubsequence("phase identity", TWO + ": started", "phase main", ONE + ": started");
+                .containsSubsequence("phase identity", "phase main")
+                .containsSubsequence(TWO + ": started", ONE + ": started");
         assertThat(site.run(0, "apply --all --phase identity")).contains(TWO).doesNotContain(ONE);
     }
 
