@@ -158,8 +158,8 @@ final class ProgressTest {
                         modules/nginx/module.yaml:3
                         mode: 0600 -> 0644
                        same same same same same …
-                      +allow from 192.0.2.1 192.0.2
-                       .2 and all
+                      +allow from 192.0.2.1
+                        192.0.2.2 and all
                 """);
     }
 

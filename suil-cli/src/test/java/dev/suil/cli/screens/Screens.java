@@ -150,7 +150,7 @@ public abstract class Screens {
             compare("run-live", screen);
             site.put("web-02", "broken");
             site.put("web-01", "go");
-            screen.showing("web-02.example.com: as on");
+            screen.showing("web-02.example.com\n  motd");
             site.put("web-02", "go");
             screen.showing("(exit 1)");
             compare("run-end", screen);

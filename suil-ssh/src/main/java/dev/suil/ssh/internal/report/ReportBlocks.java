@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.report;
 
+import java.util.HashMap;
 import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.PlannedLeftover;
@@ -147,7 +148,7 @@ final class ReportBlocks {
     List<Block> list() {
         Map<Set<String>, List<ReportedStep>> removals = new LinkedHashMap<>();
         Map<Set<String>, List<ReportedStep>> changes = new LinkedHashMap<>();
-        for (Shared shared : steps.values()) {
+        for (Shared shared : withHandlersBesideCauses()) {
             ReportedStep step = shared.step().withPlaces(List.copyOf(shared.places()));
             boolean inside =
                     layout.isBrief(step.module()) && ReadyRows.effect(step).isEmpty();
@@ -177,6 +178,31 @@ final class ReportBlocks {
         blocks.addAll(others);
         blocks.sort(Comparator.comparing(Block::kind));
         return blocks;
+    }
+
+    /** A handler that many nodes share is shown with the changes of its module, even if those differ from node to node. */
+    private List<Shared> withHandlersBesideCauses() {
+        Map<String, Set<Set<String>>> changing = new HashMap<>();
+        List<Shared> all = new ArrayList<>();
+        for (Shared one : steps.values()) {
+            if (!one.step().type().isEmpty() && !one.step().removes()) {
+                changing.computeIfAbsent(one.step().module(), any -> new LinkedHashSet<>()).add(one.nodes());
+            }
+        }
+        for (Shared one : steps.values()) {
+            Set<String> rest = new LinkedHashSet<>(one.nodes());
+            Set<Set<String>> blocks = one.step().type().isEmpty() ? changing.getOrDefault(one.step().module(), Set.of()) : Set.of();
+            for (Set<String> nodes : blocks.contains(rest) ? Set.<Set<String>>of() : blocks) {
+                if (rest.containsAll(nodes)) {
+                    rest.removeAll(nodes);
+                    all.add(new Shared(one.step(), nodes, one.places()));
+                }
+            }
+            if (!rest.isEmpty()) {
+                all.add(new Shared(one.step(), rest, one.places()));
+            }
+        }
+        return all;
     }
 
     /** Each removal is named. Packages and the like share a row if nothing else is to say of them. */

@@ -60,18 +60,18 @@ public record ReportText(Layout layout, Colours colours) {
 
     private void addDiff(String diff, int indent, StringBuilder text) {
         boolean full = layout.diffs() == Diffs.FULL;
-        int room = Math.max(20, layout.width() - indent - 1);
+        int room = Math.max(20, layout.width() - indent - 2);
         for (String line : full ? diff.lines().toList() : DiffLines.shortened(diff)) {
             boolean changed = DiffLines.isChanged(line);
             String shown = full ? line : Wrapping.cut(line, changed ? LONGEST : Math.min(room, LONGEST));
             // The end of a changed line can be the change, so it goes on below.
-            List<String> pieces = Wrapping.pieces(shown, room);
+            List<String> pieces = Wrapping.wrap(shown, room);
             for (int i = 0; i < pieces.size(); i++) {
                 String piece = pieces.get(i);
                 String painted = !changed
                         ? colours.faint(piece)
                         : line.startsWith("+") ? colours.added(piece) : colours.removed(piece);
-                text.append(" ".repeat(i == 0 ? indent : indent + 1))
+                text.append(" ".repeat(i == 0 ? indent : indent + 2))
                         .append(painted)
                         .append('\n');
             }

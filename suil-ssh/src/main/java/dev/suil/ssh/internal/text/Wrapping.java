@@ -108,17 +108,6 @@ public final class Wrapping {
         return (inWord ? LAST_LETTERS.matcher(start).replaceFirst("") : start) + CUT;
     }
 
-    /** Breaks {@code line} wherever it is full, and keeps all its characters. */
-    public static List<String> pieces(String line, int width) {
-        List<String> pieces = new ArrayList<>();
-        for (String rest = line; pieces.isEmpty() || !rest.isEmpty(); ) {
-            int end = fitting(rest, width);
-            pieces.add(rest.substring(0, end));
-            rest = rest.substring(end);
-        }
-        return pieces;
-    }
-
     /** The number of characters of {@code text} that fit; at least one. */
     private static int fitting(String text, int width) {
         int used = 0;

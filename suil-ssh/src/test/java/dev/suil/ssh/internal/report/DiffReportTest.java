@@ -69,7 +69,7 @@ final class DiffReportTest {
                         "sshd AllowGroups: not set -> ops dev\n",
                         "      +AllowGroups ops dev\n",
                         "+Match User deploy",
-                        "checks not shown")
+                        "checks of the module not shown")
                 .doesNotContain("compare", "other questions");
     }
 
