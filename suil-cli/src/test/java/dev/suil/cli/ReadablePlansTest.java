@@ -176,7 +176,7 @@ final class ReadablePlansTest extends PruningHost {
 
         assertThat(diff(before))
                 .containsPattern("user u0 +groups staff +data/modules/m.yaml:1\n")
-                .contains("+ u17 gets an account, in the group sudo", "+ user u17  groups sudo")
+                .contains("+ account u17, in the group sudo", "+ user u17  groups sudo")
                 .contains("and 28 users like it", "u29");
 
         resources("{file: /a, content: '{{ word }}'}");

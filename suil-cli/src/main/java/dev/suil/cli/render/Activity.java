@@ -26,6 +26,9 @@ final class Activity {
 
     private static final int MAX_NOTICE_LINES = 10;
 
+    /** Stands for the node in the command of a notice, so that one command serves all its nodes. */
+    private static final String OWN_NODE = "\0";
+
     private final RunOutput output;
     private final PlanStream plans;
     private final boolean readingOnly;
@@ -120,8 +123,11 @@ final class Activity {
 
     private void showHeldNotices() {
         StringBuilder text = new StringBuilder();
-        held.forEach((notice, nodes) ->
-                text.append(nodes.isEmpty() ? "" : plans.names(List.copyOf(nodes)) + ": " + notice + "\n"));
+        held.forEach((notice, nodes) -> text.append(
+                nodes.isEmpty()
+                        ? ""
+                        : plans.names(List.copyOf(nodes)) + ": "
+                                + notice.replace(OWN_NODE, "--node " + String.join(" --node ", nodes) + " ") + "\n"));
         if (!text.isEmpty()) {
             output.remark(text.toString());
         }
@@ -151,6 +157,7 @@ final class Activity {
     private void notice(RunEvent.Notice notice) {
         String node = notice.node();
         String text = verbosity > 0 ? notice.message() : shortened(notice.message());
+        String general = text.replace("--node " + node + " ", OWN_NODE);
         boolean lasting = notice.severity() == NoticeCode.Severity.WARNING
                 || Set.of(
                                 NoticeCode.NEEDS_REVIEW,
@@ -162,8 +169,8 @@ final class Activity {
             output.line(text);
         } else if (notice.code() == NoticeCode.CODE_CHANGED) {
             progress(1, node, text);
-        } else if (lasting && verbosity <= 0 && (held.putIfAbsent(text, new LinkedHashSet<>()) != null || dryRun)) {
-            Objects.requireNonNull(held.get(text)).add(node);
+        } else if (lasting && verbosity <= 0 && (held.putIfAbsent(general, new LinkedHashSet<>()) != null || dryRun)) {
+            Objects.requireNonNull(held.get(general)).add(node);
         } else {
             output.progress(node, text, false);
         }

@@ -59,7 +59,7 @@ public final class HistoryText {
         RunsText.approval(entry.approver(), entry.reason()).ifPresent(approval -> line(approval, text));
         List<String> listed =
                 entry.changed().subList(0, Math.min(most, entry.changed().size()));
-        listed.forEach(resource -> line(resource, text));
+        listed.forEach(resource -> line(resource.replaceFirst("^\\(\\w+\\): ", ""), text));
         if (entry.changes() > listed.size()) {
             line(Messages.text("ResolvedRun.andMore", entry.changes() - listed.size()), text);
         }

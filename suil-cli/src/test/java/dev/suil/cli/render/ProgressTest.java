@@ -187,6 +187,19 @@ final class ProgressTest {
     }
 
     @Test
+    void dryRunGivesOneCommandForAllNodesThatNeedConsent() {
+        fleet(
+                true,
+                CiSections.NONE,
+                node -> node.matches("n[01]")
+                        ? List.of(new RunEvent.Notice(
+                                node, "agree: suil apply --node " + node + " --prune", NoticeCode.NEEDS_REVIEW))
+                        : List.of());
+
+        assertThat(err()).isEqualTo("n0, n1: agree: suil apply --node n0 --node n1 --prune\n");
+    }
+
+    @Test
     void buildLogCanCollapseChangesButNoRisk() {
         fleet(
                 true,

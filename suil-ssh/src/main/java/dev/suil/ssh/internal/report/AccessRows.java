@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.report;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.internal.report.Access.Way;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,11 +18,13 @@ final class AccessRows {
     /** @param all the nodes of each piece of access */
     static Map<Row, Set<String>> of(Map<Access, Set<String>> all) {
         Map<Access, Set<String>> left = new LinkedHashMap<>();
-        // A rule that moves to another file neither begins nor ends.
+        Map<List<?>, Set<String>> byMark = new HashMap<>();
+        all.forEach((access, nodes) -> byMark.put(List.of(access.mark(), access.identity()), nodes));
+        // A rule that moves to another file, or gets another name, neither begins nor ends.
         all.forEach((access, nodes) -> {
             RowMark opposite = access.mark() == RowMark.NEW ? RowMark.REMOVED : RowMark.NEW;
             Set<String> real = new LinkedHashSet<>(nodes);
-            real.removeAll(all.getOrDefault(new Access(opposite, access.way(), access.who(), access.what()), Set.of()));
+            real.removeAll(byMark.getOrDefault(List.of(opposite, access.identity()), Set.of()));
             if (!real.isEmpty()) {
                 left.put(access, real);
             }
@@ -54,7 +57,7 @@ final class AccessRows {
                         ? Messages.text("AccessRows.group", who, what)
                         : Messages.text("AccessRows.groupEnds", who, what);
             case SUDO -> Messages.text("AccessRows.sudo", what);
-            case OTHER -> what;
+            case PORT, OTHER -> what;
         };
     }
 

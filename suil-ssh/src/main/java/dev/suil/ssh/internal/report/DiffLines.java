@@ -62,10 +62,18 @@ final class DiffLines {
         if (lines.size() <= SHORT_LINES + 1) {
             return lines;
         }
-        List<String> first = new ArrayList<>(lines.subList(0, SHORT_LINES));
-        long more =
-                lines.stream().skip(SHORT_LINES).filter(DiffLines::isChanged).count();
-        first.add(Messages.text("Diffs.moreLines", more));
+        // What a file becomes says more than what it was.
+        long room = Math.max(
+                SHORT_LINES / 4,
+                SHORT_LINES
+                        - lines.stream().filter(line -> line.startsWith("+")).count());
+        List<String> first = new ArrayList<>();
+        for (String line : lines) {
+            if (first.size() < SHORT_LINES && (!line.startsWith("-") || room-- > 0)) {
+                first.add(line);
+            }
+        }
+        first.add(Messages.text("Diffs.moreLines", lines.size() - first.size()));
         return first;
     }
 

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** The report for {@code suil diff}. */
 public final class DiffReport {
@@ -85,8 +86,17 @@ public final class DiffReport {
         diff.differences().stream()
                 .filter(one -> !(DiffSteps.isOfNode(one) && one.kind() == Difference.Kind.ADDED && layout.folds()))
                 .forEach(this::add);
-        DifferenceList.rules(diff.differences())
-                .forEach(one -> blocks.access(one.nodes(), DiffSteps.of(one, layout), false));
+        // Without the firewall's own item, its rules decide nothing.
+        Set<String> open = diff.differences().stream()
+                .filter(one -> one.subject().equals(Access.FIREWALL) && one.kind() == Difference.Kind.REMOVED)
+                .flatMap(one -> one.nodes().stream())
+                .collect(Collectors.toSet());
+        for (Difference rules : DifferenceList.rules(diff.differences())) {
+            blocks.access(
+                    rules.nodes().stream().filter(node -> !open.contains(node)).toList(),
+                    DiffSteps.of(rules, layout),
+                    false);
+        }
         risks.forEach((risk, names) -> blocks.risk(risk.nodes(), risk.of(names)));
         if (!newNodes.isEmpty()) {
             List<String> nodes =

@@ -2,7 +2,6 @@ package dev.suil.ssh.internal.report;
 
 import dev.suil.diff.Difference;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.account.SshKey;
 import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.internal.report.ChangeWords.Items;
 import java.util.ArrayList;
@@ -94,8 +93,6 @@ final class DiffSteps {
     }
 
     private static String key(String line, Layout layout) {
-        return layout.folds()
-                ? SshKey.find(line).map(key -> key.before() + key.shown()).orElse(line)
-                : line;
+        return layout.folds() ? Access.key(line) : line;
     }
 }

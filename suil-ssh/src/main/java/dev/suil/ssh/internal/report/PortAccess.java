@@ -2,6 +2,7 @@ package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.network.FirewallRules;
+import dev.suil.ssh.internal.report.Access.Way;
 import dev.suil.ssh.internal.report.ChangeWords.Items;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,7 +16,29 @@ final class PortAccess {
 
     private PortAccess() {}
 
-    static List<Access> of(Items rules) {
+    static List<Access> of(ReportedStep step) {
+        List<Access> found = new ArrayList<>();
+        step.change("content").ifPresent(rules -> found.addAll(of(Items.of(rules))));
+        boolean absent = step.changes().stream().anyMatch(ReportedStep::isRemoval);
+        if (!step.subject().equals(Access.FIREWALL)) {
+            // A plan does not have the ports of a rule that goes, and a diff has them apart.
+            boolean planned =
+                    step.change("type").filter(ReportedStep::isRemoval).isPresent();
+            found.addAll(planned && found.isEmpty() ? List.of(closing(step.name())) : List.of());
+        } else if (step.kind() == RowMark.NEW) {
+            found.add(Access.other(RowMark.REMOVED, Messages.text("Access.firewallOn")));
+        } else if (step.kind() == RowMark.REMOVED && absent) {
+            found.add(Access.other(RowMark.NEW, Messages.text("Access.firewallOff")));
+        }
+        step.change("items").ifPresent(gone -> Items.of(gone).removed().forEach(name -> found.add(closing(name))));
+        return found;
+    }
+
+    private static Access closing(String rule) {
+        return Access.other(RowMark.REMOVED, Messages.text("PortAccess.ruleGoes", rule));
+    }
+
+    private static List<Access> of(Items rules) {
         Map<String, List<String>> before = senders(rules.removed());
         Map<String, List<String>> after = senders(rules.added());
         Set<String> ports = new LinkedHashSet<>(after.keySet());
@@ -37,15 +60,14 @@ final class PortAccess {
         String added = names(senders.added());
         String removed = names(senders.removed());
         if (senders.added().isEmpty()) {
-            return Access.other(RowMark.REMOVED, Messages.text("PortAccess.closes", port, removed));
+            return new Access(
+                    RowMark.REMOVED, Way.PORT, port + " " + removed, Messages.text("PortAccess.closes", port, removed));
         } else if (senders.removed().contains("")) {
             return Access.other(RowMark.REMOVED, Messages.text("PortAccess.narrows", port, added));
         }
-        return Access.other(
-                RowMark.NEW,
-                senders.removed().isEmpty()
-                        ? Messages.text("PortAccess.opens", port, added)
-                        : Messages.text("PortAccess.moves", port, added, removed));
+        return senders.removed().isEmpty()
+                ? new Access(RowMark.NEW, Way.PORT, port + " " + added, Messages.text("PortAccess.opens", port, added))
+                : Access.other(RowMark.NEW, Messages.text("PortAccess.moves", port, added, removed));
     }
 
     private static String names(List<String> senders) {

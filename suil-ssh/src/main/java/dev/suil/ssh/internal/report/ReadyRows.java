@@ -64,6 +64,8 @@ final class ReadyRows {
         List<ShownChange> changes = step.changes().stream()
                 .filter(change -> !CHECKS.contains(change.what())
                         && !(script && change.what().matches("command|name")))
+                .filter(change -> step.kind() == RowMark.CHANGED
+                        || !change.what().matches("(groups_)?exact|password_expire_max|end_processes"))
                 .flatMap(change -> withoutLogic(change).stream())
                 .toList();
         ReportedStep effect = step.withChanges(changes);

@@ -39,7 +39,12 @@ final class RepeatedPlans {
         List<ReportedStep> own = new ArrayList<>();
         for (ReportedStep step : steps) {
             Optional<String> other = earlier(step.identity(), node)
-                    .filter(any -> !step.removes() && !step.type().isEmpty());
+                    .filter(any -> !step.removes()
+                            && (!step.type().isEmpty()
+                                    || !step.module().isEmpty()
+                                            && own.stream()
+                                                    .noneMatch(
+                                                            one -> one.module().equals(step.module()))));
             other.map(name -> known.computeIfAbsent(name, any -> new ArrayList<>()))
                     .orElse(own)
                     .add(step);
@@ -56,7 +61,20 @@ final class RepeatedPlans {
                     ReportedStep.of("", RowMark.NONE, " " + Messages.text("PlanStream.asOn", other, what), List.of()));
         });
         own.forEach(step -> blocks.step(nodes, step));
-        return blocks.list();
+        return blocks.list().stream()
+                .map(block ->
+                        block.kind().isDanger() && block.groups().get(0).rows().size() > 1
+                                ? earlier(List.of(block.kind(), block.groups()), node)
+                                        .map(other -> new Block(
+                                                block.kind(),
+                                                block.heading() + ":",
+                                                Messages.text("RepeatedPlans.asOn", other),
+                                                nodes,
+                                                "",
+                                                List.of()))
+                                        .orElse(block)
+                                : block)
+                .toList();
     }
 
     private Optional<String> earlier(List<?> identity, PlannedNode node) {

@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.report;
 
-import java.util.HashMap;
 import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.PlannedLeftover;
@@ -11,6 +10,7 @@ import dev.suil.ssh.internal.report.ChangeReport.Kind;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -186,12 +186,15 @@ final class ReportBlocks {
         List<Shared> all = new ArrayList<>();
         for (Shared one : steps.values()) {
             if (!one.step().type().isEmpty() && !one.step().removes()) {
-                changing.computeIfAbsent(one.step().module(), any -> new LinkedHashSet<>()).add(one.nodes());
+                changing.computeIfAbsent(one.step().module(), any -> new LinkedHashSet<>())
+                        .add(one.nodes());
             }
         }
         for (Shared one : steps.values()) {
             Set<String> rest = new LinkedHashSet<>(one.nodes());
-            Set<Set<String>> blocks = one.step().type().isEmpty() ? changing.getOrDefault(one.step().module(), Set.of()) : Set.of();
+            Set<Set<String>> blocks = one.step().type().isEmpty()
+                    ? changing.getOrDefault(one.step().module(), Set.of())
+                    : Set.of();
             for (Set<String> nodes : blocks.contains(rest) ? Set.<Set<String>>of() : blocks) {
                 if (rest.containsAll(nodes)) {
                     rest.removeAll(nodes);

@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 /** The report for a past run. */
 public final class RunReport {
 
-    /** A step of these types has not run unless it has an operation. Others can share that of an earlier step. */
-    private static final Set<String> ALONE = Set.of("service", "command", "wait_for", "http");
+    /** Steps of these types can share the operation of the step before. */
+    private static final Set<String> JOINED = Set.of("package", "sysctl", "file", "firewall");
 
     private static final String HANDLER = "handler ";
 
@@ -94,6 +94,24 @@ public final class RunReport {
         return Block.of(Kind.CHANGES, Messages.text("RunReport.operations", node.node()), List.of(node.node()), rows);
     }
 
+    private static boolean isCertain(ReportedStep step) {
+        return step.kind() != RowMark.RUNS
+                && !step.type().equals("service")
+                && step.changes().stream().noneMatch(change -> StepKind.isUnknown(change.from()));
+    }
+
+    /** Only the message of a record says what was taken back. */
+    private static boolean isTakenBack(ReportedStep step, String message) {
+        return message.lines()
+                .map(String::strip)
+                .anyMatch(line -> line.startsWith(Messages.text("Confirmation.undone", ""))
+                        || Stream.of(Messages.text("WentBack.restored", ""), Messages.text("WentBack.removed", ""))
+                                .anyMatch(start -> line.startsWith(start)
+                                        && List.of(line.substring(start.length())
+                                                        .split(", | and ", -1))
+                                                .contains(step.path())));
+    }
+
     /** The message, and what else the record says of the failure. */
     private static String message(NodeRecord node, String message) {
         Stream<String> remaining = node.remaining().stream()
@@ -136,23 +154,29 @@ public final class RunReport {
                 node.leftovers());
         List<ReportedStep> steps = PlanSteps.of(plan);
         List<ReportedStep> made = new ArrayList<>();
+        String message = node.message();
         boolean ran = false;
         for (int i = 0; i < steps.size(); i++) {
             ReportedStep step = steps.get(i);
             String id = i < resources.size() ? resources.get(i).resource() : HANDLER + step.name();
-            ran = started.contains(id)
-                    ? done.contains(id)
-                    : (ran || node.message() == null)
-                            && !ALONE.contains(step.type())
-                            && step.kind() != RowMark.RUNS
-                            && step.changes().stream().noneMatch(change -> StepKind.isUnknown(change.from()));
+            boolean joins = message == null
+                    || ran
+                            && steps.get(i - 1).module().equals(step.module())
+                            && steps.get(i - 1).type().equals(step.type())
+                            && JOINED.contains(step.type());
+            ran = started.contains(id) ? done.contains(id) : joins && isCertain(step);
+            String doubt;
             if (ran) {
+                doubt = message != null && isTakenBack(step, message) ? Messages.text("RunReport.takenBack") : null;
+            } else if (started.contains(id)) {
+                doubt = "failed";
+            } else {
+                doubt = message == null ? PlanSteps.notNeeded() : Messages.text("RunReport.notDone");
+            }
+            if (doubt == null) {
                 made.add(step);
             }
-            String doubt = node.message() == null && !started.contains(id)
-                    ? PlanSteps.notNeeded()
-                    : Messages.text("RunReport.notDone");
-            blocks.step(List.of(node.node()), ran ? step : step.withDoubt(doubt));
+            blocks.step(List.of(node.node()), step.withDoubt(doubt));
         }
         blocks.dangers(plan, made);
         blocks.leftovers(plan);

@@ -151,7 +151,7 @@ final class ReportLawTest {
                 case 5 -> {
                     id = "user " + name;
                     changes = List.of(alike ? value("user", "absent", "present") : value("groups", "adm", "adm,sudo"));
-                    access.add(name + (alike ? " gets an account" : " joins the group sudo"));
+                    access.add(alike ? "account " + name : name + " joins the group sudo");
                 }
                 case 6 -> {
                     id = "authorized_key " + name;
