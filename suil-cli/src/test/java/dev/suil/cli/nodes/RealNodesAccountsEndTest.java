@@ -55,7 +55,7 @@ final class RealNodesAccountsEndTest {
         site.file("modules/own/module.yaml", items.toString());
 
         assertThat(site.suil().run("apply", "--all", "--confirm").all())
-                .containsPattern("No space left.*authorized_key u5")
+                .containsPattern("No space left.*\n +in authorized_key u5")
                 .contains("not reached: user u6, authorized_key u6");
 
         nodes.shell(HOST, "mount -o remount,nr_blocks=100 /srv/homes");

@@ -115,7 +115,7 @@ final class RealNodesQuietApplyTest {
 
         SuilCommand.Result dry = site.suil().run(with(more, "apply", "--dry-run"));
         assertThat(dry.out())
-                .containsPattern("file /etc/nginx/conf.d/default.conf +decided during the apply")
+                .containsPattern("\\? file /etc/nginx/conf.d/default.conf +goes if it is there")
                 .containsPattern("\\? restart nginx +decided during the apply")
                 .doesNotContain("> restart nginx");
 
