@@ -99,7 +99,7 @@ final class MergeRequestTest {
         assertThat(result.exit()).as(result.all()).isZero();
         assertThat(result.out())
                 .startsWith("### Plan for role web: 1 node would change\n")
-                .contains("  - `+ file " + node.root() + "/secret` `mode 0600, content differs (secret)`")
+                .contains("  - `+ file " + node.root() + "/secret`: `mode 0600, content differs (secret)`")
                 .contains("<details><summary>+30 lines</summary>\n\n    ```diff\n    @@ ")
                 .doesNotContain("::group::", PLAIN);
     }

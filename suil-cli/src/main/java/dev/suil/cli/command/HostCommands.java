@@ -102,7 +102,8 @@ final class HostCommands {
                         invocation.width(),
                         diffs,
                         invocation.context().directory(),
-                        sections(invocation)),
+                        sections(invocation),
+                        retry(invocation)),
                 invocation.verbosity(),
                 readingOnly);
     }
@@ -231,6 +232,13 @@ final class HostCommands {
                     });
                 },
                 () -> job.work().apply(new Collecting(listener, System::gc)));
+    }
+
+    /** The fix of a reviewed plan needs a review too, and a run that prunes needs that consent again. */
+    private static String retry(Invocation invocation) {
+        return invocation.has("--plan")
+                ? "--dry-run --out plan.json"
+                : invocation.has("--prune") ? "--confirm --prune" : "--confirm";
     }
 
     static CiSections sections(Invocation invocation) {

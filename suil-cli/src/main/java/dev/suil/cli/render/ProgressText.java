@@ -24,8 +24,10 @@ public final class ProgressText implements RunListener {
      *
      * @param folder the current folder, from which the record is named
      * @param sections what can be collapsed in a build's log
+     * @param retry the options with which to apply the failed nodes again
      */
-    public record View(@Nullable Path workspace, int width, Diffs diffs, Path folder, CiSections sections) {}
+    public record View(
+            @Nullable Path workspace, int width, Diffs diffs, Path folder, CiSections sections, String retry) {}
 
     private final int verbosity;
     private final PlanStream plans;
@@ -44,7 +46,7 @@ public final class ProgressText implements RunListener {
                 view.workspace(), view.width(), view.diffs(), verbosity > 0, out.colours(), err.colours());
         this.output = new RunOutput(out, err, view.sections(), plans::names);
         this.activity = new Activity(output, plans, verbosity, readingOnly);
-        this.summary = new SummaryText(view.folder(), readingOnly);
+        this.summary = new SummaryText(view, readingOnly);
     }
 
     /** Reports what has been running for long. Call it every second, unless {@link LiveProgress} shows that. */

@@ -17,6 +17,7 @@ import java.util.Set;
 final class SummaryText {
 
     private final Path folder;
+    private final String retry;
     private final boolean readingOnly;
 
     /** The resources whose last operation has failed, each as node, module and resource. */
@@ -28,9 +29,9 @@ final class SummaryText {
     /** Whether a failure names no command of its own. */
     private boolean again;
 
-    /** @param folder the current folder */
-    SummaryText(Path folder, boolean readingOnly) {
-        this.folder = folder.toAbsolutePath().normalize();
+    SummaryText(ProgressText.View view, boolean readingOnly) {
+        this.retry = view.retry();
+        this.folder = view.folder().toAbsolutePath().normalize();
         this.readingOnly = readingOnly;
     }
 
@@ -100,6 +101,6 @@ final class SummaryText {
             text.append(Messages.text("SummaryText.leftovers", RunText.count(leftovers, "leftover")))
                     .append('\n');
         }
-        return text + (again && record != null && !readingOnly ? Messages.text("SummaryText.again") + "\n" : "");
+        return text + (again && record != null && !readingOnly ? Messages.text("SummaryText.again", retry) + "\n" : "");
     }
 }

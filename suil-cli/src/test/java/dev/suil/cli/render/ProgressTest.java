@@ -442,7 +442,7 @@ final class ProgressTest {
         return new ProgressText(
                 new ProgressText.Target(print(out), colours),
                 new ProgressText.Target(print(err), new Colours(false)),
-                new ProgressText.View(null, width, diffs, Path.of("/w"), sections),
+                new ProgressText.View(null, width, diffs, Path.of("/w"), sections, "--confirm"),
                 verbosity,
                 readingOnly);
     }

@@ -134,7 +134,11 @@ public final class ReportMarkdown {
     }
 
     private void add(Row row, String indent) {
-        line(indent + "- " + code(row.mark().before(row.subject())), code(row.text()), aside(row.aside()));
+        line(
+                indent + "- " + code(row.mark().before(row.subject()))
+                        + (row.parts().isEmpty() ? "" : ":"),
+                code(row.text()),
+                aside(row.aside()));
         (withDiffs ? row.diffs() : List.<String>of()).forEach(diff -> diff(diff, indent + "  "));
         row.notes().forEach(note -> line(indent + "  - " + code(note)));
     }
@@ -145,7 +149,7 @@ public final class ReportMarkdown {
     }
 
     private static String aside(String aside) {
-        return aside.isEmpty() ? "" : "*" + code(aside) + "*";
+        return aside.isEmpty() ? "" : "(*" + code(aside) + "*)";
     }
 
     private void diff(String diff, String indent) {
