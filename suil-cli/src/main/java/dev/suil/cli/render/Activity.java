@@ -42,6 +42,7 @@ final class Activity {
     /** The steps of users' modules whose plan could not tell whether they are needed, each as node and resource. */
     private final Set<List<String>> undecided = new HashSet<>();
 
+    private int done;
     private boolean phases;
     private boolean dryRun;
 
@@ -74,6 +75,9 @@ final class Activity {
                                 Durations.text(Duration.ofSeconds(work.seconds)).replace(".0", "")));
             }
         });
+        if (output.silence() >= 60 && verbosity >= 0) {
+            output.line(Messages.text("Activity.done", Messages.count(done, "node")));
+        }
     }
 
     void on(RunEvent event) {
@@ -114,6 +118,7 @@ final class Activity {
             took(e.node(), ProgressText.words(e.result(), readingOnly), e.took(), false);
             working.remove(e.node());
             started.remove(e.node());
+            done++;
             undecided.removeIf(step -> step.get(0).equals(e.node()));
         } else if (event instanceof RunEvent.RunEnded) {
             working.clear();

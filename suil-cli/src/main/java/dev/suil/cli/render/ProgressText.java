@@ -42,8 +42,8 @@ public final class ProgressText implements RunListener {
      */
     public ProgressText(Target out, Target err, View view, int verbosity, boolean readingOnly) {
         this.verbosity = verbosity;
-        this.plans = new PlanStream(
-                view.workspace(), view.width(), view.diffs(), verbosity > 0, out.colours(), err.colours());
+        this.plans =
+                new PlanStream(view.workspace(), view.width(), view.diffs(), verbosity, out.colours(), err.colours());
         this.output = new RunOutput(out, err, view.sections(), plans::names);
         this.activity = new Activity(output, plans, verbosity, readingOnly);
         this.summary = new SummaryText(view, readingOnly);
@@ -77,9 +77,9 @@ public final class ProgressText implements RunListener {
     }
 
     private void show(PlanStream.Part part) {
-        if (part.kind() == PlanStream.Kind.SAME && verbosity >= 0) {
+        if (part.kind() == PlanStream.Kind.SAME) {
             output.same(part.nodes().get(0), part.text());
-        } else if (part.kind() == PlanStream.Kind.RISKS || part.kind() != PlanStream.Kind.FAILURE && verbosity >= 0) {
+        } else if (part.kind() != PlanStream.Kind.FAILURE) {
             output.block(part);
         }
     }

@@ -35,6 +35,7 @@ final class RunOutput {
 
     private boolean written;
     private int waited;
+    private int silence;
 
     RunOutput(
             ProgressText.Target out,
@@ -47,7 +48,13 @@ final class RunOutput {
         this.names = names;
     }
 
+    /** The seconds since the last text. */
+    int silence() {
+        return silence;
+    }
+
     void tick() {
+        silence++;
         if ((!same.isEmpty() || !failures.isEmpty()) && ++waited >= PATIENCE) {
             flush();
         }
@@ -131,7 +138,8 @@ final class RunOutput {
         same.clear();
     }
 
-    private static void print(ProgressText.Target target, String text) {
+    private void print(ProgressText.Target target, String text) {
+        silence = text.isEmpty() ? silence : 0;
         target.stream().print(text);
         target.stream().flush();
     }

@@ -200,6 +200,27 @@ final class ProgressTest {
     }
 
     @Test
+    void quietRunNamesTheRisksOfEachNode() {
+        RunListener text = text(-1, new Colours(false), Integer.MAX_VALUE, Diffs.SHORT, false);
+        for (String node : List.of("a", "b")) {
+            text.on(new RunEvent.RiskPlanned(node, "m", "data goes"));
+            text.on(planned(node, MODE));
+            text.on(new RunEvent.StepStarted(node, RunEvent.Step.APPLY));
+        }
+
+        assertThat(out()).isEqualTo("Risks on a\n  m: data goes\n\nRisks on b\n  m: data goes\n");
+    }
+
+    @Test
+    void logIsNeverSilentForMoreThanAMinute() {
+        ProgressText text = text(0, new Colours(false), Integer.MAX_VALUE, Diffs.SHORT, false);
+        text.on(new RunEvent.NodeEnded("a", NodeResult.UNCHANGED, 0, null, null, TOOK));
+        IntStream.range(0, 119).forEach(second -> text.tick());
+
+        assertThat(err()).isEqualTo("1 node done so far\n");
+    }
+
+    @Test
     void buildLogCanCollapseChangesButNoRisk() {
         fleet(
                 true,

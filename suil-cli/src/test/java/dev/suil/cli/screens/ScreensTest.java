@@ -42,11 +42,8 @@ final class ScreensTest extends Screens {
         assertThat(words(name + "-80.txt")).isSubsetOf(words(name + "-160.txt"));
     }
 
-    /** Leaves out the summary, which has other words if there is more room. */
     private static List<String> words(String file) throws IOException {
-        return List.of(Files.readString(GOLDEN.resolve(file))
-                .replaceFirst("(?s)\n\n(FAILED|Would change) on .*?\n\n", "\n")
-                .split("[\\s…]+"));
+        return List.of(Files.readString(GOLDEN.resolve(file)).split("[\\s…]+"));
     }
 
     @ParameterizedTest

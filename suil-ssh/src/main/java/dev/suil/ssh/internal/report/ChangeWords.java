@@ -72,7 +72,9 @@ final class ChangeWords {
             Items items = Items.of(change);
             int all = Items.split(change.what(), from).size()
                     + Items.split(change.what(), to).size();
-            if (items.size() > 0 && (LISTS.contains(change.what()) || all > 2 && items.size() < all - 1)) {
+            if (items.size() == 0 && change.what().equals("from") && all > 4) {
+                return Messages.text("ChangeWords.sameItems", change.what());
+            } else if (items.size() > 0 && (LISTS.contains(change.what()) || all > 2 && items.size() < all - 1)) {
                 return change.what() + ": " + items;
             }
         }

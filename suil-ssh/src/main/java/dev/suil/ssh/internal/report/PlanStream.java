@@ -8,6 +8,7 @@ import dev.suil.ssh.internal.report.ChangeReport.Block;
 import dev.suil.ssh.internal.text.Colours;
 import dev.suil.ssh.report.Diffs;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class PlanStream {
 
     private final Layout layout;
+    private final boolean quiet;
     private final ReportText results;
     private final ReportText errors;
     private final RepeatedPlans plans;
@@ -39,9 +41,6 @@ public final class PlanStream {
     private boolean dryRun;
 
     public enum Kind {
-        RISKS,
-        /** Access or removals. */
-        DANGER,
         CHANGES,
         OTHER,
         FAILURE,
@@ -52,10 +51,14 @@ public final class PlanStream {
     /** A block as text. */
     public record Part(Kind kind, String heading, List<String> nodes, String text) {}
 
-    /** @param ofErrors the colours for failures */
+    /**
+     * @param verbosity 1 for verbose, 0 for normal, -1 for only risks, access and failures
+     * @param ofErrors the colours for failures
+     */
     public PlanStream(
-            @Nullable Path workspace, int width, Diffs diffs, boolean verbose, Colours colours, Colours ofErrors) {
-        this.layout = Layout.of(workspace, width, diffs, verbose);
+            @Nullable Path workspace, int width, Diffs diffs, int verbosity, Colours colours, Colours ofErrors) {
+        this.layout = Layout.of(workspace, width, diffs, verbosity > 0);
+        this.quiet = verbosity < 0;
         this.results = new ReportText(layout, colours);
         this.errors = new ReportText(layout, ofErrors);
         this.plans = new RepeatedPlans(layout);
@@ -89,6 +92,9 @@ public final class PlanStream {
             plan(e.node(), e);
         } else if (event instanceof RunEvent.CommandPlanned e) {
             plan(e.node(), e);
+        } else if (event instanceof RunEvent.OperationStarted e) {
+            // One that never ends may have changed the host too.
+            on(new OperationEnded(e.node(), e.module(), e.resource(), e.summary(), 0, "", Duration.ZERO));
         } else if (event instanceof OperationEnded e) {
             operations.computeIfAbsent(e.node(), any -> new ArrayList<>()).add(e);
         } else if (event instanceof RunEvent.StepStarted e) {
@@ -119,6 +125,7 @@ public final class PlanStream {
         }
         end.leftovers(node);
         return plans.sameAs(node)
+                .filter(earlier -> !quiet)
                 .map(earlier -> List.of(new Part(Kind.SAME, "", List.of(name), earlier)))
                 .orElseGet(() -> parts(plans.of(node)));
     }
@@ -136,18 +143,19 @@ public final class PlanStream {
     }
 
     private List<Part> parts(List<Block> blocks) {
-        return blocks.stream()
-                .map(block -> {
-                    Kind kind = switch (block.kind()) {
-                        case RISKS -> Kind.RISKS;
-                        case ACCESS, REMOVALS -> Kind.DANGER;
-                        case CHANGES -> Kind.CHANGES;
-                        case WARNINGS, LEFTOVERS -> Kind.OTHER;
-                        case FAILURE -> Kind.FAILURE;
-                    };
-                    return new Part(
-                            kind, block.heading(), block.nodes(), (kind == Kind.FAILURE ? errors : results).of(block));
-                })
-                .toList();
+        List<Part> parts = new ArrayList<>();
+        for (Block block : blocks) {
+            ChangeReport.Kind kind = block.kind();
+            if (kind == ChangeReport.Kind.FAILURE) {
+                parts.add(new Part(Kind.FAILURE, block.heading(), block.nodes(), errors.of(block)));
+            } else if (!quiet || kind == ChangeReport.Kind.RISKS || kind == ChangeReport.Kind.ACCESS) {
+                parts.add(new Part(
+                        kind == ChangeReport.Kind.CHANGES ? Kind.CHANGES : Kind.OTHER,
+                        block.heading(),
+                        block.nodes(),
+                        results.of(block)));
+            }
+        }
+        return parts;
     }
 }
