@@ -188,7 +188,7 @@ final class RealNodesTwoClonesTest {
         assertThat(SuilCommand.in(clone.folder(), scratch)
                         .line("suil apply --all --dry-run")
                         .out())
-                .contains("key: +", "+no-pty");
+                .contains("+ authorized_key fay", "+no-pty");
         run(clone, APPLY).exits(0);
         clone.file(
                         path,
