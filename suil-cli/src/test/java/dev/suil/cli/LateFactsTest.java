@@ -73,7 +73,7 @@ final class LateFactsTest extends PruningHost {
         assertThat(apply()).contains("nothing to do");
 
         Files.delete(host.resolve("json"));
-        assertThat(prune()).doesNotContain("leftover");
+        assertThat(prune()).doesNotContainIgnoringCase("no longer declared");
         resources();
         prune();
         assertThat(host.resolve("b")).doesNotExist();

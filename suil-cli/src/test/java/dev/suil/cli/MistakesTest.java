@@ -139,7 +139,7 @@ final class MistakesTest {
     void correctedHandlerRunsWithTheAdvisedOptions() throws IOException {
         String module = "resources: [{directory: ROOT/d, notify: NAME}]\nhandlers: {NAME: {command: NAME ROOT/done}}";
         works(attempt("module", expanded(module.replace("NAME", "tuoch"))));
-        assertThat(fails()).contains("handler tuoch");
+        assertThat(fails()).contains("handler 'tuoch' failed");
         SuilCommand.Result dryRun = attempt("module", expanded(module.replace("NAME", "touch")));
         assertThat(dryRun.exit()).as(dryRun.all()).isZero();
         assertThat(dryRun.err()).contains("will not run");

@@ -72,10 +72,11 @@ final class PruningDoubtsTest extends PruningHost {
     @Test
     void narrowedRunAndMovedResource() throws IOException {
         applied();
-        assertThat(suil(0, "apply --all --confirm --prune --module m")).doesNotContain("leftover");
+        assertThat(suil(0, "apply --all --confirm --prune --module m"))
+                .doesNotContainIgnoringCase("no longer declared");
         module("n", "resources: [" + FILE + "]");
         write("data/roles/web.yaml", "modules: [m, n]");
-        assertThat(prune()).doesNotContain("leftover");
+        assertThat(prune()).doesNotContainIgnoringCase("no longer declared");
     }
 
     @Test

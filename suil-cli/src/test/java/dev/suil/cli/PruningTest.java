@@ -32,7 +32,7 @@ final class PruningTest extends PruningHost {
         assertThat(folder.resolve("plan.json")).content().contains("leftovers", "pruned");
         suil(0, "apply --confirm --plan " + folder.resolve("plan.json"));
         assertThat(host.resolve("d")).doesNotExist();
-        assertThat(prune()).contains("nothing to do").doesNotContain("leftover");
+        assertThat(prune()).contains("nothing to do").doesNotContainIgnoringCase("no longer declared");
     }
 
     @Test
@@ -131,7 +131,7 @@ final class PruningTest extends PruningHost {
         apply();
         resources(folders, "{file: HOST/a, absent: yes}", "{file: HOST/r/2, content: a}");
 
-        assertThat(prune()).doesNotContain("leftover");
+        assertThat(prune()).doesNotContainIgnoringCase("no longer declared");
         assertThat(host.resolve("r/1")).exists();
         resources();
         prune();
@@ -158,7 +158,7 @@ final class PruningTest extends PruningHost {
         assertThat(conf).hasContent("by hand\n#port=1\nsize=1\n");
         assertThat(other).hasContent("a b a\n");
         assertThat(host.resolve("new")).doesNotExist();
-        assertThat(prune()).doesNotContain("leftover");
+        assertThat(prune()).doesNotContainIgnoringCase("no longer declared");
     }
 
     @Test
@@ -209,7 +209,7 @@ final class PruningTest extends PruningHost {
         resources();
 
         assertThat(apply()).contains("cannot be taken back");
-        assertThat(apply()).doesNotContain("leftover");
+        assertThat(apply()).doesNotContainIgnoringCase("no longer declared");
     }
 
     @Test

@@ -87,7 +87,7 @@ final class RemovalOrderTest extends PruningHost {
         apply();
 
         resources("{directory: HOST/new}", "{assert: the old folder is in use, command: test -d HOST/old}");
-        assertThat(suil(1, "apply --all --confirm --prune")).contains("remove HOST/old", "is back");
+        assertThat(suil(1, "apply --all --confirm --prune -v")).contains("remove HOST/old (", "is back");
         assertThat(host.resolve("old")).isDirectory();
 
         resources("{directory: HOST/new}", FAILS);
@@ -121,7 +121,7 @@ final class RemovalOrderTest extends PruningHost {
 
         for (String match : List.of("match: '^k *=',", "", "match: ^k,")) {
             module("m", module.formatted(match));
-            assertThat(prune()).contains("nothing to do").doesNotContain("leftover");
+            assertThat(prune()).contains("nothing to do").doesNotContainIgnoringCase("no longer declared");
         }
         assertThat(host.resolve("restarts")).hasContent("restart");
 
@@ -139,7 +139,7 @@ final class RemovalOrderTest extends PruningHost {
         resources("{block: HOST/conf, content: k=1}");
         prune();
         assertThat(Files.readAllLines(conf)).hasSize(4).containsOnlyOnce("k=1");
-        assertThat(prune()).contains("nothing to do").doesNotContain("leftover");
+        assertThat(prune()).contains("nothing to do").doesNotContainIgnoringCase("no longer declared");
 
         resources("{line: HOST/conf, text: k=1}");
         prune();

@@ -79,7 +79,7 @@ final class ScriptedRemovalTest extends PruningHost {
         prune();
 
         assertThat(host.resolve("q")).doesNotExist();
-        assertThat(apply()).doesNotContain("leftover");
+        assertThat(apply()).doesNotContainIgnoringCase("no longer declared");
     }
 
     @Test
@@ -87,7 +87,7 @@ final class ScriptedRemovalTest extends PruningHost {
         created();
         Files.delete(host.resolve("q"));
 
-        assertThat(apply()).doesNotContain("leftover");
+        assertThat(apply()).doesNotContainIgnoringCase("no longer declared");
     }
 
     @Test

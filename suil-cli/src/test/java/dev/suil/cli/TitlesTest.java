@@ -67,7 +67,7 @@ final class TitlesTest extends PruningHost {
 
         module("m", items(", title: New"));
 
-        assertThat(prune()).contains("unchanged").doesNotContain("leftover");
+        assertThat(prune()).contains("unchanged").doesNotContainIgnoringCase("no longer declared");
         assertThat(host.resolve("log")).hasContent("once\nhandler");
     }
 

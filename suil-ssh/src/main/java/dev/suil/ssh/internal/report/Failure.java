@@ -45,10 +45,11 @@ record Failure(
             int at = reason.indexOf(": '" + failed.summary() + "'");
             if (at > 0) {
                 // The name of a handler is that of its operation.
-                if (!reason.startsWith("handler " + failed.summary() + ": ")) {
+                boolean handler = reason.startsWith("handler " + failed.summary() + ": ");
+                if (!handler) {
                     rows.add(Messages.text("Failure.place", reason.substring(0, at)));
                 }
-                reason = reason.substring(at + 2);
+                reason = (handler ? "handler " : "") + reason.substring(at + 2);
             }
             rows.addAll(named(reason, failed));
         }

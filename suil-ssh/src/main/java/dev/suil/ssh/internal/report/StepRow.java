@@ -65,8 +65,14 @@ final class StepRow {
         return switch (step.kind()) {
             case NEW ->
                 change.from() == null && isImplied(step, change)
-                        || StepKind.isMissing(change.from()) && (presence || isInstalled(step, change));
-            case REMOVED -> presence && ReportedStep.isRemoval(change);
+                        || StepKind.isMissing(change.from())
+                                && (presence && String.valueOf(change.to()).matches("[a-z]+")
+                                        || isInstalled(step, change));
+            case REMOVED ->
+                presence
+                        && ReportedStep.isRemoval(change)
+                        && (StepKind.isUnknown(change.from())
+                                || !String.valueOf(change.from()).contains(" "));
             case RUNS -> presence;
             default -> false;
         };
@@ -93,7 +99,9 @@ final class StepRow {
         if (!layout.folds() || layout.diffs() == Diffs.NONE) {
             return layout.diffs() != Diffs.NONE;
         }
-        boolean script = layout.isBrief(step.module()) && DiffLines.isScript(Objects.toString(change.diff(), ""));
+        boolean script = layout.isBrief(step.module())
+                && step.kind() == RowMark.NEW
+                && (step.name().endsWith(".sh") || DiffLines.isScript(Objects.toString(change.diff(), "")));
         // The files of the firewall are suil's own, and the line of a sysctl repeats its value.
         return !isCopy(change)
                 && !script
