@@ -35,6 +35,12 @@ final class StepRow {
                         step.kind() == RowMark.NEW || open || step.kind() == RowMark.REMOVED && change.from() == null
                                 ? ChangeWords.wanted(change)
                                 : ChangeWords.of(change);
+                if (step.kind() == RowMark.CHANGED
+                        && step.doubt() != null
+                        && change.from() == null
+                        && change.to() != null) {
+                    words = change.what() + ": " + change.to(); // the old value was not read
+                }
                 parts.add(own.isEmpty() && isCopy(change) ? words + ", " + change.preview() : words);
             }
         }
