@@ -1,6 +1,7 @@
 package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.step.StepKind;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.Titles;
 import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.report.Diffs;
@@ -79,7 +80,8 @@ final class StepRow {
                         && ReportedStep.isRemoval(change)
                         && (StepKind.isUnknown(change.from())
                                 || !String.valueOf(change.from()).contains(" "));
-            case RUNS -> presence;
+            case RUNS ->
+                presence && !Messages.text("CommandResource.otherTriggers").equals(change.from());
             default -> false;
         };
     }
