@@ -143,6 +143,11 @@ public final class ContentDiff {
         return all;
     }
 
+    /** Writes a CR inside a line as {@code \r}. It would otherwise start a line that has no sign. */
+    public static String withoutLoneCr(String diff) {
+        return diff.indexOf('\r') < 0 ? diff : diff.replaceAll("\r(?!\n)", "\\\\r");
+    }
+
     /** The first lines of a complete diff, and the number of lines that are left out. */
     public static String cut(String diff) {
         int end = 0;

@@ -155,9 +155,7 @@ final class ResourceFields {
                 && Stream.of(from, to)
                         .anyMatch(
                                 one -> new String(one.toArray(), StandardCharsets.UTF_8).contains("PRIVATE KEY-----"));
-        // A lone CR would start a line that has no sign.
-        return PlainSecretMask.of(key ? PlainSecretMask.ofPrivateKey(diff) : diff)
-                .replaceAll("\r(?!\n)", "\\\\r");
+        return ContentDiff.withoutLoneCr(PlainSecretMask.of(key ? PlainSecretMask.ofPrivateKey(diff) : diff));
     }
 
     private static String size(Bytes content) {

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.report;
 
+import dev.suil.internal.plan.ContentDiff;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunEvent.ShownChange;
 import java.util.ArrayList;
@@ -25,7 +26,7 @@ final class DiffLines {
         for (ShownChange change : changes) {
             @Nullable String diff = change.secret() || change.diff() == null ? change.preview() : change.diff();
             if (diff != null && diff.startsWith("@@")) {
-                diffs.add(diff);
+                diffs.add(ContentDiff.withoutLoneCr(diff));
             }
         }
         return diffs;
@@ -38,7 +39,8 @@ final class DiffLines {
 
     /** The lines with this sign, without it. */
     static List<String> signed(String diff, char sign) {
-        return diff.lines()
+        return ContentDiff.withoutLoneCr(diff)
+                .lines()
                 .filter(line -> !line.isEmpty() && line.charAt(0) == sign)
                 .map(line -> line.substring(1))
                 .toList();

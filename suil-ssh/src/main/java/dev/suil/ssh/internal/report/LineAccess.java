@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class LineAccess {
 
     /** A list of sshd. The indented ones belong to a {@code Match}. */
-    private static final Pattern ALLOW = Pattern.compile("(?i)(Allow(?:Users|Groups))[\\s=]+([^#]*).*");
+    private static final Pattern ALLOW = Pattern.compile("(?is)(Allow(?:Users|Groups))[\\s=]+([^#]*).*");
 
     private LineAccess() {}
 
@@ -58,7 +58,8 @@ final class LineAccess {
     /** The lines of one side of a diff. Unless {@code alone}, the unchanged ones count too, since a rule can go on in them. */
     private static List<String> side(String diff, char other, boolean alone) {
         String text = diff.lines()
-                .filter(line -> line.matches(alone ? "[-+].*" : "[-+ ].*") && line.charAt(0) != other)
+                .filter(line ->
+                        (DiffLines.isChanged(line) || !alone && line.startsWith(" ")) && line.charAt(0) != other)
                 .map(line -> line.substring(1))
                 .collect(Collectors.joining("\n"));
         return text.replace("\\\n", " ").lines().toList();
@@ -67,8 +68,8 @@ final class LineAccess {
     private static List<String> grants(String path, List<String> lines) {
         return lines.stream()
                 .filter(line -> !line.startsWith("<")) // stands for what only the host knows
-                .filter(line ->
-                        AccessFiles.isGrant(path, line) || line.matches("\\s*(Defaults.*!authenticate|\\w+_Alias).*"))
+                .filter(line -> AccessFiles.isGrant(path, line)
+                        || line.matches("(?s)\\s*(Defaults.*!authenticate|\\w+_Alias).*"))
                 .map(line -> line.strip().replaceAll("\\s+", " "))
                 .toList();
     }

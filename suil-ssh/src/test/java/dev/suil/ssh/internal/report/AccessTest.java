@@ -63,6 +63,16 @@ final class AccessTest {
     }
 
     @Test
+    void onlyALineFeedEndsARule() {
+        assertThat(access(
+                        step("file /etc/sudoers.d/a", diff("+ci ALL=/bin/id\r, /bin/sh\r")),
+                        step("file /etc/sudoers.d/b", diff("+eve ALL=ALL #\u2028"))))
+                .satisfiesExactly(
+                        first -> assertThat(first).isEqualTo("+ sudo rule: ci ALL=/bin/id\\r, /bin/sh"),
+                        second -> assertThat(second).startsWith("+ sudo rule: eve ALL=ALL #"));
+    }
+
+    @Test
     void portsCloseWithTheirRuleAndNarrowWithItsSenders() {
         assertThat(access(
                         step("firewall default", value("items", "old", null)),
