@@ -1,5 +1,6 @@
 package dev.suil.diff;
 
+import dev.suil.internal.check.diff.NodeListing;
 import dev.suil.OpenWorkspace;
 import dev.suil.OsFacts;
 import dev.suil.Run;
@@ -14,7 +15,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the modules of a node declare, as far as that is known without its host. Secrets appear as digests.
+ * What the modules of a node declare, as far as that is known without its host. Secrets appear as digests. A policy
+ * needs {@link PossibleResources}.
  *
  * @param resources by module, in run order
  * @param incomplete the modules that can declare other resources too, or other values, each with the reason
@@ -34,6 +36,6 @@ public record NodeResources(
      * @throws SuilException if the data or a module is invalid
      */
     public static List<NodeResources> of(OpenWorkspace workspace, Run run, @Nullable OsFacts os) {
-        return new Side(WorkspaceFacade.layered(workspace), run, os, Map.of()).declared();
+        return new NodeListing(new Side(WorkspaceFacade.layered(workspace), run, os, Map.of())).certain();
     }
 }

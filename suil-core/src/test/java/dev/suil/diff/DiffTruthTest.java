@@ -31,6 +31,7 @@ class DiffTruthTest {
     == data/common.yaml
     hierarchy: ['modules/{module}.yaml', 'roles/{role}.yaml', 'sites/{label.site}.yaml', 'nodes/{node}.yaml']
     # «a¦another» comment
+    lookups: workspace
     == data/sites/eu.yaml
     modules: [«¦n»]
     m: {zone: «one¦two»}
@@ -40,6 +41,11 @@ class DiffTruthTest {
       port: «80¦81»
       limit: «3¦5»
       unread: «1¦2»
+      first: !LOOKUP {fact: host.ipv4.address, nodes: «a¦b», one: yes}
+      named: !LOOKUP {fact: m.names, nodes: «a¦c», optional: yes, format: "«{node}¦{value}:1»"}
+      peers:
+        - «10.0.0.2¦10.9.9.9»
+        - !LOOKUP {fact: host.addresses, ip: «v4¦v6», self: «include¦exclude», optional: yes}
       sites:
         www: {root: «/a¦/b»}
         old: {root: /c}
@@ -101,6 +107,15 @@ class DiffTruthTest {
       - {file: /set, template: set}
       - {file: /append, template: append}
       - {file: /macro, template: macro}
+      - {file: /url, content: "«http¦ftp»://{{ first }}/"}
+      - {file: /peers, content: "{% for p in peers | «unique¦sort» %}{% set q = p ~ '«a¦b»' %}{{ q }}{% endfor %}."}
+      - {file: /rounds, content: "{% for p in named %}«x¦y»{% else %}«no¦none»{% endfor %}."}
+      - {file: /joined, content: "{{ named | join('«,¦;»') }}."}
+      - {file: /count, content: "{{ peers | length > «2¦3» }}"}
+      - {file: /last, content: "{{ peers | «first¦last» }}"}
+      - {file: /any, content: "{{ '«a¦b»' if named else '«c¦d»' }}"}
+      - {file: /if, content: "«a¦b»", when: "«¦not »named"}
+      - {each: peers, file: "/peer/{{ key }}", content: "{{ item }}«¦.»"}
     """;
 
     @TempDir
@@ -110,10 +125,7 @@ class DiffTruthTest {
         AtomicInteger place = new AtomicInteger();
         String text = CHOICE.matcher(SITE.replace("LANGUAGE", language))
                 .replaceAll(choice -> choices.get(place.getAndIncrement()) ? "$2" : "$1");
-        return Stream.of(text.split("(?m)^== "))
-                .skip(1)
-                .map(file -> file.split("\n", 2))
-                .collect(Collectors.toMap(file -> file[0], file -> file[1]));
+        return DiffJudge.files(text);
     }
 
     static Stream<Integer> places() {
@@ -137,6 +149,8 @@ class DiffTruthTest {
             assertThat(judge.check(site(language, now), site(language, old), saved, Run.all())
                             .differences())
                     .noneMatch(row -> saved && row.doubt() != null);
+String unsaved = DiffJudge.NODES.get(random.nextInt(3));
+judge.check(site(language, old), site(language, now), node -> !node.equals(unsaved), Run.all());
         }
     }
 

@@ -246,9 +246,7 @@ public final class ModuleChecks {
         found.addAll(support.errors(name -> true));
         for (NodeModule named : node.modules()) {
             @Nullable LoadedModule loaded = modules.get(named.code());
-            if (ResolvedNode.of(node).waitsForFacts(named.name())) {
-                skipped.add(named.name());
-            } else if (loaded != null && !support.isLeftOut(named.name()) && !support.isRefused(named.name())) {
+            if (loaded != null && !support.isLeftOut(named.name()) && !support.isRefused(named.name())) {
                 LoadedModule module = loaded.withoutHost();
                 Mapping configuration = node.config(named.name()).orElse(NOTHING);
                 @Nullable OsFacts os = node.os();
@@ -333,8 +331,7 @@ public final class ModuleChecks {
                 result = declare(module, configuration, node, os, facts);
                 last.put(key, result);
             }
-            if (result.desired() == null
-                    || (module.hasFacts() && !facts.of(module).keySet().containsAll(result.asked()))) {
+            if (result.desired() == null || ResolvedNode.of(node).hasUnknownFacts(module.name()) || (module.hasFacts() && !facts.of(module).keySet().containsAll(result.asked()))) {
                 skipped.add(module.name());
             }
             if (result.desired() != null) {

@@ -1,5 +1,6 @@
 package dev.suil.internal.check;
 
+import dev.suil.internal.support.data.UnknownFact;
 import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.SuilException;
@@ -50,8 +51,10 @@ public record Rendered(@Nullable Declarations declarations, OfflineHost host, Li
             @Nullable Function<Secret, String> reveal) {
         OfflineHost host = new OfflineHost(saved.host(), new RecordedReads(saved.of(module), reveal == null));
         boolean java = module.usedTypes().isEmpty();
-        try {
-            if (module.probes(configuration, module.hasFacts() ? OfflineHost.unknown(node) : host.under(node))
+        try { if (java && UnknownFact.isIn(configuration)) {
+host.reads().configured(configuration);
+host.reads().add("");
+} else if (module.probes(configuration, module.hasFacts() ? OfflineHost.unknown(node) : host.under(node))
                     .isEmpty()) {
                 Declarations declared = module.declare(
                         configuration, reveal == null ? Secret::digest : reveal, host.under(node), false);
@@ -87,7 +90,10 @@ public record Rendered(@Nullable Declarations declarations, OfflineHost host, Li
         return without(trace -> !trace.isCertain());
     }
 
-    /** Those of {@link #certain} that can be checked against each other: at most their content is unknown. */
+    /** The resources that a host may get. */
+public List<DeclaredResource> possible() { return without(trace -> false); }
+
+/** Those of {@link #certain} that can be checked against each other: at most their content is unknown. */
     List<DeclaredResource> built() {
         return without(trace -> !trace.isCertain()
                 || trace.resources().stream().anyMatch(one -> one.resource() instanceof UnknownResource)

@@ -293,12 +293,14 @@ public final class LayeredWorkspace {
         SortedSet<String> names = new TreeSet<>(data.modules().names());
         names.addAll(listedModules());
         for (String module : List.copyOf(names)) {
-            names.addAll(data.layers().requires(module).value().anywhere().keySet());
+            names.addAll(requiredOnAnyOs(module));
         }
         return names;
     }
 
-    /** The modules listed in common.yaml, the roles, the nodes and the layers of labels, in that order. */
+    public Set<String> requiredOnAnyOs(String module) { return data.layers().requires(module).value().anywhere().keySet(); }
+
+/** The modules listed in common.yaml, the roles, the nodes and the layers of labels, in that order. */
     private Set<String> listedModules() {
         Set<String> names = new LinkedHashSet<>(data.common().modules().names().keySet());
         List<String> files = new ArrayList<>();

@@ -63,15 +63,8 @@ public record ResolvedNode(
                         .toList();
     }
 
-    /** Whether the configuration of {@code module} lacks the values of unknown facts. An apply never has such a node. */
-    public boolean waitsForFacts(String module) {
-        for (NodeLookup lookup : lookups) {
-            if (lookup.isIncomplete() && lookup.path().segments().get(0).equals(module)) {
-                return true;
-            }
-        }
-        return false;
-    }
+    /** Whether {@code module} looks up facts that are not saved. An apply never has such a node. */
+public boolean hasUnknownFacts(String module) { return lookups(module).stream().anyMatch(NodeLookup::isIncomplete); }
 
     @Override
     public boolean provisional() {

@@ -1,5 +1,6 @@
 package dev.suil.internal.template;
 
+import java.io.StringWriter;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.template.python.Builtin;
 import dev.suil.internal.template.python.Python;
@@ -48,7 +49,7 @@ record Loop(
         if (value == null && !jinja) {
             return;
         }
-        if (Rendering.guardsFor(value) != null) {
+        if (Rendering.guards() != null && (Unknown.is(value) || OpenLists.is(value))) {
             writer.write(unknown(value, self, context));
             return;
         }
@@ -93,25 +94,26 @@ record Loop(
         }
     }
 
-    /** The loop with one round, which stands for all that a host has. */
-    private String unknown(@Nullable Object value, PebbleTemplateImpl self, EvaluationContextImpl context) {
-        Guards guards = Objects.requireNonNull(Rendering.guards());
-        String tag = "for each of " + Unknown.written(Unknown.of(Unknown.written(value)));
-        String text = guards.rounds(
-                tag,
-                (same, writer, inner) -> {
-                    ScopeChain scopes = inner.getScopeChain();
-                    scopes.pushScope();
-                    scopes.put("loop", guards.round("loop"));
-                    target.assign(guards.round("each"), scopes::put);
-                    RenderableNode round =
-                            filter == null ? body : new Branches(line, List.of(new Pair<>(filter, body)), null);
-                    round.render(same, writer, inner);
-                    scopes.popScope();
-                },
-                self,
-                context);
-        return Guards.end(
+    /** The loop with one round for all that a host has, or with one for each item and gap of an open list. */
+private String unknown(@Nullable Object value, PebbleTemplateImpl self, EvaluationContextImpl context) {
+Guards guards = Objects.requireNonNull(Rendering.guards());
+boolean open = OpenLists.is(value);
+String tag = open ? Guards.EACH : "for each of " + Unknown.written(Unknown.of(Unknown.written(value)));
+RenderableNode round = filter == null ? body : new Branches(line, List.of(new Pair<>(filter, body)), null);
+String text = guards.rounds(tag, (same, writer, inner) -> {
+for (Object item : list(open ? value : List.of(guards.round("each")))) {
+RenderLimit.count(inner, WHAT, line, self.getName());
+ScopeChain scopes = inner.getScopeChain();
+scopes.pushScope();
+scopes.put("loop", guards.round("loop"));
+target.assign(OpenLists.single(item), scopes::put);
+StringWriter own = new StringWriter();
+round.render(same, own, inner);
+scopes.popScope();
+writer.write(OpenLists.round(item, own.toString()));
+}
+}, self, context);
+return Guards.end(
                 otherwise == null
                         ? text
                         : text + guards.branch("else", "not " + tag, otherwise::render, self, context));

@@ -49,7 +49,8 @@ record Operators(boolean jinja) {
     }
 
     private @Nullable Object tested(Expression<?> operand, PebbleTemplateImpl self, EvaluationContextImpl context) {
-        return jinja ? operand.evaluate(self, context) : Condition.value(operand, self, context);
+        Object value = jinja ? operand.evaluate(self, context) : Condition.value(operand, self, context);
+return value instanceof List && Rendering.guards() != null ? OpenLists.tested(value) : value;
     }
 
     private static String asBoolean(@Nullable Object unknown) {

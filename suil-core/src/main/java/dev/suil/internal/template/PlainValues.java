@@ -1,5 +1,6 @@
 package dev.suil.internal.template;
 
+import dev.suil.internal.support.data.UnknownFact;
 import dev.suil.data.Mapping;
 import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
@@ -31,7 +32,7 @@ public final class PlainValues {
         } else if (value instanceof Sequence sequence) {
             List<@Nullable Object> list = new ArrayList<>(sequence.items().size());
             for (Value item : sequence.items()) {
-                list.add(of(item, reveal));
+                list.add(UnknownFact.is(item) ? OpenLists.gap(String.valueOf(of(item, reveal))) : of(item, reveal));
             }
             return Collections.unmodifiableList(list);
         } else if (value instanceof Scalar scalar) {
@@ -61,7 +62,7 @@ public final class PlainValues {
 
     private static @Nullable Object of(Scalar scalar) {
         return switch (scalar.type()) {
-            case TEXT -> scalar.text();
+            case TEXT -> UnknownFact.is(scalar) ? UnknownFact.PART.matcher(scalar.text()).replaceAll(Unknown.block("$1")) : scalar.text();
             case NULL -> null;
             case BOOLEAN -> scalar.isTrue();
             case INTEGER, FLOAT -> {

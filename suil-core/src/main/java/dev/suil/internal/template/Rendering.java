@@ -1,5 +1,6 @@
 package dev.suil.internal.template;
 
+import io.pebbletemplates.pebble.template.ScopeChain;
 import dev.suil.data.Origin;
 import dev.suil.internal.template.python.Builtin;
 import dev.suil.internal.template.python.Meanings;
@@ -175,6 +176,12 @@ final class Rendering {
     }
 
     /** The value that an assignment gives its variable. */
+static @Nullable Object assigned(ScopeChain scopes, String name, @Nullable Object value) {
+Guards guards = guards();
+return guards == null || (guards.isInRound() && !scopes.containsKey(name)) ? value : guards.assigned(scopes.get(name), value);
+}
+
+/** The same for a key of a namespace. */
     static @Nullable Object assigned(Supplier<@Nullable Object> old, @Nullable Object value) {
         Guards guards = guards();
         return guards == null ? value : guards.assigned(old.get(), value);

@@ -56,7 +56,7 @@ record Statement(
         return new Statement(List.of(value), target.names(), null, List.of(), line, (self, writer, context) -> {
             ScopeChain scopes = context.getScopeChain();
             target.assign(Rendering.assigning(target.names(), () -> value.evaluate(self, context)), (name, one) -> {
-                Object now = Rendering.assigned(() -> scopes.get(name), one);
+                Object now = Rendering.assigned(scopes, name, one);
                 if (jinja) {
                     scopes.put(name, now);
                 } else {
@@ -74,8 +74,7 @@ record Statement(
                 ScopeChain scopes = context.getScopeChain();
                 scopes.set(
                         name,
-                        Rendering.assigned(
-                                () -> scopes.get(name),
+                        Rendering.assigned(scopes, name,
                                 Rendering.assigning(List.of(name), () -> value.evaluate(self, context))));
             }
         };

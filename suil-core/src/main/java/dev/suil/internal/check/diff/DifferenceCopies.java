@@ -59,4 +59,8 @@ public final class DifferenceCopies {
         causes.add(edits);
         return causes.assign(differences, subject -> Set.of());
     }
+
+static Difference withoutRisk(Difference one) {
+return new Difference(one.kind(), one.module(), one.subject(), one.details(), one.handlers(), one.doubt(), null, one.causes(), one.nodes());
+}
 }

@@ -1,5 +1,7 @@
 package dev.suil.internal.check.diff;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import dev.suil.diff.Difference;
 import dev.suil.internal.check.Rendered;
 import dev.suil.internal.plan.ContentDiff;
@@ -30,10 +32,10 @@ public final class DifferenceList extends AbstractList<Difference> {
         return differences instanceof DifferenceList own ? own.rules : List.of();
     }
 
-    /** Compares the rules of the items that certainly change. */
+    /** Compares the rules of the items that certainly change, or whose senders may. */
     static List<Difference> rules(List<Difference> differences, Rendered before, Rendered after) {
         return differences.stream()
-                .filter(one -> one.subject().startsWith("firewall ") && one.doubt() == null)
+                .filter(one -> one.subject().startsWith("firewall ") && (one.doubt() == null || (item(one.subject(), before).isPresent() && item(one.subject(), after).isPresent())))
                 .map(Difference::subject)
                 .distinct()
                 .map(subject -> {
@@ -53,16 +55,13 @@ public final class DifferenceList extends AbstractList<Difference> {
                 .toList();
     }
 
-    private static byte[] rules(String subject, Rendered module) {
-        for (DeclaredResource one : module.certain()) {
-            if (one.resource() instanceof FirewallRules item
-                    && item.id().toString().equals(subject)
-                    && item.rules() != null) {
-                return item.rules().toArray();
-            }
-        }
-        return new byte[0];
-    }
+    private static Optional<DeclaredResource> item(String subject, Rendered module) {
+return module.certain().stream().filter(one -> one.resource().id().toString().equals(subject)).findFirst();
+}
+
+private static byte[] rules(String subject, Rendered module) {
+return item(subject, module).map(FirewallRules::shown).orElse("").getBytes(StandardCharsets.UTF_8);
+}
 
     @Override
     public Difference get(int index) {

@@ -169,16 +169,6 @@ public final class FleetComparison {
         Supplier<SavedFacts> facts = () ->
                 Objects.requireNonNull(read.updateAndGet(known -> known == null ? after.facts(now.name()) : known));
         List<Difference> found = new ArrayList<>();
-        for (String module : List.copyOf(names)) {
-            UnknownLookups unknown = new UnknownLookups(module, was.get(module), is.get(module));
-            if (unknown.exist()) {
-                boolean comparable = unknown.isComparable(facts.get());
-                found.addAll(DifferenceCopies.caused(unknown.differences(comparable), edits.ofModule(now, module)));
-                if (!comparable) {
-                    names.remove(module);
-                }
-            }
-        }
         names.forEach(module -> found.addAll(modules.of(
                 module, was.get(module), is.get(module), facts, after.assumedPath(now.name()), this::isFleetChanged)));
         if (found.stream().noneMatch(Removals::isUndeclared)) {

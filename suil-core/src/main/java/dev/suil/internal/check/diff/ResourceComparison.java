@@ -1,5 +1,6 @@
 package dev.suil.internal.check.diff;
 
+import dev.suil.internal.template.Unknown;
 import dev.suil.diff.Difference;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.module.config.ItemFields;
@@ -159,7 +160,12 @@ record ResourceComparison(String module, NodeContext host, Set<String> newUsers)
                 || ResourceFields.of(declared).values().stream().noneMatch(UnknownField.class::isInstance);
     }
 
-    /** The keys of each mapping, in order. A type can write them into a file in that order. */
+    private static Set<String> unknowns(DeclaredResource declared) {
+return isKnown(declared) ? Set.of() : declared.fields().values().stream().filter(UnknownField.class::isInstance)
+.flatMap(field -> Unknown.split(field.toString(), ", ").stream()).filter(item -> item.contains("<")).collect(Collectors.toSet());
+}
+
+/** The keys of each mapping, in order. A type can write them into a file in that order. */
     private static Map<String, Object> keys(DeclaredResource declared) {
         Map<String, Object> keys = new LinkedHashMap<>();
         declared.fields().forEach((name, value) -> {
@@ -251,8 +257,8 @@ record ResourceComparison(String module, NodeContext host, Set<String> newUsers)
                             && own.hasStandingRisks()) {
                 before.resource().declaredRisks().forEach(risks::remove);
             }
-            // A resource with unknown fields may not know its claims.
-            if ((isKnown(after) || isAbsent(after))
+            // A new unknown value may be the one that seems to go.
+if ((unknowns(before).containsAll(unknowns(after)) || isAbsent(after))
                     && access(before).anyMatch(claim -> !kept.get().containsKey(claim))) {
                 risks.add(Messages.text("ResourceComparison.access"));
             }

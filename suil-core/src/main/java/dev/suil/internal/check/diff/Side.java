@@ -166,29 +166,5 @@ public final class Side {
         return Rendered.context(node, Objects.requireNonNull(node.os()));
     }
 
-    /** @throws SuilException if the data or a module is invalid */
-    public List<NodeResources> declared() {
-        SuilException.throwIfAny(problems);
-        return workspace.surroundings().workers().map(directory.nodes(), node -> {
-            Map<String, List<DeclaredResource>> resources = new LinkedHashMap<>();
-            Map<String, String> incomplete = new LinkedHashMap<>();
-            SavedFacts facts = facts(node.name());
-            modules(node).forEach((name, code) -> {
-                if (ResolvedNode.of(node).waitsForFacts(name)) {
-                    resources.put(name, List.of());
-                    incomplete.put(name, Messages.text("UnknownLookups.notSaved"));
-                    return;
-                }
-                Rendered rendered = code.render(configuration(node, name), node, facts);
-                SuilException.throwIfAny(rendered.problems());
-                resources.put(name, rendered.certain());
-                if (rendered.unknown() != null) {
-                    incomplete.put(name, rendered.unknown());
-                } else if (isOsAssumed(node.name())) {
-                    incomplete.put(name, Messages.text("Side.osUnknown"));
-                }
-            });
-            return new NodeResources(node.name(), resources, incomplete);
-        });
-    }
+    
 }

@@ -131,7 +131,10 @@ final class Traces {
                                     own.stream(),
                                     first ? detail(subject, "when", OfflineHost.Trace::guard) : Stream.empty())
                             .toList());
-            add(
+            if (!now.containsKey(subject) && renamed.contains(type(subject, false)) && after.reads().readsUnknownData(reads(subject))) {
+full = DifferenceCopies.withoutRisk(full); // the lookup may find it again under an unknown name
+}
+add(
                     judged,
                     !isCertain(one)
                             ? DifferenceCopies.doubted(full, reason(subject))
@@ -187,7 +190,8 @@ final class Traces {
     private String reason(String subject) {
         boolean own = of(subject).anyMatch(trace -> !trace.isCertain())
                 || !unknownFields(subject).isEmpty();
-        return (after.reads().metUnknown() ? after : before).host().reason(own ? reads(subject) : all);
+        Set<String> read = own ? reads(subject) : all;
+return (after.reads().metUnknown() && !before.reads().readsUnknownData(read) ? after : before).host().reason(read);
     }
 
     private Set<String> unknownFields(String subject) {

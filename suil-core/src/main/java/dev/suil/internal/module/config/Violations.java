@@ -1,5 +1,8 @@
 package dev.suil.internal.module.config;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import dev.suil.internal.support.data.UnknownFact;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.Error;
 import com.networknt.schema.path.NodePath;
@@ -50,7 +53,7 @@ record Violations(Value data, KeyPath above, JsonNode schema) {
         @Nullable Alternative last = null;
         for (Error error : errors) {
             Violation violation = new Violation(error, data, above, schema);
-            if (violation.isOfUnknownText() || violation.isOfNoAlternative()) {
+            if (violation.isOfNoAlternative()) {
                 continue;
             }
             Alternative alternative = alternative(error.getEvaluationPath());
@@ -62,8 +65,8 @@ record Violations(Value data, KeyPath above, JsonNode schema) {
                 problems.addAll(chosen(open.values()));
                 open.clear();
             }
-            open.computeIfAbsent(alternative == null ? 0 : alternative.number, number -> new ArrayList<>())
-                    .add(violation);
+            List<Violation> own = open.computeIfAbsent(alternative == null ? 0 : alternative.number, number -> new ArrayList<>());
+if (!violation.isOfUnknownText() && !violation.isOfUnknownFact()) { own.add(violation); }
             last = alternative;
         }
         problems.addAll(chosen(open.values()));
@@ -91,7 +94,10 @@ record Violations(Value data, KeyPath above, JsonNode schema) {
      * as one alternative.
      */
     private static List<Problem> chosen(Collection<List<Violation>> alternatives) {
-        int top = alternatives.stream()
+        if (alternatives.stream().anyMatch(List::isEmpty)) {
+return List.of(); // only an unknown value speaks against this one
+}
+int top = alternatives.stream()
                 .flatMap(List::stream)
                 .mapToInt(Violation::depth)
                 .min()
@@ -142,7 +148,30 @@ record Violations(Value data, KeyPath above, JsonNode schema) {
             return at(data, error.getInstanceLocation()) instanceof Secret && !isOfType();
         }
 
-        /**
+        /** Whether the value of a fact that is not saved can make the error go away. */
+boolean isOfUnknownFact() {
+Value value = at(data, error.getInstanceLocation());
+if (UnknownFact.is(value) && error.getKeyword().equals("pattern")) {
+// The known start of a formatted value can already rule the pattern out.
+Matcher start = Pattern.compile(error.getSchemaNode().asText()).matcher(UnknownFact.PART.split(String.valueOf(value), 2)[0]);
+return start.find() || start.hitEnd();
+} else if (UnknownFact.is(value)) {
+return !(isOfType() && error.getSchemaNode().asText().matches("array|object"));
+}
+return (error.getKeyword().matches("(min|max|unique)Items|(minC|maxC|c)ontains|enum|const|not|oneOf") && UnknownFact.isIn(value))
+ || (error.getEvaluationPath().contains("then") || error.getEvaluationPath().contains("else")) && testsUnknown(data);
+}
+
+/** Whether an {@code if} of the schema names a key with an unknown fact. */
+private boolean testsUnknown(@Nullable Value value) {
+if (value instanceof Mapping mapping) {
+return mapping.entries().keys().stream().anyMatch(key -> UnknownFact.isIn(mapping.entries().get(key))
+ && (schema.findValues("if").stream().anyMatch(test -> test.findValue(key) != null) || testsUnknown(mapping.entries().get(key))));
+}
+return value instanceof Sequence list && list.items().stream().anyMatch(this::testsUnknown);
+}
+
+/**
          * Whether the error only says that no alternative matches. The errors for each alternative are reported
          * separately.
          */

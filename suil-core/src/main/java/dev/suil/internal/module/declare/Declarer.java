@@ -197,7 +197,9 @@ public final class Declarer {
             Node node, NodeContext context, @Nullable Function<Secret, String> reveal, boolean force) {
         List<Desired> desired = new ArrayList<>();
         each(node, context, module -> {
-            if (context.facts().all().containsAll(probes(module, node, context))) {
+            // The reads of a resource go to the host, which must never get an unknown value.
+boolean known = !ResolvedNode.of(node).hasUnknownFacts(module.name()) || module.isOnlyPrepared();
+if (known && context.facts().all().containsAll(probes(module, node, context))) {
                 boolean touched = isTouched(module.name());
                 Function<Secret, String> how = reveal == null ? StandInSecrets::otherDigest : reveal;
                 Desired declared = declare(module, node, context, touched ? how : null, force);
@@ -311,12 +313,12 @@ public final class Declarer {
                 continue;
             }
             try {
-                action.accept(module);
-            } catch (SuilException e) {
-                if (!ResolvedNode.of(node).waitsForFacts(module.name())) {
-                    e.problems().forEach(problem -> problems.add(problem.withNode(node.name())));
-                }
-            }
+                if (ResolvedNode.of(node).hasUnknownFacts(module.name())) {
+module.withKnownQuestions(config(node, module.name()), context).ifPresent(action);
+} else { action.accept(module); }
+} catch (SuilException e) {
+e.problems().forEach(problem -> problems.add(problem.withNode(node.name())));
+}
         }
         refuse.accept(problems);
     }

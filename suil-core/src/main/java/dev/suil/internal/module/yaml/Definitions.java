@@ -1,5 +1,6 @@
 package dev.suil.internal.module.yaml;
 
+import dev.suil.internal.template.RecordedReads;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Secret;
@@ -196,7 +197,18 @@ record Definitions(
         return values;
     }
 
-    /** What a fact asks the host; empty if it is invalid. */
+    Definitions withKnownQuestions(Mapping configuration, NodeContext node) {
+Variables variables = forFacts(configuration, OfflineHost.unknown(node), Secret::digest);
+RecordedReads reads = Objects.requireNonNull(variables.reads());
+List<NamedFact> known = facts.stream().filter(fact -> {
+Set<String> own = new LinkedHashSet<>();
+reads.into(own, () -> fact.question(variables));
+return !reads.readsUnknownData(own);
+}).toList();
+return new Definitions(scope, known, vars, secrets, assumed, start);
+}
+
+/** What a fact asks the host; empty if it is invalid. */
     Optional<Fact<?, ?>> question(NamedFact fact, Mapping configuration, NodeContext node) {
         return fact.query(forFacts(configuration, node, Secret::digest), node, new Problems())
                 .map(HostQuery::fact);

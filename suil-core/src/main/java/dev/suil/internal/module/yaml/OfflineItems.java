@@ -1,5 +1,6 @@
 package dev.suil.internal.module.yaml;
 
+import dev.suil.internal.template.OpenLists;
 import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Scalar;
@@ -197,6 +198,12 @@ final class OfflineItems {
         if (resources != null && found.isEmpty()) {
             return resources;
         }
+// The known items beside a gap are checked as if it were empty.
+Map<String, Value> closed = new LinkedHashMap<>(fields);
+closed.replaceAll((name, value) -> withoutGaps(value));
+if (named && isBuiltIn(item) && content == null && known.size() < fields.size() && closed.values().stream().noneMatch(value -> Unknown.is(text(value)))) {
+return whole.binding().bind(names, closed, problems);
+}
         // A file takes any content, so an unknown one is never the reason.
         boolean sure = named
                 && (item.type().name().equals("file")
@@ -242,7 +249,12 @@ final class OfflineItems {
         return unbuilt;
     }
 
-    /** Empty if the type refuses these fields. */
+    private static Value withoutGaps(Value value) {
+List<Value> rest = value instanceof Sequence list ? list.items().stream().filter(item -> !OpenLists.isGap(text(item))).toList() : List.of();
+return rest.isEmpty() ? value : new Sequence(rest, value.origin());
+}
+
+/** Empty if the type refuses these fields. */
     private List<DeclaredResource> quietly(
             Item item, Value names, Map<String, Value> fields, Map<String, String> texts) {
         Problems found = new Problems();

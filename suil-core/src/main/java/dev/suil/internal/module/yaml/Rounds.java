@@ -1,5 +1,6 @@
 package dev.suil.internal.module.yaml;
 
+import dev.suil.internal.template.OpenLists;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Value;
@@ -122,10 +123,14 @@ record Rounds(Mapping configuration, Definitions definitions, Problems problems)
                             "item",
                             Variables.Found.of(Unknown.of("item of " + source))))
                     : each(each, found, variables);
-            for (Map<String, Variables.Found> one : entries) {
-                String place = list == null
-                        ? null
-                        : list + Objects.requireNonNull(one.get("key")).open() + "/";
+            String open = reads != null && OpenLists.is(found.open()) ? Unknown.written(Unknown.of(Unknown.written(found.open()))) : null;
+for (Map<String, Variables.Found> entry : entries) {
+Object key = Objects.requireNonNull(entry.get("key")).open();
+Variables.Found item = Objects.requireNonNull(entry.get("item"));
+String place = list == null ? null : list + key + "/";
+Map<String, Variables.Found> one = open == null ? entry : Map.of(
+"key", Variables.Found.of(Unknown.of("key " + key + " of " + open)),
+"item", new Variables.Found(OpenLists.single(item.open()), OpenLists.single(item.revealed())));
                 Round round = new Round(
                                 definitions
                                         .withOuter(configuration, variables, whole.entry())
@@ -138,7 +143,9 @@ record Rounds(Mapping configuration, Definitions definitions, Problems problems)
                 if (place != null) {
                     round.reads().add(place + RecordedReads.EXISTS);
                 }
-                round = unknown ? round.guarded(Unknown.of("each of " + source)) : round;
+                if (unknown || (open != null && OpenLists.isGap(item.open()))) {
+round = round.guarded(Unknown.of("each of " + (unknown ? source : Unknown.written(item.open()))));
+}
                 Round kept = common.asksOfEach() ? wanted(common, round) : round;
                 if (kept != null) {
                     rounds.add(kept);

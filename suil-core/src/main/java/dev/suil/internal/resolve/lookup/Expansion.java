@@ -1,5 +1,6 @@
 package dev.suil.internal.resolve.lookup;
 
+import dev.suil.internal.support.data.UnknownFact;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.LookupMarker;
@@ -49,7 +50,8 @@ public final class Expansion {
             if (values.isEmpty() && marker.optional()) {
                 return marker.one() ? NothingFound.single(marker.origin()) : NothingFound.list(marker.origin());
             }
-            return marker.one() && !values.isEmpty() ? values.get(0) : new Sequence(values, marker.origin());
+            if (!marker.one() || values.isEmpty()) { return new Sequence(values, marker.origin()); }
+return values.size() == 1 && !marker.optional() ? values.get(0) : UnknownFact.anyOf(values).orElse(values.get(0));
         }
         Entries<? extends Written> entries = Contents.entries(value);
         if (entries != null) {

@@ -1,5 +1,6 @@
 package dev.suil.internal.resolve.lookup;
 
+import dev.suil.internal.support.data.UnknownFact;
 import dev.suil.data.KeyPath;
 import dev.suil.data.LookupMarker;
 import dev.suil.data.LookupMarker.Self;
@@ -287,11 +288,11 @@ public final class Lookups {
         List<Value> values = gathering.values(marker.self(), asking);
         if (values.isEmpty()
                 && !marker.optional()
-                && facts(marker, asking).stream().noneMatch(SuppliedFact::isUnknown)) {
+                ) {
             problems.add(empty.computeIfAbsent(
                             new Search(marker, environments(asking)), search -> EmptyLookup.of(marker, asking, this))
                     .problem(asking, path));
-        } else if (marker.one() && values.size() > 1) {
+        } else if (marker.one() && values.stream().filter(value -> !UnknownFact.is(value)).count() > 1) {
             problems.add(Problem.of(
                             ProblemCode.LOOKUP_BAD_VALUE,
                             marker.origin(),

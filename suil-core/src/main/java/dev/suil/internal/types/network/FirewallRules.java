@@ -1,5 +1,10 @@
 package dev.suil.internal.types.network;
 
+import java.util.LinkedHashSet;
+import java.nio.charset.StandardCharsets;
+import dev.suil.internal.template.Unknown;
+import dev.suil.resource.UnknownField;
+import dev.suil.resource.DeclaredResource;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
@@ -125,12 +130,32 @@ public record FirewallRules(String name, @Nullable Bytes rules, boolean limited,
         return others.and(this).withClosing(plan, List.of(before), facts);
     }
 
-    /** The ports of a rule, such as {@code 22} or {@code 53/udp}, each with its sender. Empty text stands for all. */
+    /** The rules of an item for a report, with each unknown sender or port in the place of a real one. */
+public static String shown(DeclaredResource item) {
+Map<String, Object> fields = item.fields();
+if (!(fields.get("from") instanceof UnknownField || fields.get("ports") instanceof UnknownField)) {
+return item.resource() instanceof FirewallRules known && known.rules != null ? new String(known.rules.toArray(), StandardCharsets.UTF_8) : "";
+}
+String ports = String.join(", ", values(fields.get("ports"), ""));
+StringBuilder lines = new StringBuilder();
+for (String sender : new LinkedHashSet<>(values(fields.get("from"), ""))) {
+for (String protocol : values(fields.get("protocol"), "tcp")) {
+lines.append(sender.isEmpty() ? "" : "ip saddr " + sender + " ").append(ports.isEmpty() ? "" : protocol + " dport { " + ports + " } ").append("accept\n");
+}
+}
+return lines.toString();
+}
+
+private static List<String> values(@Nullable Object field, String otherwise) {
+return field instanceof List<?> items ? items.stream().map(String::valueOf).toList() : Unknown.split(Objects.toString(field, otherwise), ", ");
+}
+
+/** The ports of a rule, such as {@code 22} or {@code 53/udp}, each with its sender. Empty text stands for all. */
     public static Map<String, String> opened(String rule) {
         Matcher parts = DeclaredRules.RULE.matcher(rule);
         Map<String, String> ports = new LinkedHashMap<>();
         if (parts.matches()) {
-            for (String port : Objects.toString(parts.group(3), "").split(", ", -1)) {
+            for (String port : Unknown.split(Objects.toString(parts.group(3), ""), ", ")) {
                 ports.put("udp".equals(parts.group(2)) ? port + "/udp" : port, Objects.toString(parts.group(1), ""));
             }
         }

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.report;
 
+import dev.suil.internal.template.Unknown;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunEvent.ShownChange;
 import java.util.LinkedHashSet;
@@ -33,7 +34,7 @@ final class ChangeWords {
         private static List<String> split(String what, @Nullable String list) {
             return list == null || list.isEmpty() || list.equals("[]")
                     ? List.of()
-                    : List.of(list.split(LISTS.contains(what) ? ", ?" : ", ", -1));
+                    : Unknown.split(list, LISTS.contains(what) ? ", ?" : ", ");
         }
 
         private static List<String> without(List<String> all, List<String> others) {
