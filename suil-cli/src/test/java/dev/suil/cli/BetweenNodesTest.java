@@ -1,6 +1,5 @@
 package dev.suil.cli;
 
-import dev.suil.ssh.report.Report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +11,7 @@ import dev.suil.Suil;
 import dev.suil.diff.WorkspaceDiff;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.ResolvedRun;
+import dev.suil.ssh.report.Report;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -205,7 +205,7 @@ final class BetweenNodesTest {
         lookup("fact: c.key");
         assertThat(value(3)).contains("lookup.unknown", "suil facts --node p");
         assertThat(suil(0, "config --node db")).contains("lookup.unknown", "<c.key of p>");
-assertThat(suil(0, "config --node db --json")).contains("\"<c.key of p>\"");
+        assertThat(suil(0, "config --node db --json")).contains("\"<c.key of p>\"");
         assertThat(suil(0, "explain --node db m.v")).contains("unknown until 'suil facts' finds it: p");
         assertThat(suil(0, "validate")).contains("facts").doesNotContain("warning");
         write("facts/p/facts.yaml", "c: {key: null}");
@@ -213,9 +213,14 @@ assertThat(suil(0, "config --node db --json")).contains("\"<c.key of p>\"");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"{}", "properties: {v: {minItems: 3}}", "properties: {v: {items: {type: integer}}}",
-"properties: {v: {anyOf: [{type: string}, {type: array, items: {pattern: '^ssh-'}}]}}",
-"{if: {properties: {v: {maxItems: 2}}}, then: {required: [quorum]}}"})
+    @ValueSource(
+            strings = {
+                "{}",
+                "properties: {v: {minItems: 3}}",
+                "properties: {v: {items: {type: integer}}}",
+                "properties: {v: {anyOf: [{type: string}, {type: array, items: {pattern: '^ssh-'}}]}}",
+                "{if: {properties: {v: {maxItems: 2}}}, then: {required: [quorum]}}"
+            })
     void diffNamesAnUnknownValueThatComes(String schema) throws IOException {
         lookup("fact: c.key");
         write("modules/m/schema.yaml", schema);
@@ -238,33 +243,53 @@ assertThat(suil(0, "config --node db --json")).contains("\"<c.key of p>\"");
     }
 
     @ParameterizedTest
-@CsvSource(delimiter = '¦', quoteCharacter = '"', value = {
-"{file: /v, content: '{% for a in v %}{{ a }}{{ site.prot }}{% endfor %}'} ¦ prot",
-"{file: /v, content: '{{ v | first }}', mode: rwx} ¦ mode",
-"{firewall: v, ports: 80, from: [192.0.2.999, '{{ v }}']} ¦ 192.0.2.999"})
-void mistakeBesideAnUnknownValueIsFound(String item, String word) throws IOException {
-lookup("fact: c.key");
-write("data/modules/m.yaml", "m: {site: {port: 1}}");
-write("modules/m/module.yaml", "resources: [" + item + "]");
-assertThat(suil(3, "validate")).contains(word);
-}
+    @CsvSource(
+            delimiter = '¦',
+            quoteCharacter = '"',
+            value = {
+                "{file: /v, content: '{% for a in v %}{{ a }}{{ site.prot }}{% endfor %}'} ¦ prot",
+                "{file: /v, content: '{{ v | first }}', mode: rwx} ¦ mode",
+                "{firewall: v, ports: 80, from: [192.0.2.999, '{{ v }}']} ¦ 192.0.2.999"
+            })
+    void mistakeBesideAnUnknownValueIsFound(String item, String word) throws IOException {
+        lookup("fact: c.key");
+        write("data/modules/m.yaml", "m: {site: {port: 1}}");
+        write("modules/m/module.yaml", "resources: [" + item + "]");
+        assertThat(suil(3, "validate")).contains(word);
+    }
 
-@Test
-void accessNamesUnknownSendersAndKeys() throws IOException {
-String module = "resources: [{firewall: v, ports: %d, from: '{{ v }}'}, {authorized_key: ann, key: '{{ v }}'}]";
-lookup("fact: c.key");
-write("modules/m/module.yaml", module.formatted(80));
-Path old = Files.move(folder.resolve("workspace"), folder.resolve("old"));
-layOut();
-lookup("fact: c.key");
-write("modules/m/module.yaml", module.formatted(81));
-Files.move(folder.resolve("workspace/data/nodes/p.yaml"), folder.resolve("workspace/data/nodes/q.yaml"));
+    @Test
+    void unknownValueCausesNoError() throws IOException {
+        lookup("fact: host.cpus, role: web");
+        write("data/common.yaml", """
+    lookups: workspace
+    phases: [{name: big, when: "node.role == 'web' or (m.v | first) * 2 > 4"}]
+    exports: {sum: '[.nodes[].config.m.v[]? | tonumber] | add'}
+    """);
+        write(
+                "modules/m/module.yaml",
+                "templates: jinja\nresources: [{file: /v, content: '{% set a, b, c = v %}{{ a * v[4] }}'}]");
+        assertThat(suil(0, "validate")).contains("exports.sum not checked");
+    }
 
-assertThat(Report.of(WorkspaceDiff.of(Suil.open(old), open(), Run.node("db"), null), "").text())
-.contains("port 81 opens to <c.key of q>", "? ann: <c.key of p> goes, unless").doesNotContain("everyone", "no longer logs in");
-}
+    @Test
+    void accessNamesUnknownSendersAndKeys() throws IOException {
+        String module = "resources: [{firewall: v, ports: %d, from: '{{ v }}'}, {authorized_key: ann, key: '{{ v }}'}]";
+        lookup("fact: c.key");
+        write("modules/m/module.yaml", module.formatted(80));
+        Path old = Files.move(folder.resolve("workspace"), folder.resolve("old"));
+        layOut();
+        lookup("fact: c.key");
+        write("modules/m/module.yaml", module.formatted(81));
+        Files.move(folder.resolve("workspace/data/nodes/p.yaml"), folder.resolve("workspace/data/nodes/q.yaml"));
 
-@Test
+        assertThat(Report.of(WorkspaceDiff.of(Suil.open(old), open(), Run.node("db"), null), "")
+                        .text())
+                .contains("port 81 opens to <c.key of q>", "? access may end: ann <c.key of p>")
+                .doesNotContain("everyone", "no longer logs in");
+    }
+
+    @Test
     void yamlFileAddsToAGeneratedNodeButDoesNotKeepIt() throws IOException {
         write("data/nodes/g.json", "{\"role\": \"web\", \"labels\": {\"env\": \"prod\"}, \"m\": {\"v\": [\"json\"]}}");
         write("data/nodes/g.yaml", "{modules: [m], labels: {env: !append [qa]}, m: {v: [yaml]}}");

@@ -110,23 +110,23 @@ final class LookupsAcrossRunsTest extends PruningHost {
     }
 
     @Test
-@Tag(Tier.CI)
-void unknownValueNeverReachesAHost() throws IOException {
-Path log = token.resolveSibling("asked");
-write("data/modules/c.yaml", "c: {peer: !LOOKUP {fact: c.token, one: yes}}");
-module("c", """
+    @Tag(Tier.CI)
+    void unknownValueNeverReachesAHost() throws IOException {
+        Path log = token.resolveSibling("asked");
+        write("data/modules/c.yaml", "c: {peer: !LOOKUP {fact: c.token, one: yes}}");
+        module("c", """
     vars: {ask: "echo {{ peer | sh }} >>%s"}
     facts: {token: {command: echo own}, other: {command: "{{ ask }}"}}
     resources: [{command: "true", unless: "{{ ask }}"}]
     """.formatted(log));
 
-suil(0, "facts --all");
-assertThat(log).doesNotExist();
-suil(0, "facts --all");
-assertThat(Files.readAllLines(log)).containsOnly("own");
-}
+        suil(0, "facts --all");
+        assertThat(log).doesNotExist();
+        suil(0, "facts --all");
+        assertThat(Files.readAllLines(log)).containsOnly("own");
+    }
 
-@Test
+    @Test
     void removalWaitsAfterATypoButNotAfterTheLastNodeHasLeft() throws IOException {
         lookup("field: c.name, role: client");
         apply();

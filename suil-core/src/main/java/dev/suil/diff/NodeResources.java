@@ -1,10 +1,10 @@
 package dev.suil.diff;
 
-import dev.suil.internal.check.diff.NodeListing;
 import dev.suil.OpenWorkspace;
 import dev.suil.OsFacts;
 import dev.suil.Run;
 import dev.suil.SuilException;
+import dev.suil.internal.check.diff.NodeListing;
 import dev.suil.internal.check.diff.Side;
 import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.resource.DeclaredResource;

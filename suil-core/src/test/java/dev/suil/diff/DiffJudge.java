@@ -1,7 +1,5 @@
 package dev.suil.diff;
 
-import java.util.LinkedHashMap;
-import java.util.function.Predicate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.Node;
@@ -27,10 +25,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Judges a diff. It declares each node by itself as a run does, with its true facts and newly loaded modules. */
@@ -56,42 +56,61 @@ final class DiffJudge {
                 "init",
                 "systemd",
                 "addresses",
-                n < 3 ? List.of("10.0.0.1", "10.0.0.2", "::1").subList(0, (int) n + 1) : List.of("10.0.1." + n, "10.0.2." + n, "fd00::" + n),
+                n < 3
+                        ? List.of("10.0.0.1", "10.0.0.2", "::1").subList(0, (int) n + 1)
+                        : List.of("10.0.1." + n, "10.0.2." + n, "fd00::" + n),
                 "ipv4",
                 Map.of("address", "10.0.1." + n)));
     }
 
     /** A node that is renamed from web-02 to web-02b keeps its host. */
-private static int number(String node) { return 10 + Math.floorMod(node.replaceFirst("b$", "").hashCode(), 89); }
+    private static int number(String node) {
+        return 10 + Math.floorMod(node.replaceFirst("b$", "").hashCode(), 89);
+    }
 
-/** The files of a text in which each starts with a line "== PATH". */
-static Map<String, String> files(String text) {
-Map<String, String> files = new LinkedHashMap<>();
-Stream.of(text.split("(?m)^== ")).skip(1).map(file -> file.split("\n", 2)).forEach(file -> files.put(file[0], file[1]));
-return files;
-}
+    /** The files of a text in which each starts with a line "== PATH". */
+    static Map<String, String> files(String text) {
+        Map<String, String> files = new LinkedHashMap<>();
+        Stream.of(text.split("(?m)^== "))
+                .skip(1)
+                .map(file -> file.split("\n", 2))
+                .forEach(file -> files.put(file[0], file[1]));
+        return files;
+    }
 
-private static Map<String, Object> facts(String node) {
-        return Map.of("key", "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIIM1dvSHgkcj7SVEXMZJ+rMFKVBfRwf85dY9hPE2vM" + number(node),
+    private static Map<String, Object> facts(String node) {
+        return Map.of(
+                "key",
+                "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIIM1dvSHgkcj7SVEXMZJ+rMFKVBfRwf85dY9hPE2vM" + number(node),
                 "kind",
                 node.equals("b") ? "rare" : "usual",
                 "names",
                 node.equals("a") ? List.of() : List.of("x", node));
     }
 
-    OpenWorkspace open(Map<String, String> files, boolean saved) throws IOException { return open(files, node -> saved); }
+    OpenWorkspace open(Map<String, String> files, boolean saved) throws IOException {
+        return open(files, node -> saved);
+    }
 
-/** A workspace gets {@link #NODES} unless it has a node web-01. */
-OpenWorkspace open(Map<String, String> files, Predicate<String> saved) throws IOException {
-Map<String, String> all = new HashMap<>(files);
-all.putIfAbsent("data/common.yaml", "");
-if (!all.containsKey("data/nodes/web-01.yaml")) { NODES.forEach(node -> all.putIfAbsent("data/nodes/" + node + ".yaml", "role: web")); }
-for (String node : all.keySet().stream().filter(path -> path.startsWith("data/nodes/")).map(path -> path.replaceAll(".*/|\\.yaml", "")).toList()) {
+    /** A workspace gets {@link #NODES} unless it has a node web-01. */
+    OpenWorkspace open(Map<String, String> files, Predicate<String> saved) throws IOException {
+        Map<String, String> all = new HashMap<>(files);
+        all.putIfAbsent("data/common.yaml", "");
+        if (!all.containsKey("data/nodes/web-01.yaml")) {
+            NODES.forEach(node -> all.putIfAbsent("data/nodes/" + node + ".yaml", "role: web"));
+        }
+        for (String node : all.keySet().stream()
+                .filter(path -> path.startsWith("data/nodes/"))
+                .map(path -> path.replaceAll(".*/|\\.yaml", ""))
+                .toList()) {
             all.put(
                     "facts/" + node + "/suil.yaml",
                     "{family: debian, release: '12', distribution: debian, codename: bookworm}");
-            if (saved.test(node)) { all.put("facts/" + node + "/host.yaml", RecordJson.line(host(node)));
-                all.put("facts/" + node + "/facts.yaml", RecordJson.line(Map.of("m", facts(node), "backup-client", facts(node))));
+            if (saved.test(node)) {
+                all.put("facts/" + node + "/host.yaml", RecordJson.line(host(node)));
+                all.put(
+                        "facts/" + node + "/facts.yaml",
+                        RecordJson.line(Map.of("m", facts(node), "backup-client", facts(node))));
             }
         }
         Path root = scratch.resolve("w" + copies++);
@@ -105,20 +124,22 @@ for (String node : all.keySet().stream().filter(path -> path.startsWith("data/no
     /** Checks the law for the nodes of {@code run}, and returns the diff. */
     WorkspaceDiff check(Map<String, String> old, Map<String, String> now, boolean saved, Run run) throws IOException {
         return check(old, now, node -> saved, run);
-}
+    }
 
-/** @param saved the nodes whose facts the diff has */
-WorkspaceDiff check(Map<String, String> old, Map<String, String> now, Predicate<String> saved, Run run) throws IOException {
-OpenWorkspace trueBefore = open(old, true);
-OpenWorkspace trueAfter = open(now, true);
-OpenWorkspace before = open(old, saved);
+    /** @param saved the nodes whose facts the diff has */
+    WorkspaceDiff check(Map<String, String> old, Map<String, String> now, Predicate<String> saved, Run run)
+            throws IOException {
+        OpenWorkspace trueBefore = open(old, true);
+        OpenWorkspace trueAfter = open(now, true);
+        OpenWorkspace before = open(old, saved);
         OpenWorkspace after = open(now, saved);
         WorkspaceDiff diff = WorkspaceDiff.of(before, after, run, null);
         assertThat(diff.problems()).isEmpty();
         assertThat(diff.warnings()).isEmpty();
         for (Node one : trueAfter.resolve(run).nodes()) {
             String node = one.name();
-            Map<List<String>, List<Object>> was = trueBefore.nodeNames().contains(node) ? declared(trueBefore, node) : Map.of();
+            Map<List<String>, List<Object>> was =
+                    trueBefore.nodeNames().contains(node) ? declared(trueBefore, node) : Map.of();
             Map<List<String>, List<Object>> is = declared(trueAfter, node);
             List<List<String>> real = Stream.concat(was.keySet().stream(), is.keySet().stream())
                     .filter(subject -> !Objects.equals(was.get(subject), is.get(subject)))
@@ -133,7 +154,8 @@ OpenWorkspace before = open(old, saved);
                             .filter(row -> row.doubt() == null && !real.contains(List.of(row.module(), row.subject()))))
                     .as("not true for %s", node)
                     .isEmpty();
-            if (saved.test(node)) { assertThat(rows.stream().map(DiffJudge::content))
+            if (saved.test(node)) {
+                assertThat(rows.stream().map(DiffJudge::content))
                         .containsExactlyInAnyOrderElementsOf(
                                 WorkspaceDiff.of(before, after, Run.node(node), null).differences().stream()
                                         .filter(row -> !row.module().isEmpty())

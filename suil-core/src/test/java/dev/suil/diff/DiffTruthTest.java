@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
@@ -149,8 +148,8 @@ class DiffTruthTest {
             assertThat(judge.check(site(language, now), site(language, old), saved, Run.all())
                             .differences())
                     .noneMatch(row -> saved && row.doubt() != null);
-String unsaved = DiffJudge.NODES.get(random.nextInt(3));
-judge.check(site(language, old), site(language, now), node -> !node.equals(unsaved), Run.all());
+            String unsaved = DiffJudge.NODES.get(random.nextInt(3));
+            judge.check(site(language, old), site(language, now), node -> !node.equals(unsaved), Run.all());
         }
     }
 

@@ -1,116 +1,148 @@
 package dev.suil.diff;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import dev.suil.testing.SampleSource;
+
 import dev.suil.OpenWorkspace;
 import dev.suil.Run;
 import dev.suil.resource.Bytes;
+import dev.suil.testing.SampleSource;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.io.IOException;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
 
 /** The law of the diff for everyday commits to a workspace that looks up facts, with all, some and none of them saved. */
 class OrdinaryCommitsTest {
-/** The commits that are errors, each with a word of its message. */
-private static final Map<String, String> WRONG = Map.of("misspell a variable", "'loglevel'", "restrict the backup keys", "must match");
+    /** The commits that are errors, each with a word of its message. */
+    private static final Map<String, String> WRONG =
+            Map.of("misspell a variable", "'loglevel'", "restrict the backup keys", "must match");
 
-@TempDir
-Path scratch;
+    @TempDir
+    Path scratch;
 
-private static Map<String, String> read(String name) throws IOException {
-return DiffJudge.files(Files.readString(Path.of("src/test/resources/diff", name)));
-}
+    private static Map<String, String> read(String name) throws IOException {
+        return DiffJudge.files(Files.readString(Path.of("src/test/resources/diff", name)));
+    }
 
-static Stream<String> commits() throws IOException {
-return read("commits.txt").keySet().stream().filter(name -> !WRONG.containsKey(name));
-}
+    static Stream<String> commits() throws IOException {
+        return read("commits.txt").keySet().stream().filter(name -> !WRONG.containsKey(name));
+    }
 
-private static Map<String, String> after(String commit) throws IOException {
-Map<String, String> files = read("shop.txt");
-for (String edit : read("commits.txt").get(commit).lines().toList()) {
-String[] words = edit.replace("\\n", "\n").split(edit.contains("¦") ? " ¦ " : " ");
-switch (words[0]) {
-case "cp" -> files.put(words[2], files.get(words[1]));
-case "mv" -> files.put(words[2], files.remove(words[1]));
-case "rm" -> files.remove(words[1]);
-default -> {
-assertThat(files.get(words[0])).contains(words[1]);
-files.put(words[0], files.get(words[0]).replace(words[1], words[2]));
-}
-}
-}
-return files;
-}
+    private static Map<String, String> after(String commit) throws IOException {
+        Map<String, String> files = read("shop.txt");
+        for (String edit : read("commits.txt").get(commit).lines().toList()) {
+            String[] words = edit.replace("\\n", "\n").split(edit.contains("¦") ? " ¦ " : " ");
+            switch (words[0]) {
+                case "cp" -> files.put(words[2], files.get(words[1]));
+                case "mv" -> files.put(words[2], files.remove(words[1]));
+                case "rm" -> files.remove(words[1]);
+                default -> {
+                    assertThat(files.get(words[0])).contains(words[1]);
+                    files.put(words[0], files.get(words[0]).replace(words[1], words[2]));
+                }
+            }
+        }
+        return files;
+    }
 
-@ParameterizedTest
-@SampleSource(value = "commits", few = 2)
-void nothingIsMissedOrInvented(String commit) throws IOException {
-Map<String, String> old = read("shop.txt");
-Map<String, String> now = after(commit);
-DiffJudge judge = new DiffJudge(scratch);
-Map<String, List<String>> real = new HashMap<>();
-for (Map<String, String> files : List.of(old, now)) {
-for (PossibleResources node : PossibleResources.of(judge.open(files, true), Run.all(), null)) {
-for (PossibleResources.Item item : node.items()) {
-Object content = item.fields().getOrDefault("content", "");
-String text = content instanceof Bytes bytes ? new String(bytes.toArray(), StandardCharsets.UTF_8) : content.toString();
-real.put((files.equals(old) ? "-" : "+") + node.node() + item.id(), text.lines().toList());
-}
-}
-}
-for (Predicate<String> saved : List.<Predicate<String>>of(node -> false, node -> node.endsWith("1"), node -> old.containsKey("data/nodes/" + node + ".yaml"), node -> true)) {
-for (Difference row : judge.check(old, now, saved, Run.all()).differences()) {
-row.details().stream().filter(detail -> detail.what().equals("content") && detail.diff() != null).flatMap(detail -> detail.diff().lines())
-.filter(line -> line.matches("[-+].*")).forEach(line -> row.nodes().forEach(node ->
-assertThat(real.get(line.charAt(0) + node + row.subject())).as("%s on %s", line, node).anyMatch(known(line.substring(1)))));
-}
-}
-}
+    @ParameterizedTest
+    @SampleSource(value = "commits", few = 2)
+    void nothingIsMissedOrInvented(String commit) throws IOException {
+        Map<String, String> old = read("shop.txt");
+        Map<String, String> now = after(commit);
+        DiffJudge judge = new DiffJudge(scratch);
+        Map<String, List<String>> real = new HashMap<>();
+        for (Map<String, String> files : List.of(old, now)) {
+            for (PossibleResources node : PossibleResources.of(judge.open(files, true), Run.all(), null)) {
+                for (PossibleResources.Item item : node.items()) {
+                    Object content = item.fields().getOrDefault("content", "");
+                    String text = content instanceof Bytes bytes
+                            ? new String(bytes.toArray(), StandardCharsets.UTF_8)
+                            : content.toString();
+                    real.put(
+                            (files.equals(old) ? "-" : "+") + node.node() + item.id(),
+                            text.lines().toList());
+                }
+            }
+        }
+        for (Predicate<String> saved : List.<Predicate<String>>of(
+                node -> false,
+                node -> node.endsWith("1"),
+                node -> old.containsKey("data/nodes/" + node + ".yaml"),
+                node -> true)) {
+            for (Difference row : judge.check(old, now, saved, Run.all()).differences()) {
+                row.details().stream()
+                        .filter(detail -> detail.what().equals("content") && detail.diff() != null)
+                        .flatMap(detail -> detail.diff().lines())
+                        .filter(line -> line.matches("[-+].*"))
+                        .forEach(line -> row.nodes()
+                                .forEach(node -> assertThat(real.get(line.charAt(0) + node + row.subject()))
+                                        .as("%s on %s", line, node)
+                                        .anyMatch(known(line.substring(1)))));
+            }
+        }
+    }
 
-/** Matches the lines that {@code shown} can stand for. */
-private static Predicate<String> known(String shown) {
-return Pattern.compile(Stream.of(shown.split("<.*>", -1)).map(Pattern::quote).collect(Collectors.joining(".*"))).asMatchPredicate();
-}
+    /** Matches the lines that {@code shown} can stand for. */
+    private static Predicate<String> known(String shown) {
+        return Pattern.compile(
+                        Stream.of(shown.split("<.*>", -1)).map(Pattern::quote).collect(Collectors.joining(".*")))
+                .asMatchPredicate();
+    }
 
-@Test
-void mistakeIsAnErrorWithoutFacts() throws IOException {
-DiffJudge judge = new DiffJudge(scratch);
-OpenWorkspace before = judge.open(read("shop.txt"), false);
-assertThat(before.check().problems()).isEmpty();
+    @Test
+    void mistakeIsAnErrorWithoutFacts() throws IOException {
+        DiffJudge judge = new DiffJudge(scratch);
+        OpenWorkspace before = judge.open(read("shop.txt"), false);
+        assertThat(before.check().problems()).isEmpty();
 
-for (Map.Entry<String, String> commit : WRONG.entrySet()) {
-OpenWorkspace after = judge.open(after(commit.getKey()), false);
-assertThat(after.check().problems()).first().asString().contains(commit.getValue());
-assertThat(WorkspaceDiff.of(before, after).problems()).first().asString().contains(commit.getValue());
-}
-}
+        for (Map.Entry<String, String> commit : WRONG.entrySet()) {
+            OpenWorkspace after = judge.open(after(commit.getKey()), false);
+            assertThat(after.check().problems()).first().asString().contains(commit.getValue());
+            assertThat(WorkspaceDiff.of(before, after).problems())
+                    .first()
+                    .asString()
+                    .contains(commit.getValue());
+        }
+    }
 
-@Test
-void renamedNodeEndsNoAccess() throws IOException {
-WorkspaceDiff diff = new DiffJudge(scratch).check(read("shop.txt"), after("rename a web server"), node -> !node.equals("web-02b"), Run.node("backup-01"));
+    @Test
+    void renamedNodeEndsNoAccess() throws IOException {
+        WorkspaceDiff diff = new DiffJudge(scratch)
+                .check(
+                        read("shop.txt"),
+                        after("rename a web server"),
+                        node -> !node.equals("web-02b"),
+                        Run.node("backup-01"));
 
-assertThat(diff.differences()).isNotEmpty().allMatch(row -> row.risk() == null && row.doubt() != null);
-}
+        assertThat(diff.differences()).isNotEmpty().allMatch(row -> row.risk() == null && row.doubt() != null);
+    }
 
-@Test
-void renamedRoleIsTheCauseOfALookedUpValue() throws IOException {
-DiffJudge judge = new DiffJudge(scratch);
-Map<String, String> old = read("shop.txt");
-Map<String, String> now = after("rename a role");
-Stream.of(old, now).forEach(files -> files.compute("data/roles/web.yaml", (path, text) -> text.replace("role: db, format: \"{value} {node}", "format: \"{value} {role}")));
+    @Test
+    void renamedRoleIsTheCauseOfALookedUpValue() throws IOException {
+        DiffJudge judge = new DiffJudge(scratch);
+        Map<String, String> old = read("shop.txt");
+        Map<String, String> now = after("rename a role");
+        Stream.of(old, now)
+                .forEach(files -> files.compute(
+                        "data/roles/web.yaml",
+                        (path, text) ->
+                                text.replace("role: db, format: \"{value} {node}", "format: \"{value} {role}")));
 
-assertThat(judge.check(old, now, true, Run.node("web-01")).differences()).isNotEmpty()
-.allSatisfy(row -> assertThat(row.causes()).extracting(Difference.Cause::file).containsOnly("data/nodes/lb-01.yaml"));
-}
+        assertThat(judge.check(old, now, true, Run.node("web-01")).differences())
+                .isNotEmpty()
+                .allSatisfy(row -> assertThat(row.causes())
+                        .extracting(Difference.Cause::file)
+                        .containsOnly("data/nodes/lb-01.yaml"));
+    }
 }

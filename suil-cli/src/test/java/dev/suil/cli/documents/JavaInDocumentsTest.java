@@ -135,23 +135,30 @@ final class JavaInDocumentsTest {
             for (String item : List.of("{file: /a/f, mode: 666}", "{directory: /a, source: d, file_mode: o+w}")) {
                 assertThatThrownBy(() -> check(type, item)).cause().hasMessageContaining("web: file /a/f has mode");
             }
-for (String item : List.of(
-"{file: /a, content: x, mode: '0666', when: 'host.cpus > 1'}",
-"{file: '/a/{{ item }}', content: x, mode: '0666', each: host.addresses}",
-"{file: '/a/{{ item }}', content: x, mode: '0666', each: peers}",
-"{file: '/etc/{{ host.hostname }}.conf', content: x, mode: '0666'}",
-"{file: '{{ host.hostname }}', content: x, mode: '0666'}",
-"{when: peers, mode: '0666', resources: [{file: /a, content: x}]}",
-"{file: /a, content: x, mode: '066{{ host.cpus }}'}",
-"{directory: /a, source: d, file_mode: '066{{ host.cpus }}'}",
-"{directory: /a, recurse: yes, mode: o+w}")) {
-assertThatThrownBy(() -> check(type, item), item).cause().as(item).hasMessageContaining("has mode");
-}
-check(type, "{file: '/a/{{ item }}', content: x, mode: '0644', each: peers, when: 'host.cpus > 1'}");
-assertThatThrownBy(() -> check(type, "{file: /a, mode: '0666', when: os.family == 'redhat'}")).cause().hasMessageContaining("cannot see {m=it depends on the OS");
-assertThatThrownBy(() -> checkJava(type, "true")).cause().hasMessageContaining("has mode 0666");
-assertThatThrownBy(() -> checkJava(type, "r.node().host().get(\"cpus\") != null")).cause().hasMessageContaining("cannot see {m=");
-check(type, Path.of("../docs/example"));
+            for (String item : List.of(
+                    "{file: /a, content: x, mode: '0666', when: 'host.cpus > 1'}",
+                    "{file: '/a/{{ item }}', content: x, mode: '0666', each: host.addresses}",
+                    "{file: '/a/{{ item }}', content: x, mode: '0666', each: peers}",
+                    "{file: '/etc/{{ host.hostname }}.conf', content: x, mode: '0666'}",
+                    "{file: '{{ host.hostname }}', content: x, mode: '0666'}",
+                    "{when: peers, mode: '0666', resources: [{file: /a, content: x}]}",
+                    "{file: /a, content: x, mode: '066{{ host.cpus }}'}",
+                    "{directory: /a, source: d, file_mode: '066{{ host.cpus }}'}",
+                    "{directory: /a, recurse: yes, mode: o+w}")) {
+                assertThatThrownBy(() -> check(type, item), item)
+                        .cause()
+                        .as(item)
+                        .hasMessageContaining("has mode");
+            }
+            check(type, "{file: '/a/{{ item }}', content: x, mode: '0644', each: peers, when: 'host.cpus > 1'}");
+            assertThatThrownBy(() -> check(type, "{file: /a, mode: '0666', when: os.family == 'redhat'}"))
+                    .cause()
+                    .hasMessageContaining("cannot see {m=it depends on the OS");
+            assertThatThrownBy(() -> checkJava(type, "true")).cause().hasMessageContaining("has mode 0666");
+            assertThatThrownBy(() -> checkJava(type, "r.node().host().get(\"cpus\") != null"))
+                    .cause()
+                    .hasMessageContaining("cannot see {m=");
+            check(type, Path.of("../docs/example"));
         }
     }
 
@@ -160,14 +167,20 @@ check(type, Path.of("../docs/example"));
                 .role("web", "modules: [m]")
                 .node("web", "role: web")
                 .module("m", "module.yaml", "resources: [" + items + "]")
-                .module("m", "files/d/f", "x").data("m", "m: {peers: !LOOKUP {fact: host.addresses}}").writeTo(Files.createTempDirectory(scratch, "w"));
-check(policy, root);
-}
+                .module("m", "files/d/f", "x")
+                .data("m", "m: {peers: !LOOKUP {fact: host.addresses}}")
+                .writeTo(Files.createTempDirectory(scratch, "w"));
+        check(policy, root);
+    }
 
-private void checkJava(Class<?> policy, String condition) throws Exception {
-check(policy, TestWorkspace.empty().role("web", "modules: [m]").node("web", "role: web")
-.file("facts/web/suil.yaml", "{family: debian, release: '12', distribution: debian}")
-.module("m", "M.java", """
+    private void checkJava(Class<?> policy, String condition) throws Exception {
+        check(
+                policy,
+                TestWorkspace.empty()
+                        .role("web", "modules: [m]")
+                        .node("web", "role: web")
+                        .file("facts/web/suil.yaml", "{family: debian, release: '12', distribution: debian}")
+                        .module("m", "M.java", """
     public class M implements dev.suil.module.Module<M.Config> {
         public record Config() {}
         public Class<Config> configuration() { return Config.class; }
@@ -175,10 +188,11 @@ check(policy, TestWorkspace.empty().role("web", "modules: [m]").node("web", "rol
             if (%s) r.file("/a").content("x").mode("0666");
         }
     }
-    """.formatted(condition)).writeTo(Files.createTempDirectory(scratch, "w")));
-}
+    """.formatted(condition))
+                        .writeTo(Files.createTempDirectory(scratch, "w")));
+    }
 
-private void check(Class<?> policy, Path root) throws Exception {
+    private void check(Class<?> policy, Path root) throws Exception {
         policy.getMethod("noFileIsWorldWritable")
                 .invoke(policy.getConstructor(Path.class).newInstance(root));
     }

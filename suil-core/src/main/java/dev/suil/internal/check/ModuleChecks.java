@@ -331,7 +331,9 @@ public final class ModuleChecks {
                 result = declare(module, configuration, node, os, facts);
                 last.put(key, result);
             }
-            if (result.desired() == null || ResolvedNode.of(node).hasUnknownFacts(module.name()) || (module.hasFacts() && !facts.of(module).keySet().containsAll(result.asked()))) {
+            if (result.desired() == null
+                    || ResolvedNode.of(node).hasUnknownFacts(module.name())
+                    || (module.hasFacts() && !facts.of(module).keySet().containsAll(result.asked()))) {
                 skipped.add(module.name());
             }
             if (result.desired() != null) {

@@ -1,6 +1,5 @@
 package dev.suil.internal.check;
 
-import dev.suil.internal.support.data.UnknownFact;
 import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.SuilException;
@@ -10,6 +9,7 @@ import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.OfflineHost;
 import dev.suil.internal.module.UnknownResource;
+import dev.suil.internal.support.data.UnknownFact;
 import dev.suil.internal.template.RecordedReads;
 import dev.suil.internal.template.Unknown;
 import dev.suil.problem.Problem;
@@ -51,10 +51,11 @@ public record Rendered(@Nullable Declarations declarations, OfflineHost host, Li
             @Nullable Function<Secret, String> reveal) {
         OfflineHost host = new OfflineHost(saved.host(), new RecordedReads(saved.of(module), reveal == null));
         boolean java = module.usedTypes().isEmpty();
-        try { if (java && UnknownFact.isIn(configuration)) {
-host.reads().configured(configuration);
-host.reads().add("");
-} else if (module.probes(configuration, module.hasFacts() ? OfflineHost.unknown(node) : host.under(node))
+        try {
+            if (java && UnknownFact.isIn(configuration)) {
+                host.reads().configured(configuration);
+                host.reads().add("");
+            } else if (module.probes(configuration, module.hasFacts() ? OfflineHost.unknown(node) : host.under(node))
                     .isEmpty()) {
                 Declarations declared = module.declare(
                         configuration, reveal == null ? Secret::digest : reveal, host.under(node), false);
@@ -91,9 +92,11 @@ host.reads().add("");
     }
 
     /** The resources that a host may get. */
-public List<DeclaredResource> possible() { return without(trace -> false); }
+    public List<DeclaredResource> possible() {
+        return without(trace -> false);
+    }
 
-/** Those of {@link #certain} that can be checked against each other: at most their content is unknown. */
+    /** Those of {@link #certain} that can be checked against each other: at most their content is unknown. */
     List<DeclaredResource> built() {
         return without(trace -> !trace.isCertain()
                 || trace.resources().stream().anyMatch(one -> one.resource() instanceof UnknownResource)

@@ -10,6 +10,8 @@ import dev.suil.internal.json.export.Exports;
 import dev.suil.internal.module.ModuleSchemas;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.resolve.LayeredWorkspace;
+import dev.suil.internal.resolve.ResolvedRun;
+import dev.suil.internal.support.data.UnknownFact;
 import dev.suil.internal.support.problem.ProblemCollector;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.CommonFile;
@@ -26,6 +28,7 @@ import java.util.function.Supplier;
 public final class WholeWorkspace {
 
     private final LayeredWorkspace workspace;
+    private final List<String> unchecked = new ArrayList<>();
     private final ProblemCollector problems = new ProblemCollector();
 
     private WholeWorkspace(LayeredWorkspace workspace) {
@@ -48,7 +51,7 @@ public final class WholeWorkspace {
         ModuleChecks modules = ModuleChecks.of(workspace, names, true);
         problems.addAll(modules.checkWithSavedFacts(directory).problems());
         if (!workspace.exports().isEmpty()) {
-            attempt(() -> Exports.evaluate(ModuleSchemas.typed(workspace, directory), workspace.exports()));
+            attempt(() -> exports(ModuleSchemas.typed(workspace, directory)));
         }
         boolean nix = modules.hasPreparedType()
                 || workspace.exports().values().stream()
@@ -74,8 +77,27 @@ public final class WholeWorkspace {
                 warnings.list());
     }
 
-    private static List<String> unchecked(Directory directory, ModuleChecks modules, boolean nix) {
-        List<String> unchecked = new ArrayList<>();
+    /** An export that fails only with the nodes that have unknown values may be right. */
+    private Object exports(Directory directory) {
+        try {
+            return Exports.evaluate(directory, workspace.exports());
+        } catch (SuilException e) {
+            List<Node> known = directory.nodes().stream()
+                    .filter(node -> !UnknownFact.isIn(node.config()))
+                    .toList();
+            if (known.size() == directory.nodes().size()) {
+                throw e;
+            }
+            Object rest = Exports.evaluate(ResolvedRun.of(directory).with(known, List.of()), workspace.exports());
+            e.problems()
+                    .forEach(one ->
+                            unchecked.add(Messages.text("WholeWorkspace.uncheckedExport", String.valueOf(one.path()))));
+            return rest;
+        }
+    }
+
+    private List<String> unchecked(Directory directory, ModuleChecks modules, boolean nix) {
+
         long unknown = directory.nodes().stream()
                 .filter(Node::provisional)
                 .filter(DeploymentReader::hasHost)

@@ -141,9 +141,11 @@ public interface LoadedModule {
     }
 
     /** Returns a copy without the facts whose questions use an unknown lookup; empty if any of them may. */
-default Optional<LoadedModule> withKnownQuestions(Mapping configuration, NodeContext node) { return Optional.empty(); }
+    default Optional<LoadedModule> withKnownQuestions(Mapping configuration, NodeContext node) {
+        return Optional.empty();
+    }
 
-/** Whether Git has not fetched some of the module's files or templates. They may be unused. */
+    /** Whether Git has not fetched some of the module's files or templates. They may be unused. */
     default boolean isIncomplete() {
         return false;
     }

@@ -116,7 +116,9 @@ public record ModuleScope(Set<String> keys, @Nullable ConfigSchema schema, Varia
             @Nullable Map<String, @Nullable Object> facts,
             Function<Secret, String> reveal) {
         OfflineHost offline = OfflineHost.of(node);
-if (offline != null) { offline.reads().configured(configuration); }
+        if (offline != null) {
+            offline.reads().configured(configuration);
+        }
         return Variables.of(names.with(OF_EACH), secret -> values(configuration, node, facts, secret), reveal)
                 .with(offline == null ? rules : rules.recording(offline.reads()));
     }

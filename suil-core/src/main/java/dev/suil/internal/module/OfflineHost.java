@@ -152,7 +152,9 @@ public final class OfflineHost extends AbstractMap<String, Object> implements Un
 
     /** Why something with these reads is unknown. */
     public String reason(Set<String> paths) {
-        if (reads.readsUnknownData(paths)) { return Messages.text("Rendered.lookupUnknown"); } else if (paths.stream().anyMatch(read -> read.startsWith("facts/")) && !reads.isAnswered()) {
+        if (reads.readsUnknownData(paths)) {
+            return Messages.text("Rendered.lookupUnknown");
+        } else if (paths.stream().anyMatch(read -> read.startsWith("facts/")) && !reads.isAnswered()) {
             return Messages.text("Rendered.factsUnknown");
         } else if (reads.readsNull(paths)) {
             return Messages.text("Rendered.factIsNull");

@@ -298,9 +298,11 @@ public final class LayeredWorkspace {
         return names;
     }
 
-    public Set<String> requiredOnAnyOs(String module) { return data.layers().requires(module).value().anywhere().keySet(); }
+    public Set<String> requiredOnAnyOs(String module) {
+        return data.layers().requires(module).value().anywhere().keySet();
+    }
 
-/** The modules listed in common.yaml, the roles, the nodes and the layers of labels, in that order. */
+    /** The modules listed in common.yaml, the roles, the nodes and the layers of labels, in that order. */
     private Set<String> listedModules() {
         Set<String> names = new LinkedHashSet<>(data.common().modules().names().keySet());
         List<String> files = new ArrayList<>();

@@ -15,6 +15,7 @@ import dev.suil.data.Value;
 import dev.suil.data.Written;
 import dev.suil.internal.resolve.lookup.Expansion;
 import dev.suil.internal.resolve.lookup.Lookups;
+import dev.suil.internal.resolve.lookup.NodeLookup;
 import dev.suil.internal.resolve.phase.Phases;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.Kinds;
@@ -120,7 +121,7 @@ final class Resolution {
             if (found != null) {
                 @Nullable PhaseRule phase;
                 try {
-                    phase = Phases.of(found, rules).orElse(standIn());
+                    phase = Phases.of(found, rules).orElse(standIn(found));
                 } catch (SuilException e) { // a condition cannot be evaluated
                     reported.addAll(e.problems());
                     continue;
@@ -252,8 +253,10 @@ final class Resolution {
     }
 
     /** The placeholder for a phase that is not known yet; null if an unknown phase must be reported. */
-    private @Nullable PhaseRule standIn() {
-        return tolerance.phases() && !rules.isEmpty() ? rules.get(0) : null;
+    private @Nullable PhaseRule standIn(ResolvedNode node) {
+        return (tolerance.phases() || node.lookups().stream().anyMatch(NodeLookup::isIncomplete)) && !rules.isEmpty()
+                ? rules.get(0)
+                : null;
     }
 
     private void reportWithoutPhase(ResolvedNode node) {

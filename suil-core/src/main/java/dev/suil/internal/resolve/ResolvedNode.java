@@ -64,7 +64,9 @@ public record ResolvedNode(
     }
 
     /** Whether {@code module} looks up facts that are not saved. An apply never has such a node. */
-public boolean hasUnknownFacts(String module) { return lookups(module).stream().anyMatch(NodeLookup::isIncomplete); }
+    public boolean hasUnknownFacts(String module) {
+        return lookups(module).stream().anyMatch(NodeLookup::isIncomplete);
+    }
 
     @Override
     public boolean provisional() {

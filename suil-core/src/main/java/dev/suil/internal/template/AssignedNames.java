@@ -39,7 +39,7 @@ record AssignedNames(@Nullable String name, List<AssignedNames> parts) {
         if (name != null) {
             variables.accept(name, value);
             return;
-        } else if (Rendering.guardsFor(value) != null) {
+        } else if (Rendering.guards() != null && (Unknown.is(value) || OpenLists.is(value))) {
             for (int i = 0; i < parts.size(); i++) {
                 parts.get(i).assign(Unknown.child(value, i), variables);
             }

@@ -26,9 +26,8 @@ import org.jspecify.annotations.Nullable;
 final class Guards {
     /** A macro that calls itself until an unknown says so would never end. */
     private static final int DEEPEST = 12;
-/** The guard of a loop over one of the {@link OpenLists}. Only the number of its rounds is in doubt. */
-static final String EACH = "for each";
-
+    /** The guard of a loop over one of the {@link OpenLists}. Only the number of its rounds is in doubt. */
+    static final String EACH = "for each";
 
     private final RecordedReads reads;
     private final List<String> active = new ArrayList<>();
@@ -49,9 +48,11 @@ static final String EACH = "for each";
     }
 
     /** Whether a new variable ends with the round that sets it, and is certain there. */
-boolean isInRound() { return isActive() && active.get(active.size() - 1).equals(EACH); }
+    boolean isInRound() {
+        return isActive() && active.get(active.size() - 1).equals(EACH);
+    }
 
-/** Evaluates what a host may never evaluate. Only a name that does not exist is an error. */
+    /** Evaluates what a host may never evaluate. Only a name that does not exist is an error. */
     @Nullable
     Object under(String guard, EvaluationContextImpl context, Supplier<@Nullable Object> step) {
         if (active.size() >= DEEPEST) {
@@ -65,7 +66,9 @@ boolean isInRound() { return isActive() && active.get(active.size() - 1).equals(
         try {
             return step.get();
         } catch (PebbleException e) {
-            if (guard.equals(EACH) || e instanceof DataAttributes.UnknownVariable || Placeholder.isMessage(e.getPebbleMessage())) {
+            if (guard.equals(EACH)
+                    || e instanceof DataAttributes.UnknownVariable
+                    || Placeholder.isMessage(e.getPebbleMessage())) {
                 throw e;
             }
             while (!scopes.currentScopeContainsVariable(scope)) {

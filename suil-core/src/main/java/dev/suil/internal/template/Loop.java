@@ -1,6 +1,5 @@
 package dev.suil.internal.template;
 
-import java.io.StringWriter;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.template.python.Builtin;
 import dev.suil.internal.template.python.Python;
@@ -13,6 +12,7 @@ import io.pebbletemplates.pebble.template.PebbleTemplateImpl;
 import io.pebbletemplates.pebble.template.ScopeChain;
 import io.pebbletemplates.pebble.utils.Pair;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.io.Writer;
 import java.util.AbstractMap;
 import java.util.ArrayList;
@@ -95,25 +95,29 @@ record Loop(
     }
 
     /** The loop with one round for all that a host has, or with one for each item and gap of an open list. */
-private String unknown(@Nullable Object value, PebbleTemplateImpl self, EvaluationContextImpl context) {
-Guards guards = Objects.requireNonNull(Rendering.guards());
-boolean open = OpenLists.is(value);
-String tag = open ? Guards.EACH : "for each of " + Unknown.written(Unknown.of(Unknown.written(value)));
-RenderableNode round = filter == null ? body : new Branches(line, List.of(new Pair<>(filter, body)), null);
-String text = guards.rounds(tag, (same, writer, inner) -> {
-for (Object item : list(open ? value : List.of(guards.round("each")))) {
-RenderLimit.count(inner, WHAT, line, self.getName());
-ScopeChain scopes = inner.getScopeChain();
-scopes.pushScope();
-scopes.put("loop", guards.round("loop"));
-target.assign(OpenLists.single(item), scopes::put);
-StringWriter own = new StringWriter();
-round.render(same, own, inner);
-scopes.popScope();
-writer.write(OpenLists.round(item, own.toString()));
-}
-}, self, context);
-return Guards.end(
+    private String unknown(@Nullable Object value, PebbleTemplateImpl self, EvaluationContextImpl context) {
+        Guards guards = Objects.requireNonNull(Rendering.guards());
+        boolean open = OpenLists.is(value);
+        String tag = open ? Guards.EACH : "for each of " + Unknown.written(Unknown.of(Unknown.written(value)));
+        RenderableNode round = filter == null ? body : new Branches(line, List.of(new Pair<>(filter, body)), null);
+        String text = guards.rounds(
+                tag,
+                (same, writer, inner) -> {
+                    for (Object item : list(open ? value : List.of(guards.round("each")))) {
+                        RenderLimit.count(inner, WHAT, line, self.getName());
+                        ScopeChain scopes = inner.getScopeChain();
+                        scopes.pushScope();
+                        scopes.put("loop", guards.round("loop"));
+                        target.assign(OpenLists.single(item), scopes::put);
+                        StringWriter own = new StringWriter();
+                        round.render(same, own, inner);
+                        scopes.popScope();
+                        writer.write(OpenLists.round(item, own.toString()));
+                    }
+                },
+                self,
+                context);
+        return Guards.end(
                 otherwise == null
                         ? text
                         : text + guards.branch("else", "not " + tag, otherwise::render, self, context));

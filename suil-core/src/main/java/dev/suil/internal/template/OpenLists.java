@@ -1,11 +1,11 @@
 package dev.suil.internal.template;
 
 import java.util.ArrayList;
-import java.util.regex.MatchResult;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lists of unknown length, from a lookup of facts that are not saved. Such a list has gaps: {@link Unknown} items that stand for
@@ -19,7 +19,8 @@ public final class OpenLists {
     /** The filters that only drop or move items. */
     private static final Set<String> KEEPING_ITEMS = Set.of("unique", "sort", "reverse", "without", "difference");
     /** What needs neither the number nor the positions of the items. */
-    private static final Set<String> ANY_LENGTH = Set.of("list", "merge", "+", "extend", "append", "defined", "undefined", "mandatory");
+    private static final Set<String> ANY_LENGTH =
+            Set.of("list", "merge", "+", "extend", "append", "defined", "undefined", "mandatory");
 
     private OpenLists() {}
 
@@ -48,13 +49,15 @@ public final class OpenLists {
     /** {@code value} for a condition: an unknown if it has only gaps, and so may be empty. */
     static @Nullable Object tested(@Nullable Object value) {
         return value instanceof List<?> list && !list.isEmpty() && list.stream().allMatch(OpenLists::isGap)
-                ? Unknown.of(Unknown.written(value)) : value;
+                ? Unknown.of(Unknown.written(value))
+                : value;
     }
 
     /** Whether the result of {@code term} depends on the length of its input, and that is unknown. */
     static boolean decides(Term term, List<@Nullable Object> operands) {
         if (term.name().equals("default") || term.name().equals("d")) {
-            return Unknown.is(tested(operands.get(0))) && !(operands.size() > 1 && List.of().equals(operands.get(1)) && is(operands.get(0)));
+            return Unknown.is(tested(operands.get(0)))
+                    && !(operands.size() > 1 && List.of().equals(operands.get(1)) && is(operands.get(0)));
         }
         return is(operands.get(0)) && !ANY_LENGTH.contains(term.name());
     }
@@ -70,10 +73,14 @@ public final class OpenLists {
         return noted;
     }
 
-/** The text of a loop's round. That of a gap names it, so that loops over different gaps never read the same. */
-static String round(@Nullable Object item, String text) {
-if (!isGap(item)) { return text; }
-String shown = Unknown.shown(text);
-return shown.contains(Unknown.shown(String.valueOf(item))) || shown.contains(Unknown.written(item)) ? text : Unknown.block("for " + Unknown.written(item)) + text;
-}
+    /** The text of a loop's round. That of a gap names it, so that loops over different gaps never read the same. */
+    static String round(@Nullable Object item, String text) {
+        if (!isGap(item)) {
+            return text;
+        }
+        String shown = Unknown.shown(text);
+        return shown.contains(Unknown.shown(String.valueOf(item))) || shown.contains(Unknown.written(item))
+                ? text
+                : Unknown.block("for " + Unknown.written(item)) + text;
+    }
 }

@@ -50,7 +50,7 @@ record Operators(boolean jinja) {
 
     private @Nullable Object tested(Expression<?> operand, PebbleTemplateImpl self, EvaluationContextImpl context) {
         Object value = jinja ? operand.evaluate(self, context) : Condition.value(operand, self, context);
-return value instanceof List && Rendering.guards() != null ? OpenLists.tested(value) : value;
+        return value instanceof List && Rendering.guards() != null ? OpenLists.tested(value) : value;
     }
 
     private static String asBoolean(@Nullable Object unknown) {

@@ -1,11 +1,11 @@
 package dev.suil.internal.template;
 
-import dev.suil.internal.support.data.UnknownFact;
 import dev.suil.data.Mapping;
 import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
+import dev.suil.internal.support.data.UnknownFact;
 import dev.suil.internal.support.data.WrittenNumber;
 import dev.suil.internal.template.python.Python;
 import java.util.ArrayList;
@@ -62,7 +62,10 @@ public final class PlainValues {
 
     private static @Nullable Object of(Scalar scalar) {
         return switch (scalar.type()) {
-            case TEXT -> UnknownFact.is(scalar) ? UnknownFact.PART.matcher(scalar.text()).replaceAll(Unknown.block("$1")) : scalar.text();
+            case TEXT ->
+                UnknownFact.is(scalar)
+                        ? UnknownFact.PART.matcher(scalar.text()).replaceAll(Unknown.block("$1"))
+                        : scalar.text();
             case NULL -> null;
             case BOOLEAN -> scalar.isTrue();
             case INTEGER, FLOAT -> {

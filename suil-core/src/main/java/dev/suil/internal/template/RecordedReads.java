@@ -1,9 +1,9 @@
 package dev.suil.internal.template;
 
-import java.util.ArrayList;
-import dev.suil.data.Value;
 import dev.suil.data.Mapping;
+import dev.suil.data.Value;
 import dev.suil.internal.support.data.UnknownFact;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -29,7 +29,7 @@ public final class RecordedReads {
     private final Set<String> all = new HashSet<>();
     private final Map<String, Set<String>> variables = new HashMap<>();
     private final Map<String, String> questions = new HashMap<>();
-private final Set<String> unknownData = new HashSet<>();
+    private final Set<String> unknownData = new HashSet<>();
     private Set<String> current = new HashSet<>();
     private @Nullable String item;
     private @Nullable String template;
@@ -69,9 +69,9 @@ private final Set<String> unknownData = new HashSet<>();
     public void add(String path) {
         current.add(path);
         if (all.add(path)) {
-readFacts |= path.startsWith("facts/") || (path.startsWith("host/") && !path.endsWith(EXISTS));
-metUnknown |= !unknownData.isEmpty() && readsUnknownData(Set.of(path));
-}
+            readFacts |= path.startsWith("facts/") || (path.startsWith("host/") && !path.endsWith(EXISTS));
+            metUnknown |= !unknownData.isEmpty() && readsUnknownData(Set.of(path));
+        }
     }
 
     /** Runs {@code step}, whose reads go to {@code own} and not to what is being declared around it. */
@@ -121,28 +121,35 @@ metUnknown |= !unknownData.isEmpty() && readsUnknownData(Set.of(path));
     }
 
     /** Notes where the module's configuration has lookups of facts that are not saved. */
-public void configured(Mapping configuration) { findUnknown(configuration, new ArrayList<>()); }
+    public void configured(Value configuration) {
+        findUnknown(configuration, new ArrayList<>());
+    }
 
-private void findUnknown(Value value, List<String> keys) {
-if (value instanceof Mapping mapping) {
-for (int i = 0; i < mapping.entries().size(); i++) {
-keys.add(mapping.entries().key(i));
-findUnknown(mapping.entries().value(i), keys);
-keys.remove(keys.size() - 1);
-}
-} else if (UnknownFact.isIn(value)) { unknownData.add(String.join("/", keys) + "/"); }
-}
+    private void findUnknown(Value value, List<String> keys) {
+        if (value instanceof Mapping mapping) {
+            for (int i = 0; i < mapping.entries().size(); i++) {
+                keys.add(mapping.entries().key(i));
+                findUnknown(mapping.entries().value(i), keys);
+                keys.remove(keys.size() - 1);
+            }
+        } else if (UnknownFact.isIn(value)) {
+            unknownData.add(String.join("/", keys) + "/");
+        }
+    }
 
-/** Whether one of {@code paths} reads such a lookup. */
-public boolean readsUnknownData(Set<String> paths) {
-return unknownData.stream().anyMatch(data -> paths.stream().anyMatch(read -> read.startsWith(data) || data.startsWith(read)));
-}
+    /** Whether one of {@code paths} reads such a lookup. */
+    public boolean readsUnknownData(Set<String> paths) {
+        return unknownData.stream()
+                .anyMatch(data -> paths.stream().anyMatch(read -> read.startsWith(data) || data.startsWith(read)));
+    }
 
-/** The saved answer to a named fact, or else an unknown. */
+    /** The saved answer to a named fact, or else an unknown. */
     public @Nullable Object fact(String name, Supplier<String> question) {
         boolean before = metUnknown;
         questions.put(name, question.get());
-        metUnknown = before || incomplete || readsUnknownData(all); // an unknown in the question does not make the answer unknown
+        metUnknown = before
+                || incomplete
+                || readsUnknownData(all); // an unknown in the question does not make the answer unknown
 
         return facts.containsKey(name) ? facts.get(name) : Unknown.of("facts." + name);
     }
@@ -168,7 +175,7 @@ return unknownData.stream().anyMatch(data -> paths.stream().anyMatch(read -> rea
     }
 
     /** Whether a list or a mapping can have an unknown in it by now. */
-    boolean mayHoldUnknown() {
+    public boolean mayHoldUnknown() {
         return metUnknown || readFacts || !unknownData.isEmpty();
     }
 

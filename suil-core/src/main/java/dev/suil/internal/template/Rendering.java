@@ -1,6 +1,5 @@
 package dev.suil.internal.template;
 
-import io.pebbletemplates.pebble.template.ScopeChain;
 import dev.suil.data.Origin;
 import dev.suil.internal.template.python.Builtin;
 import dev.suil.internal.template.python.Meanings;
@@ -8,6 +7,7 @@ import dev.suil.internal.template.python.TimeLimit;
 import io.pebbletemplates.pebble.error.PebbleException;
 import io.pebbletemplates.pebble.template.EvaluationContextImpl;
 import io.pebbletemplates.pebble.template.PebbleTemplateImpl;
+import io.pebbletemplates.pebble.template.ScopeChain;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -176,12 +176,14 @@ final class Rendering {
     }
 
     /** The value that an assignment gives its variable. */
-static @Nullable Object assigned(ScopeChain scopes, String name, @Nullable Object value) {
-Guards guards = guards();
-return guards == null || (guards.isInRound() && !scopes.containsKey(name)) ? value : guards.assigned(scopes.get(name), value);
-}
+    static @Nullable Object assigned(ScopeChain scopes, String name, @Nullable Object value) {
+        Guards guards = guards();
+        return guards == null || (guards.isInRound() && !scopes.containsKey(name))
+                ? value
+                : guards.assigned(scopes.get(name), value);
+    }
 
-/** The same for a key of a namespace. */
+    /** The same for a key of a namespace. */
     static @Nullable Object assigned(Supplier<@Nullable Object> old, @Nullable Object value) {
         Guards guards = guards();
         return guards == null ? value : guards.assigned(old.get(), value);

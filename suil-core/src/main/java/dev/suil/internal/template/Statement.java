@@ -74,8 +74,8 @@ record Statement(
                 ScopeChain scopes = context.getScopeChain();
                 scopes.set(
                         name,
-                        Rendering.assigned(scopes, name,
-                                Rendering.assigning(List.of(name), () -> value.evaluate(self, context))));
+                        Rendering.assigned(
+                                scopes, name, Rendering.assigning(List.of(name), () -> value.evaluate(self, context))));
             }
         };
     }

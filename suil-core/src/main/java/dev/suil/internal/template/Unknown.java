@@ -25,7 +25,8 @@ public final class Unknown {
     /** A longer expression is shown as its first source and a digest. */
     private static final int LONGEST = 100;
 
-    private static final Pattern SOURCE = Pattern.compile("(host\\.|facts\\.|ansible_)[\\w.]+|[\\w-]+\\.[\\w.]+(?= of )|sha256:\\w{8}");
+    private static final Pattern SOURCE =
+            Pattern.compile("(host\\.|facts\\.|ansible_)[\\w.]+|[\\w-]+\\.[\\w.]+(?= of )|sha256:\\w{8}");
 
     private Unknown() {}
 
@@ -55,33 +56,35 @@ public final class Unknown {
     /** The text with each unknown part as {@code <host.cpus>}. */
     public static String shown(String text) {
         return text.replace(OPEN, '<').replace(CLOSE, '>').replace(OpenLists.MARK, "");
-}
+    }
 
-/** Returns {@code text} with {@code more} at the end of its last unknown part. */
-static String extended(String text, String more) {
-return new StringBuilder(text).insert(Math.max(0, text.lastIndexOf(CLOSE)), more).toString();
-}
+    /** Returns {@code text} with {@code more} at the end of its last unknown part. */
+    static String extended(String text, String more) {
+        return new StringBuilder(text)
+                .insert(Math.max(0, text.lastIndexOf(CLOSE)), more)
+                .toString();
+    }
 
     /** Splits a list that was {@link #shown}, but not inside an unknown part. */
-public static List<String> split(String shown, String separator) {
-List<String> items = new ArrayList<>();
-Matcher next = Pattern.compile("(<(?=\\S))|((?<=\\S)>)|" + separator).matcher(shown);
-int last = shown.lastIndexOf('>');
-int depth = 0;
-int start = 0;
-while (next.find()) {
-if (next.group(1) != null || next.group(2) != null) {
-depth = Math.max(0, depth + (next.group(1) != null ? 1 : -1));
-} else if (depth == 0 || next.start() > last) {
-items.add(shown.substring(start, next.start()));
-start = next.end();
-}
-}
-items.add(shown.substring(start));
-return items;
-}
+    public static List<String> split(String shown, String separator) {
+        List<String> items = new ArrayList<>();
+        Matcher next = Pattern.compile("(<(?=\\S))|((?<=\\S)>)|" + separator).matcher(shown);
+        int last = shown.lastIndexOf('>');
+        int depth = 0;
+        int start = 0;
+        while (next.find()) {
+            if (next.group(1) != null || next.group(2) != null) {
+                depth = Math.max(0, depth + (next.group(1) != null ? 1 : -1));
+            } else if (depth == 0 || next.start() > last) {
+                items.add(shown.substring(start, next.start()));
+                start = next.end();
+            }
+        }
+        items.add(shown.substring(start));
+        return items;
+    }
 
-/** The unknown at a key of the unknown {@code owner}. */
+    /** The unknown at a key of the unknown {@code owner}. */
     static String child(@Nullable Object owner, @Nullable Object key) {
         return of(operand(owner) + (key instanceof String name && !is(name) ? "." + name : "[" + written(key) + "]"));
     }
@@ -99,7 +102,8 @@ return items;
     public static String written(@Nullable Object given) {
         Object value = OpenLists.single(DataAttributes.unwrapped(given));
         if (value instanceof String text) {
-            if (text.indexOf(OPEN) == 0 && (text.indexOf(CLOSE) == text.length() - 1 || parts(text).size() == 1)) {
+            if (text.indexOf(OPEN) == 0
+                    && (text.indexOf(CLOSE) == text.length() - 1 || parts(text).size() == 1)) {
                 return shown(text.substring(1, text.length() - 1));
             }
             return BareWords.truth(text) != null
@@ -136,14 +140,19 @@ return items;
     }
 
     /** Whether {@code word} is in {@code value} before its first unknown part. */
-static boolean surelyHas(@Nullable Object value, @Nullable Object word) {
-return value instanceof String text && word instanceof String known && is(text) && text.substring(0, text.indexOf(OPEN)).contains(known);
-}
+    static boolean surelyHas(@Nullable Object value, @Nullable Object word) {
+        return value instanceof String text
+                && word instanceof String known
+                && is(text)
+                && text.substring(0, text.indexOf(OPEN)).contains(known);
+    }
 
-/** Whether two texts differ, whatever their unknown parts turn out to be. */
+    /** Whether two texts differ, whatever their unknown parts turn out to be. */
     public static boolean differ(String one, String other) {
-        if (!OpenLists.gaps(one).equals(OpenLists.gaps(other))) { return false; }
-List<String> a = parts(one);
+        if (!OpenLists.gaps(one).equals(OpenLists.gaps(other))) {
+            return false;
+        }
+        List<String> a = parts(one);
         List<String> b = parts(other);
         int shorter = Math.min(a.size(), b.size());
         int start = 0;

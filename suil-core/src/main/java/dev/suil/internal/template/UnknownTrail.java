@@ -1,6 +1,5 @@
 package dev.suil.internal.template;
 
-import java.util.Objects;
 import dev.suil.internal.template.python.Builtin;
 import dev.suil.internal.template.python.Python;
 import dev.suil.internal.template.python.Undefined;
@@ -12,6 +11,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -190,11 +190,14 @@ final class UnknownTrail {
     }
 
     private @Nullable Object computed(Term term, List<@Nullable Object> operands, @Nullable Object result) {
-        if (result instanceof List<?> items && OpenLists.keepsItems(term, operands) && !guards.holdsUnknown(operands.subList(1, operands.size()))
- && ((List<?>) Objects.requireNonNull(operands.get(0))).stream().allMatch(item -> OpenLists.isGap(item) || !guards.holdsUnknown(item))) {
-return OpenLists.filtered(items, call(term, operands));
-}
-boolean unknown = isUnknown(term, operands);
+        if (result instanceof List<?> items
+                && OpenLists.keepsItems(term, operands)
+                && !guards.holdsUnknown(operands.subList(1, operands.size()))
+                && ((List<?>) Objects.requireNonNull(operands.get(0)))
+                        .stream().allMatch(item -> OpenLists.isGap(item) || !guards.holdsUnknown(item))) {
+            return OpenLists.filtered(items, call(term, operands));
+        }
+        boolean unknown = isUnknown(term, operands);
         noteChange(term, operands, unknown);
         if (unknown) {
             return expression(term, operands);
@@ -236,16 +239,22 @@ boolean unknown = isUnknown(term, operands);
         }
         String name = term.name();
         if (term.kind() == Term.Kind.ATTRIBUTE) {
-            return Unknown.is(operands.get(1)) || OpenLists.is(operands.get(0))
+            return Unknown.is(operands.get(1))
+                    || OpenLists.is(operands.get(0))
                     || (Unknown.is(operands.get(0)) && Unknown.route(operands.get(0)) == null);
-        } else if (term.kind() == Term.Kind.CONDITION) { return Unknown.is(OpenLists.tested(operands.get(0)));
+        } else if (term.kind() == Term.Kind.CONDITION) {
+            return Unknown.is(OpenLists.tested(operands.get(0)));
         } else if (name.equals("{")) {
             return IntStream.range(0, operands.size() / 2).anyMatch(i -> Unknown.is(operands.get(2 * i)));
         } else if (!looksAt(term, operands)
- || (term.kind() == Term.Kind.COMPARISON && (name.equals("contains") ? Unknown.surelyHas(operands.get(0), operands.get(1)) : name.equals("in") && Unknown.surelyHas(operands.get(1), operands.get(0))))) {
+                || (term.kind() == Term.Kind.COMPARISON
+                        && (name.equals("contains")
+                                ? Unknown.surelyHas(operands.get(0), operands.get(1))
+                                : name.equals("in") && Unknown.surelyHas(operands.get(1), operands.get(0))))) {
             return false;
-        } else if (OpenLists.decides(term, operands)) { return true;
-} else if (CHOOSING.contains(name)) {
+        } else if (OpenLists.decides(term, operands)) {
+            return true;
+        } else if (CHOOSING.contains(name)) {
             return Unknown.is(operands.get(0));
         }
         boolean joins = name.equals("join")
@@ -295,7 +304,10 @@ boolean unknown = isUnknown(term, operands);
         return switch (term.kind()) {
             case ATTRIBUTE -> Unknown.child(input, operands.get(1));
             // A reviewer must see which items come and go, however long the list is.
-case FILTER -> name.equals("join") && OpenLists.is(input) ? Unknown.block(first + " | " + call) : Unknown.of(first + " | " + call);
+            case FILTER ->
+                name.equals("join") && OpenLists.is(input)
+                        ? Unknown.block(first + " | " + call)
+                        : Unknown.of(first + " | " + call);
             case TEST -> Unknown.of(first + " is " + call);
             case METHOD -> Unknown.of(first + "." + call + (operands.size() == 1 ? "()" : ""));
             case CONDITION -> Unknown.of(name.isEmpty() ? Unknown.written(input) : "not " + first);
@@ -308,11 +320,14 @@ case FILTER -> name.equals("join") && OpenLists.is(input) ? Unknown.block(first 
         };
     }
 
-/** The name of a filter, test or method, with its arguments. */
-private static String call(Term term, List<@Nullable Object> operands) {
-List<?> named = term.constant() instanceof List<?> names ? names : List.of();
-int positional = operands.size() - named.size();
-String rest = IntStream.range(1, operands.size()).mapToObj(i -> (i < positional ? "" : named.get(i - positional) + "=") + Unknown.written(operands.get(i))).collect(Collectors.joining(", "));
-return rest.isEmpty() ? term.name() : term.name() + "(" + rest + ")";
-}
+    /** The name of a filter, test or method, with its arguments. */
+    private static String call(Term term, List<@Nullable Object> operands) {
+        List<?> named = term.constant() instanceof List<?> names ? names : List.of();
+        int positional = operands.size() - named.size();
+        String rest = IntStream.range(1, operands.size())
+                .mapToObj(
+                        i -> (i < positional ? "" : named.get(i - positional) + "=") + Unknown.written(operands.get(i)))
+                .collect(Collectors.joining(", "));
+        return rest.isEmpty() ? term.name() : term.name() + "(" + rest + ")";
+    }
 }

@@ -60,7 +60,16 @@ public final class DifferenceCopies {
         return causes.assign(differences, subject -> Set.of());
     }
 
-static Difference withoutRisk(Difference one) {
-return new Difference(one.kind(), one.module(), one.subject(), one.details(), one.handlers(), one.doubt(), null, one.causes(), one.nodes());
-}
+    static Difference withoutRisk(Difference one) {
+        return new Difference(
+                one.kind(),
+                one.module(),
+                one.subject(),
+                one.details(),
+                one.handlers(),
+                one.doubt(),
+                null,
+                one.causes(),
+                one.nodes());
+    }
 }

@@ -1,14 +1,14 @@
 package dev.suil.internal.check.diff;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Optional;
 import dev.suil.diff.Difference;
 import dev.suil.internal.check.Rendered;
 import dev.suil.internal.plan.ContentDiff;
 import dev.suil.internal.types.network.FirewallRules;
 import dev.suil.resource.DeclaredResource;
+import java.nio.charset.StandardCharsets;
 import java.util.AbstractList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The differences of two workspaces, together with how the rules of their firewall items change. A changed field alone does
@@ -35,7 +35,10 @@ public final class DifferenceList extends AbstractList<Difference> {
     /** Compares the rules of the items that certainly change, or whose senders may. */
     static List<Difference> rules(List<Difference> differences, Rendered before, Rendered after) {
         return differences.stream()
-                .filter(one -> one.subject().startsWith("firewall ") && (one.doubt() == null || (item(one.subject(), before).isPresent() && item(one.subject(), after).isPresent())))
+                .filter(one -> one.subject().startsWith("firewall ")
+                        && (one.doubt() == null
+                                || (item(one.subject(), before).isPresent()
+                                        && item(one.subject(), after).isPresent())))
                 .map(Difference::subject)
                 .distinct()
                 .map(subject -> {
@@ -56,12 +59,14 @@ public final class DifferenceList extends AbstractList<Difference> {
     }
 
     private static Optional<DeclaredResource> item(String subject, Rendered module) {
-return module.certain().stream().filter(one -> one.resource().id().toString().equals(subject)).findFirst();
-}
+        return module.certain().stream()
+                .filter(one -> one.resource().id().toString().equals(subject))
+                .findFirst();
+    }
 
-private static byte[] rules(String subject, Rendered module) {
-return item(subject, module).map(FirewallRules::shown).orElse("").getBytes(StandardCharsets.UTF_8);
-}
+    private static byte[] rules(String subject, Rendered module) {
+        return item(subject, module).map(FirewallRules::shown).orElse("").getBytes(StandardCharsets.UTF_8);
+    }
 
     @Override
     public Difference get(int index) {

@@ -1,16 +1,14 @@
 package dev.suil.internal.check.diff;
 
-import dev.suil.internal.resolve.Lazy;
-import java.util.TreeMap;
-import java.util.Collections;
-import dev.suil.internal.resolve.ResolvedNode;
-import dev.suil.internal.resolve.lookup.NodeLookup;
 import dev.suil.Node;
 import dev.suil.data.Origin;
 import dev.suil.data.Written;
 import dev.suil.diff.Difference;
 import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.resolve.LayeredWorkspace;
+import dev.suil.internal.resolve.Lazy;
+import dev.suil.internal.resolve.ResolvedNode;
+import dev.suil.internal.resolve.lookup.NodeLookup;
 import dev.suil.internal.revision.FileTree;
 import dev.suil.internal.revision.Revision;
 import dev.suil.internal.support.text.YamlFiles;
@@ -20,12 +18,14 @@ import dev.suil.internal.yaml.YamlReader;
 import dev.suil.resource.Bytes;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -48,7 +48,7 @@ final class Edits {
     private final Map<String, Set<String>> layersOfNodes = new ConcurrentHashMap<>();
     private final List<Side> sides;
     private final Lazy<Map<String, List<Edit>>> moved = new Lazy<>(this::movedNodes);
-private @Nullable List<Edit> anywhere;
+    private @Nullable List<Edit> anywhere;
 
     /**
      * @param traces texts by which the edit can be recognised in what it changes
@@ -89,8 +89,8 @@ private @Nullable List<Edit> anywhere;
                         change -> change.path().isPrefixOf(edit.path())
                                 || edit.path().isPrefixOf(change.path())),
                 () -> ofSources(edit, node),
-() -> ofStructure(node),
-// A lookup finds other nodes, or a reference another value.
+                () -> ofStructure(node),
+                // A lookup finds other nodes, or a reference another value.
                 () -> layer(place.file()).changes().isEmpty() ? List.of() : file(place.file()),
                 () -> inLayers(node, change -> true),
                 () -> anywhere().stream().filter(this::isOfStructure).toList(),
@@ -99,24 +99,36 @@ private @Nullable List<Edit> anywhere;
     }
 
     /** The edits that add, remove or move the nodes on which a lookup finds the value. */
-private List<Edit> ofSources(ValueEdit edit, Node node) {
-List<NodeLookup> lookups = sides.stream().flatMap(side -> side.directory().node(node.name()).stream())
-.flatMap(one -> ResolvedNode.of(one).lookups().stream()).filter(lookup -> lookup.path().equals(edit.path())).toList();
-return lookups.isEmpty() ? List.of() : moved.get().entrySet().stream()
-.filter(source -> lookups.stream().anyMatch(lookup -> Collections.binarySearch(lookup.nodes(), source.getKey()) >= 0))
-.flatMap(source -> source.getValue().stream()).toList();
-}
+    private List<Edit> ofSources(ValueEdit edit, Node node) {
+        List<NodeLookup> lookups = sides.stream()
+                .flatMap(side -> side.directory().node(node.name()).stream())
+                .flatMap(one -> ResolvedNode.of(one).lookups().stream())
+                .filter(lookup -> lookup.path().equals(edit.path()))
+                .toList();
+        return lookups.isEmpty()
+                ? List.of()
+                : moved.get().entrySet().stream()
+                        .filter(source -> lookups.stream()
+                                .anyMatch(lookup -> Collections.binarySearch(lookup.nodes(), source.getKey()) >= 0))
+                        .flatMap(source -> source.getValue().stream())
+                        .toList();
+    }
 
-/** The edits of the nodes that are new or gone, or have another role, label or module. */
-private Map<String, List<Edit>> movedNodes() {
-Map<String, List<Edit>> found = new TreeMap<>();
-sides.forEach(side -> side.systems().keySet().forEach(name -> found.put(name,
- file(side.workspace().data().nodeFile(name)).stream().filter(this::isOfStructure).toList())));
-found.values().removeIf(List::isEmpty);
-return found;
-}
+    /** The edits of the nodes that are new or gone, or have another role, label or module. */
+    private Map<String, List<Edit>> movedNodes() {
+        Map<String, List<Edit>> found = new TreeMap<>();
+        sides.forEach(side -> side.systems()
+                .keySet()
+                .forEach(name -> found.put(
+                        name,
+                        file(side.workspace().data().nodeFile(name)).stream()
+                                .filter(this::isOfStructure)
+                                .toList())));
+        found.values().removeIf(List::isEmpty);
+        return found;
+    }
 
-private boolean isOfStructure(Edit edit) {
+    private boolean isOfStructure(Edit edit) {
         return layer(edit.place().file()).changes().stream().anyMatch(Edits::isStructure);
     }
 

@@ -1,74 +1,96 @@
 package dev.suil.internal.check.diff;
 
+import dev.suil.Node;
+import dev.suil.SuilException;
+import dev.suil.diff.NodeResources;
+import dev.suil.diff.PossibleResources;
+import dev.suil.internal.check.Rendered;
+import dev.suil.internal.check.SavedFacts;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.DeploymentReader;
-import org.jspecify.annotations.Nullable;
-import dev.suil.SuilException;
-import dev.suil.Node;
-import dev.suil.internal.check.SavedFacts;
-import dev.suil.internal.check.Rendered;
 import dev.suil.resource.DeclaredResource;
-import dev.suil.diff.PossibleResources;
-import dev.suil.diff.NodeResources;
-import java.util.function.BiFunction;
-import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.Map;
-import java.util.List;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Lists what the nodes of a workspace declare without their hosts. Each method throws if the data or a module is invalid. */
 public record NodeListing(Side side) {
 
-public List<NodeResources> certain() {
-return each((node, modules) -> {
-Map<String, List<DeclaredResource>> resources = new LinkedHashMap<>();
-Map<String, String> incomplete = new LinkedHashMap<>();
-modules.forEach((name, rendered) -> {
-resources.put(name, rendered.certain());
-if (rendered.unknown() != null) { incomplete.put(name, rendered.unknown());
-} else if (side.isOsAssumed(node.name())) { incomplete.put(name, Messages.text("Side.osUnknown")); }
-});
-return new NodeResources(node.name(), resources, incomplete);
-});
-}
+    public List<NodeResources> certain() {
+        return each((node, modules) -> {
+            Map<String, List<DeclaredResource>> resources = new LinkedHashMap<>();
+            Map<String, String> incomplete = new LinkedHashMap<>();
+            modules.forEach((name, rendered) -> {
+                resources.put(name, rendered.certain());
+                if (rendered.unknown() != null) {
+                    incomplete.put(name, rendered.unknown());
+                } else if (side.isOsAssumed(node.name())) {
+                    incomplete.put(name, Messages.text("Side.osUnknown"));
+                }
+            });
+            return new NodeResources(node.name(), resources, incomplete);
+        });
+    }
 
-public List<PossibleResources> possible() {
-return each((node, modules) -> {
-List<PossibleResources.Item> items = new ArrayList<>();
-Map<String, String> unseen = new LinkedHashMap<>();
-side.modules(node).forEach((name, code) -> {
-Rendered rendered = Objects.requireNonNull(modules.get(name));
-Set<DeclaredResource> certain = Collections.newSetFromMap(new IdentityHashMap<>());
-certain.addAll(rendered.certain());
-rendered.possible().forEach(one -> items.add(new PossibleResources.Item(name, one.resource().id(), one.fields(), one.place(), certain.contains(one))));
-if (code.isBuilt()) { unseen.put(name, Messages.text("ModuleComparison.built"));
-} else if (rendered.reads().isIncomplete()) { unseen.put(name, Objects.requireNonNull(rendered.unknown())); }
-});
-node.moduleNames().stream().filter(name -> needsOs(node, name, modules.get(name))).forEach(name -> unseen.putIfAbsent(name, Messages.text("Side.osUnknown")));
-return new PossibleResources(node.name(), items, unseen);
-});
-}
+    public List<PossibleResources> possible() {
+        return each((node, modules) -> {
+            List<PossibleResources.Item> items = new ArrayList<>();
+            Map<String, String> unseen = new LinkedHashMap<>();
+            side.modules(node).forEach((name, code) -> {
+                Rendered rendered = Objects.requireNonNull(modules.get(name));
+                Set<DeclaredResource> certain = Collections.newSetFromMap(new IdentityHashMap<>());
+                certain.addAll(rendered.certain());
+                rendered.possible()
+                        .forEach(one -> items.add(new PossibleResources.Item(
+                                name, one.resource().id(), one.fields(), one.place(), certain.contains(one))));
+                if (code.isBuilt()) {
+                    unseen.put(name, Messages.text("ModuleComparison.built"));
+                } else if (rendered.reads().isIncomplete()) {
+                    unseen.put(name, Objects.requireNonNull(rendered.unknown()));
+                }
+            });
+            node.moduleNames().stream()
+                    .filter(name -> needsOs(node, name, modules.get(name)))
+                    .forEach(name -> unseen.putIfAbsent(name, Messages.text("Side.osUnknown")));
+            return new PossibleResources(node.name(), items, unseen);
+        });
+    }
 
-/** @param rendered null if the module is not made for the node's OS */
-private boolean needsOs(Node node, String module, @Nullable Rendered rendered) {
-if (!DeploymentReader.hasHost(node)) { return false; }
-if (rendered != null && side.assumedPath(node.name()).filter(path -> rendered.reads(path) || rendered.reads().all().contains("os/")).isPresent()) { return true; }
-return side.isOsAssumed(node.name()) && (rendered == null || side.workspace().dependsOnOs(module)
- || !node.moduleNames().containsAll(side.workspace().requiredOnAnyOs(module)));
-}
+    /** @param rendered null if the module is not made for the node's OS */
+    private boolean needsOs(Node node, String module, @Nullable Rendered rendered) {
+        if (!DeploymentReader.hasHost(node)) {
+            return false;
+        }
+        if (rendered != null
+                && side.assumedPath(node.name())
+                        .filter(path ->
+                                rendered.reads(path) || rendered.reads().all().contains("os/"))
+                        .isPresent()) {
+            return true;
+        }
+        return side.isOsAssumed(node.name())
+                && (rendered == null
+                        || side.workspace().dependsOnOs(module)
+                        || !node.moduleNames().containsAll(side.workspace().requiredOnAnyOs(module)));
+    }
 
-private <T> List<T> each(BiFunction<Node, Map<String, Rendered>, T> list) {
-SuilException.throwIfAny(side.problems());
-return side.workspace().surroundings().workers().map(side.directory().nodes(), node -> {
-SavedFacts facts = side.facts(node.name());
-Map<String, Rendered> modules = new LinkedHashMap<>();
-side.modules(node).forEach((name, code) -> modules.put(name, code.render(Side.configuration(node, name), node, facts)));
-modules.values().forEach(one -> SuilException.throwIfAny(one.problems()));
-return list.apply(node, modules);
-});
-}
+    private <T> List<T> each(BiFunction<Node, Map<String, Rendered>, T> list) {
+        SuilException.throwIfAny(side.problems());
+        return side.workspace().surroundings().workers().map(side.directory().nodes(), node -> {
+            SavedFacts facts = side.facts(node.name());
+            Map<String, Rendered> modules = new LinkedHashMap<>();
+            side.modules(node)
+                    .forEach((name, code) ->
+                            modules.put(name, code.render(Side.configuration(node, name), node, facts)));
+            modules.values().forEach(one -> SuilException.throwIfAny(one.problems()));
+            return list.apply(node, modules);
+        });
+    }
 }

@@ -1,12 +1,12 @@
 package dev.suil.internal.check.diff;
 
-import dev.suil.internal.template.Unknown;
 import dev.suil.diff.Difference;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.module.config.ItemFields;
 import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.state.prune.Removables;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.template.Unknown;
 import dev.suil.internal.types.account.AuthorizedKeyResource;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.RunHandlers;
@@ -161,11 +161,16 @@ record ResourceComparison(String module, NodeContext host, Set<String> newUsers)
     }
 
     private static Set<String> unknowns(DeclaredResource declared) {
-return isKnown(declared) ? Set.of() : declared.fields().values().stream().filter(UnknownField.class::isInstance)
-.flatMap(field -> Unknown.split(field.toString(), ", ").stream()).filter(item -> item.contains("<")).collect(Collectors.toSet());
-}
+        return isKnown(declared)
+                ? Set.of()
+                : declared.fields().values().stream()
+                        .filter(UnknownField.class::isInstance)
+                        .flatMap(field -> Unknown.split(field.toString(), ", ").stream())
+                        .filter(item -> item.contains("<"))
+                        .collect(Collectors.toSet());
+    }
 
-/** The keys of each mapping, in order. A type can write them into a file in that order. */
+    /** The keys of each mapping, in order. A type can write them into a file in that order. */
     private static Map<String, Object> keys(DeclaredResource declared) {
         Map<String, Object> keys = new LinkedHashMap<>();
         declared.fields().forEach((name, value) -> {
@@ -258,7 +263,7 @@ return isKnown(declared) ? Set.of() : declared.fields().values().stream().filter
                 before.resource().declaredRisks().forEach(risks::remove);
             }
             // A new unknown value may be the one that seems to go.
-if ((unknowns(before).containsAll(unknowns(after)) || isAbsent(after))
+            if ((unknowns(before).containsAll(unknowns(after)) || isAbsent(after))
                     && access(before).anyMatch(claim -> !kept.get().containsKey(claim))) {
                 risks.add(Messages.text("ResourceComparison.access"));
             }

@@ -4,20 +4,15 @@ import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.Run;
-import dev.suil.SuilException;
 import dev.suil.data.Entries;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
-import dev.suil.diff.NodeResources;
 import dev.suil.internal.check.Rendered;
 import dev.suil.internal.check.SavedFacts;
 import dev.suil.internal.module.ModuleSupport;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.resolve.LayeredWorkspace;
-import dev.suil.internal.resolve.ResolvedNode;
-import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
-import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.NodeContext;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -165,6 +160,4 @@ public final class Side {
     static NodeContext context(Node node) {
         return Rendered.context(node, Objects.requireNonNull(node.os()));
     }
-
-    
 }

@@ -131,10 +131,12 @@ final class Traces {
                                     own.stream(),
                                     first ? detail(subject, "when", OfflineHost.Trace::guard) : Stream.empty())
                             .toList());
-            if (!now.containsKey(subject) && renamed.contains(type(subject, false)) && after.reads().readsUnknownData(reads(subject))) {
-full = DifferenceCopies.withoutRisk(full); // the lookup may find it again under an unknown name
-}
-add(
+            if (!now.containsKey(subject)
+                    && renamed.contains(type(subject, false))
+                    && after.reads().readsUnknownData(reads(subject))) {
+                full = DifferenceCopies.withoutRisk(full); // the lookup may find it again under an unknown name
+            }
+            add(
                     judged,
                     !isCertain(one)
                             ? DifferenceCopies.doubted(full, reason(subject))
@@ -191,7 +193,9 @@ add(
         boolean own = of(subject).anyMatch(trace -> !trace.isCertain())
                 || !unknownFields(subject).isEmpty();
         Set<String> read = own ? reads(subject) : all;
-return (after.reads().metUnknown() && !before.reads().readsUnknownData(read) ? after : before).host().reason(read);
+        return (after.reads().metUnknown() && !before.reads().readsUnknownData(read) ? after : before)
+                .host()
+                .reason(read);
     }
 
     private Set<String> unknownFields(String subject) {

@@ -1,8 +1,5 @@
 package dev.suil.internal.module.config;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import dev.suil.internal.support.data.UnknownFact;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.Error;
 import com.networknt.schema.path.NodePath;
@@ -14,6 +11,7 @@ import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.support.data.Kinds;
+import dev.suil.internal.support.data.UnknownFact;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
@@ -27,6 +25,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -65,8 +65,11 @@ record Violations(Value data, KeyPath above, JsonNode schema) {
                 problems.addAll(chosen(open.values()));
                 open.clear();
             }
-            List<Violation> own = open.computeIfAbsent(alternative == null ? 0 : alternative.number, number -> new ArrayList<>());
-if (!violation.isOfUnknownText() && !violation.isOfUnknownFact()) { own.add(violation); }
+            List<Violation> own =
+                    open.computeIfAbsent(alternative == null ? 0 : alternative.number, number -> new ArrayList<>());
+            if (!violation.isOfUnknownText() && !violation.isOfUnknownFact()) {
+                own.add(violation);
+            }
             last = alternative;
         }
         problems.addAll(chosen(open.values()));
@@ -95,9 +98,9 @@ if (!violation.isOfUnknownText() && !violation.isOfUnknownFact()) { own.add(viol
      */
     private static List<Problem> chosen(Collection<List<Violation>> alternatives) {
         if (alternatives.stream().anyMatch(List::isEmpty)) {
-return List.of(); // only an unknown value speaks against this one
-}
-int top = alternatives.stream()
+            return List.of(); // only an unknown value speaks against this one
+        }
+        int top = alternatives.stream()
                 .flatMap(List::stream)
                 .mapToInt(Violation::depth)
                 .min()
@@ -149,29 +152,35 @@ int top = alternatives.stream()
         }
 
         /** Whether the value of a fact that is not saved can make the error go away. */
-boolean isOfUnknownFact() {
-Value value = at(data, error.getInstanceLocation());
-if (UnknownFact.is(value) && error.getKeyword().equals("pattern")) {
-// The known start of a formatted value can already rule the pattern out.
-Matcher start = Pattern.compile(error.getSchemaNode().asText()).matcher(UnknownFact.PART.split(String.valueOf(value), 2)[0]);
-return start.find() || start.hitEnd();
-} else if (UnknownFact.is(value)) {
-return !(isOfType() && error.getSchemaNode().asText().matches("array|object"));
-}
-return (error.getKeyword().matches("(min|max|unique)Items|(minC|maxC|c)ontains|enum|const|not|oneOf") && UnknownFact.isIn(value))
- || (error.getEvaluationPath().contains("then") || error.getEvaluationPath().contains("else")) && testsUnknown(data);
-}
+        boolean isOfUnknownFact() {
+            Value value = at(data, error.getInstanceLocation());
+            if (UnknownFact.is(value) && error.getKeyword().equals("pattern")) {
+                // The known start of a formatted value can already rule the pattern out.
+                Matcher start = Pattern.compile(error.getSchemaNode().asText())
+                        .matcher(UnknownFact.PART.split(String.valueOf(value), 2)[0]);
+                return start.find() || start.hitEnd();
+            } else if (UnknownFact.is(value)) {
+                return !(isOfType() && error.getSchemaNode().asText().matches("array|object"));
+            }
+            return (error.getKeyword().matches("(min|max|unique)Items|(minC|maxC|c)ontains|enum|const|not|oneOf")
+                            && UnknownFact.isIn(value))
+                    || (error.getEvaluationPath().contains("then")
+                                    || error.getEvaluationPath().contains("else"))
+                            && testsUnknown(data);
+        }
 
-/** Whether an {@code if} of the schema names a key with an unknown fact. */
-private boolean testsUnknown(@Nullable Value value) {
-if (value instanceof Mapping mapping) {
-return mapping.entries().keys().stream().anyMatch(key -> UnknownFact.isIn(mapping.entries().get(key))
- && (schema.findValues("if").stream().anyMatch(test -> test.findValue(key) != null) || testsUnknown(mapping.entries().get(key))));
-}
-return value instanceof Sequence list && list.items().stream().anyMatch(this::testsUnknown);
-}
+        /** Whether an {@code if} of the schema names a key with an unknown fact. */
+        private boolean testsUnknown(@Nullable Value value) {
+            if (value instanceof Mapping mapping) {
+                return mapping.entries().keys().stream()
+                        .anyMatch(key -> UnknownFact.isIn(mapping.entries().get(key))
+                                && (schema.findValues("if").stream().anyMatch(test -> test.findValue(key) != null)
+                                        || testsUnknown(mapping.entries().get(key))));
+            }
+            return value instanceof Sequence list && list.items().stream().anyMatch(this::testsUnknown);
+        }
 
-/**
+        /**
          * Whether the error only says that no alternative matches. The errors for each alternative are reported
          * separately.
          */

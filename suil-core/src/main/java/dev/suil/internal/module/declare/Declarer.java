@@ -198,8 +198,8 @@ public final class Declarer {
         List<Desired> desired = new ArrayList<>();
         each(node, context, module -> {
             // The reads of a resource go to the host, which must never get an unknown value.
-boolean known = !ResolvedNode.of(node).hasUnknownFacts(module.name()) || module.isOnlyPrepared();
-if (known && context.facts().all().containsAll(probes(module, node, context))) {
+            boolean known = !ResolvedNode.of(node).hasUnknownFacts(module.name()) || module.isOnlyPrepared();
+            if (known && context.facts().all().containsAll(probes(module, node, context))) {
                 boolean touched = isTouched(module.name());
                 Function<Secret, String> how = reveal == null ? StandInSecrets::otherDigest : reveal;
                 Desired declared = declare(module, node, context, touched ? how : null, force);
@@ -314,11 +314,14 @@ if (known && context.facts().all().containsAll(probes(module, node, context))) {
             }
             try {
                 if (ResolvedNode.of(node).hasUnknownFacts(module.name())) {
-module.withKnownQuestions(config(node, module.name()), context).ifPresent(action);
-} else { action.accept(module); }
-} catch (SuilException e) {
-e.problems().forEach(problem -> problems.add(problem.withNode(node.name())));
-}
+                    module.withKnownQuestions(config(node, module.name()), context)
+                            .ifPresent(action);
+                } else {
+                    action.accept(module);
+                }
+            } catch (SuilException e) {
+                e.problems().forEach(problem -> problems.add(problem.withNode(node.name())));
+            }
         }
         refuse.accept(problems);
     }

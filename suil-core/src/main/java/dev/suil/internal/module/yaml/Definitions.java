@@ -1,6 +1,5 @@
 package dev.suil.internal.module.yaml;
 
-import dev.suil.internal.template.RecordedReads;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Secret;
@@ -10,6 +9,7 @@ import dev.suil.internal.module.Texts;
 import dev.suil.internal.secret.Secrets;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.template.PrintedFacts;
+import dev.suil.internal.template.RecordedReads;
 import dev.suil.internal.template.TemplateException;
 import dev.suil.internal.template.Unknown;
 import dev.suil.internal.template.VariableNames;
@@ -198,17 +198,19 @@ record Definitions(
     }
 
     Definitions withKnownQuestions(Mapping configuration, NodeContext node) {
-Variables variables = forFacts(configuration, OfflineHost.unknown(node), Secret::digest);
-RecordedReads reads = Objects.requireNonNull(variables.reads());
-List<NamedFact> known = facts.stream().filter(fact -> {
-Set<String> own = new LinkedHashSet<>();
-reads.into(own, () -> fact.question(variables));
-return !reads.readsUnknownData(own);
-}).toList();
-return new Definitions(scope, known, vars, secrets, assumed, start);
-}
+        Variables variables = forFacts(configuration, OfflineHost.unknown(node), Secret::digest);
+        RecordedReads reads = Objects.requireNonNull(variables.reads());
+        List<NamedFact> known = facts.stream()
+                .filter(fact -> {
+                    Set<String> own = new LinkedHashSet<>();
+                    reads.into(own, () -> fact.question(variables));
+                    return !reads.readsUnknownData(own);
+                })
+                .toList();
+        return new Definitions(scope, known, vars, secrets, assumed, start);
+    }
 
-/** What a fact asks the host; empty if it is invalid. */
+    /** What a fact asks the host; empty if it is invalid. */
     Optional<Fact<?, ?>> question(NamedFact fact, Mapping configuration, NodeContext node) {
         return fact.query(forFacts(configuration, node, Secret::digest), node, new Problems())
                 .map(HostQuery::fact);

@@ -1,6 +1,5 @@
 package dev.suil.internal.module.yaml;
 
-import dev.suil.internal.template.OpenLists;
 import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Scalar;
@@ -14,6 +13,7 @@ import dev.suil.internal.module.Texts;
 import dev.suil.internal.module.UnknownResource;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.problem.Problems;
+import dev.suil.internal.template.OpenLists;
 import dev.suil.internal.template.RecordedReads;
 import dev.suil.internal.template.Text;
 import dev.suil.internal.template.Unknown;
@@ -198,12 +198,16 @@ final class OfflineItems {
         if (resources != null && found.isEmpty()) {
             return resources;
         }
-// The known items beside a gap are checked as if it were empty.
-Map<String, Value> closed = new LinkedHashMap<>(fields);
-closed.replaceAll((name, value) -> withoutGaps(value));
-if (named && isBuiltIn(item) && content == null && known.size() < fields.size() && closed.values().stream().noneMatch(value -> Unknown.is(text(value)))) {
-return whole.binding().bind(names, closed, problems);
-}
+        // The known items beside a gap are checked as if it were empty.
+        Map<String, Value> closed = new LinkedHashMap<>(fields);
+        closed.replaceAll((name, value) -> withoutGaps(value));
+        if (named
+                && isBuiltIn(item)
+                && content == null
+                && known.size() < fields.size()
+                && closed.values().stream().noneMatch(value -> Unknown.is(text(value)))) {
+            return whole.binding().bind(names, closed, problems);
+        }
         // A file takes any content, so an unknown one is never the reason.
         boolean sure = named
                 && (item.type().name().equals("file")
@@ -250,11 +254,15 @@ return whole.binding().bind(names, closed, problems);
     }
 
     private static Value withoutGaps(Value value) {
-List<Value> rest = value instanceof Sequence list ? list.items().stream().filter(item -> !OpenLists.isGap(text(item))).toList() : List.of();
-return rest.isEmpty() ? value : new Sequence(rest, value.origin());
-}
+        List<Value> rest = value instanceof Sequence list
+                ? list.items().stream()
+                        .filter(item -> !OpenLists.isGap(text(item)))
+                        .toList()
+                : List.of();
+        return rest.isEmpty() ? value : new Sequence(rest, value.origin());
+    }
 
-/** Empty if the type refuses these fields. */
+    /** Empty if the type refuses these fields. */
     private List<DeclaredResource> quietly(
             Item item, Value names, Map<String, Value> fields, Map<String, String> texts) {
         Problems found = new Problems();

@@ -1,6 +1,5 @@
 package dev.suil.internal.module.yaml;
 
-import dev.suil.internal.template.OpenLists;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Value;
@@ -10,6 +9,7 @@ import dev.suil.internal.support.data.Kinds;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.template.Expression;
+import dev.suil.internal.template.OpenLists;
 import dev.suil.internal.template.RecordedReads;
 import dev.suil.internal.template.TemplateException;
 import dev.suil.internal.template.Unknown;
@@ -123,14 +123,20 @@ record Rounds(Mapping configuration, Definitions definitions, Problems problems)
                             "item",
                             Variables.Found.of(Unknown.of("item of " + source))))
                     : each(each, found, variables);
-            String open = reads != null && OpenLists.is(found.open()) ? Unknown.written(Unknown.of(Unknown.written(found.open()))) : null;
-for (Map<String, Variables.Found> entry : entries) {
-Object key = Objects.requireNonNull(entry.get("key")).open();
-Variables.Found item = Objects.requireNonNull(entry.get("item"));
-String place = list == null ? null : list + key + "/";
-Map<String, Variables.Found> one = open == null ? entry : Map.of(
-"key", Variables.Found.of(Unknown.of("key " + key + " of " + open)),
-"item", new Variables.Found(OpenLists.single(item.open()), OpenLists.single(item.revealed())));
+            String open = reads != null && OpenLists.is(found.open())
+                    ? Unknown.written(Unknown.of(Unknown.written(found.open())))
+                    : null;
+            for (Map<String, Variables.Found> entry : entries) {
+                Object key = Objects.requireNonNull(entry.get("key")).open();
+                Variables.Found item = Objects.requireNonNull(entry.get("item"));
+                String place = list == null ? null : list + key + "/";
+                Map<String, Variables.Found> one = open == null
+                        ? entry
+                        : Map.of(
+                                "key",
+                                Variables.Found.of(Unknown.of("key " + key + " of " + open)),
+                                "item",
+                                new Variables.Found(OpenLists.single(item.open()), OpenLists.single(item.revealed())));
                 Round round = new Round(
                                 definitions
                                         .withOuter(configuration, variables, whole.entry())
@@ -144,8 +150,8 @@ Map<String, Variables.Found> one = open == null ? entry : Map.of(
                     round.reads().add(place + RecordedReads.EXISTS);
                 }
                 if (unknown || (open != null && OpenLists.isGap(item.open()))) {
-round = round.guarded(Unknown.of("each of " + (unknown ? source : Unknown.written(item.open()))));
-}
+                    round = round.guarded(Unknown.of("each of " + (unknown ? source : Unknown.written(item.open()))));
+                }
                 Round kept = common.asksOfEach() ? wanted(common, round) : round;
                 if (kept != null) {
                     rounds.add(kept);

@@ -328,11 +328,11 @@ record YamlModule(
     }
 
     @Override
-public Optional<LoadedModule> withKnownQuestions(Mapping configuration, NodeContext node) {
-return Optional.of(with(definitions.withKnownQuestions(configuration, node)));
-}
+    public Optional<LoadedModule> withKnownQuestions(Mapping configuration, NodeContext node) {
+        return Optional.of(with(definitions.withKnownQuestions(configuration, node)));
+    }
 
-private YamlModule with(ModuleScope scope, @Nullable Map<String, @Nullable Object> facts) {
+    private YamlModule with(ModuleScope scope, @Nullable Map<String, @Nullable Object> facts) {
         return with(new Definitions(
                 scope, definitions.facts(), definitions.vars(), definitions.secrets(), facts, definitions.start()));
     }

@@ -1,6 +1,5 @@
 package dev.suil.internal.resolve.lookup;
 
-import dev.suil.internal.support.data.UnknownFact;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.LookupMarker;
@@ -10,6 +9,7 @@ import dev.suil.data.Value;
 import dev.suil.data.Written;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.NothingFound;
+import dev.suil.internal.support.data.UnknownFact;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
@@ -50,8 +50,12 @@ public final class Expansion {
             if (values.isEmpty() && marker.optional()) {
                 return marker.one() ? NothingFound.single(marker.origin()) : NothingFound.list(marker.origin());
             }
-            if (!marker.one() || values.isEmpty()) { return new Sequence(values, marker.origin()); }
-return values.size() == 1 && !marker.optional() ? values.get(0) : UnknownFact.anyOf(values).orElse(values.get(0));
+            if (!marker.one() || values.isEmpty()) {
+                return new Sequence(values, marker.origin());
+            }
+            return values.size() == 1 && !marker.optional()
+                    ? values.get(0)
+                    : UnknownFact.anyOf(values).orElse(values.get(0));
         }
         Entries<? extends Written> entries = Contents.entries(value);
         if (entries != null) {

@@ -1,6 +1,5 @@
 package dev.suil.internal.resolve.lookup;
 
-import dev.suil.internal.support.data.UnknownFact;
 import dev.suil.data.KeyPath;
 import dev.suil.data.LookupMarker;
 import dev.suil.data.LookupMarker.FormatPart;
@@ -19,6 +18,7 @@ import dev.suil.explain.LookupAnswer.Skip;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.Glob;
 import dev.suil.internal.support.data.Kinds;
+import dev.suil.internal.support.data.UnknownFact;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
@@ -61,7 +61,9 @@ record LookupResult(SeenNode node, List<Value> values, List<Refused> refused, Li
                 return null;
             }
             facts.add(fact);
-if (fact.isUnknown()) { return UnknownFact.of(fact.path(), fact.node(), fact.place().file()); }
+            if (fact.isUnknown()) {
+                return UnknownFact.of(fact.path(), fact.node(), fact.place().file());
+            }
             Optional<Refused> refusal = refusal(fact);
             refusal.ifPresent(refused::add);
             return refusal.isPresent() ? null : fact.value();
@@ -97,7 +99,7 @@ if (fact.isUnknown()) { return UnknownFact.of(fact.path(), fact.node(), fact.pla
 
     /** Whether it is certain that the node has no value. */
     private boolean isEmpty() {
-        return values.isEmpty() && refused.isEmpty() ;
+        return values.isEmpty() && refused.isEmpty();
     }
 
     private static Optional<Refused> refusal(SuppliedFact fact) {
@@ -129,8 +131,8 @@ if (fact.isUnknown()) { return UnknownFact.of(fact.path(), fact.node(), fact.pla
     private static void add(
             SeenNode node, LookupMarker marker, Written item, List<Value> values, List<Refused> refused) {
         if (item instanceof Scalar unknown && UnknownFact.is(unknown)) {
-values.add(unknown(node, marker, unknown));
-} else if (item instanceof Scalar || item instanceof Secret) {
+            values.add(unknown(node, marker, unknown));
+        } else if (item instanceof Scalar || item instanceof Secret) {
             if (skipped(item, marker) == null) {
                 values.add(formatted(marker.format(), (Value) item, node));
             }
@@ -144,15 +146,16 @@ values.add(unknown(node, marker, unknown));
     }
 
     /** Lookups that can find different values give different unknowns. */
-private static Value unknown(SeenNode node, LookupMarker marker, Scalar fact) {
-Scalar value = marker.ip() == Ip.ANY ? fact : UnknownFact.noted(fact, marker.ip() == Ip.V4 ? "v4" : "v6");
-List<FormatPart> format = marker.format();
-Value text = formatted(format, value, node);
-return format == null || format.contains(Placeholder.VALUE) ? text
- : Scalar.text(text + value.text().replace("<", "<for each "), value.origin());
-}
+    private static Value unknown(SeenNode node, LookupMarker marker, Scalar fact) {
+        Scalar value = marker.ip() == Ip.ANY ? fact : UnknownFact.noted(fact, marker.ip() == Ip.V4 ? "v4" : "v6");
+        List<FormatPart> format = marker.format();
+        Value text = formatted(format, value, node);
+        return format == null || format.contains(Placeholder.VALUE)
+                ? text
+                : Scalar.text(text + value.text().replace("<", "<for each "), value.origin());
+    }
 
-/** Returns why a single value is left out; null if it is used. */
+    /** Returns why a single value is left out; null if it is used. */
     private static @Nullable Reason skipped(Written item, LookupMarker marker) {
         if (item instanceof Scalar scalar) {
             return scalar.isNull() || scalar.text().isEmpty()
@@ -181,7 +184,8 @@ return format == null || format.contains(Placeholder.VALUE) ? text
                 skips.add(new Skip(Reason.EMPTY, value.origin()));
             }
         }
-        return new LookupAnswer(node.name(), values.stream().filter(one -> !UnknownFact.is(one)).toList(), skips);
+        return new LookupAnswer(
+                node.name(), values.stream().filter(one -> !UnknownFact.is(one)).toList(), skips);
     }
 
     private static @Nullable Written at(SeenNode node, KeyPath field, List<Refused> refused) {

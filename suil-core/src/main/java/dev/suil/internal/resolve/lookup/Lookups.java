@@ -1,6 +1,5 @@
 package dev.suil.internal.resolve.lookup;
 
-import dev.suil.internal.support.data.UnknownFact;
 import dev.suil.data.KeyPath;
 import dev.suil.data.LookupMarker;
 import dev.suil.data.LookupMarker.Self;
@@ -9,6 +8,7 @@ import dev.suil.data.Value;
 import dev.suil.explain.LookupAnswer;
 import dev.suil.internal.support.data.AllBut;
 import dev.suil.internal.support.data.Glob;
+import dev.suil.internal.support.data.UnknownFact;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
@@ -286,13 +286,12 @@ public final class Lookups {
             return List.of();
         }
         List<Value> values = gathering.values(marker.self(), asking);
-        if (values.isEmpty()
-                && !marker.optional()
-                ) {
+        if (values.isEmpty() && !marker.optional()) {
             problems.add(empty.computeIfAbsent(
                             new Search(marker, environments(asking)), search -> EmptyLookup.of(marker, asking, this))
                     .problem(asking, path));
-        } else if (marker.one() && values.stream().filter(value -> !UnknownFact.is(value)).count() > 1) {
+        } else if (marker.one()
+                && values.stream().filter(value -> !UnknownFact.is(value)).count() > 1) {
             problems.add(Problem.of(
                             ProblemCode.LOOKUP_BAD_VALUE,
                             marker.origin(),

@@ -1,18 +1,18 @@
 package dev.suil.internal.support.data;
 
-import java.util.stream.IntStream;
-import dev.suil.data.Sequence;
-import dev.suil.data.Mapping;
-import dev.suil.data.Written;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Collectors;
-import java.util.List;
-import dev.suil.data.Value;
-import java.util.Optional;
-import dev.suil.data.Origin;
 import dev.suil.data.KeyPath;
+import dev.suil.data.Mapping;
+import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
+import dev.suil.data.Sequence;
+import dev.suil.data.Value;
+import dev.suil.data.Written;
+import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a lookup gives for a fact that is not saved: a string such as {@code <host.addresses of db-01>}. In a list, it stands for
@@ -36,20 +36,28 @@ public final class UnknownFact {
 
     /** Returns one unknown for any one of {@code values}; empty if all are known. */
     public static Optional<Value> anyOf(List<Value> values) {
-        return values.stream().filter(UnknownFact::is).findFirst().map(first -> Scalar.text(
-                values.stream().map(one -> one.toString().replaceAll("[<>]", "")).collect(Collectors.joining(" or ", "<", ">")),
-                first.origin()));
+        return values.stream()
+                .filter(UnknownFact::is)
+                .findFirst()
+                .map(first -> Scalar.text(
+                        values.stream()
+                                .map(one -> one.toString().replaceAll("[<>]", ""))
+                                .collect(Collectors.joining(" or ", "<", ">")),
+                        first.origin()));
     }
 
     public static boolean is(@Nullable Written value) {
-        return value instanceof Scalar scalar && scalar.origin().line() == 0 && scalar.origin().file().startsWith("facts/");
+        return value instanceof Scalar scalar
+                && scalar.origin().line() == 0
+                && scalar.origin().file().startsWith("facts/");
     }
 
     /** Whether {@code value} has one, at any depth. */
     public static boolean isIn(@Nullable Value value) {
-if (value instanceof Mapping mapping) {
-return IntStream.range(0, mapping.entries().size()).anyMatch(i -> isIn(mapping.entries().value(i)));
-}
-return value instanceof Sequence list ? list.items().stream().anyMatch(UnknownFact::isIn) : is(value);
-}
+        if (value instanceof Mapping mapping) {
+            return IntStream.range(0, mapping.entries().size())
+                    .anyMatch(i -> isIn(mapping.entries().value(i)));
+        }
+        return value instanceof Sequence list ? list.items().stream().anyMatch(UnknownFact::isIn) : is(value);
+    }
 }

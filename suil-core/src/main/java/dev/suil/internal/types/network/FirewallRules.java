@@ -1,14 +1,10 @@
 package dev.suil.internal.types.network;
 
-import java.util.LinkedHashSet;
-import java.nio.charset.StandardCharsets;
-import dev.suil.internal.template.Unknown;
-import dev.suil.resource.UnknownField;
-import dev.suil.resource.DeclaredResource;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.template.Unknown;
 import dev.suil.internal.types.base.AllOrNothing;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -17,6 +13,7 @@ import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
+import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
@@ -24,8 +21,11 @@ import dev.suil.resource.Need;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
+import dev.suil.resource.UnknownField;
+import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -131,26 +131,32 @@ public record FirewallRules(String name, @Nullable Bytes rules, boolean limited,
     }
 
     /** The rules of an item for a report, with each unknown sender or port in the place of a real one. */
-public static String shown(DeclaredResource item) {
-Map<String, Object> fields = item.fields();
-if (!(fields.get("from") instanceof UnknownField || fields.get("ports") instanceof UnknownField)) {
-return item.resource() instanceof FirewallRules known && known.rules != null ? new String(known.rules.toArray(), StandardCharsets.UTF_8) : "";
-}
-String ports = String.join(", ", values(fields.get("ports"), ""));
-StringBuilder lines = new StringBuilder();
-for (String sender : new LinkedHashSet<>(values(fields.get("from"), ""))) {
-for (String protocol : values(fields.get("protocol"), "tcp")) {
-lines.append(sender.isEmpty() ? "" : "ip saddr " + sender + " ").append(ports.isEmpty() ? "" : protocol + " dport { " + ports + " } ").append("accept\n");
-}
-}
-return lines.toString();
-}
+    public static String shown(DeclaredResource item) {
+        Map<String, Object> fields = item.fields();
+        if (!(fields.get("from") instanceof UnknownField || fields.get("ports") instanceof UnknownField)) {
+            return item.resource() instanceof FirewallRules known && known.rules != null
+                    ? new String(known.rules.toArray(), StandardCharsets.UTF_8)
+                    : "";
+        }
+        String ports = String.join(", ", values(fields.get("ports"), ""));
+        StringBuilder lines = new StringBuilder();
+        for (String sender : new LinkedHashSet<>(values(fields.get("from"), ""))) {
+            for (String protocol : values(fields.get("protocol"), "tcp")) {
+                lines.append(sender.isEmpty() ? "" : "ip saddr " + sender + " ")
+                        .append(ports.isEmpty() ? "" : protocol + " dport { " + ports + " } ")
+                        .append("accept\n");
+            }
+        }
+        return lines.toString();
+    }
 
-private static List<String> values(@Nullable Object field, String otherwise) {
-return field instanceof List<?> items ? items.stream().map(String::valueOf).toList() : Unknown.split(Objects.toString(field, otherwise), ", ");
-}
+    private static List<String> values(@Nullable Object field, String otherwise) {
+        return field instanceof List<?> items
+                ? items.stream().map(String::valueOf).toList()
+                : Unknown.split(Objects.toString(field, otherwise), ", ");
+    }
 
-/** The ports of a rule, such as {@code 22} or {@code 53/udp}, each with its sender. Empty text stands for all. */
+    /** The ports of a rule, such as {@code 22} or {@code 53/udp}, each with its sender. Empty text stands for all. */
     public static Map<String, String> opened(String rule) {
         Matcher parts = DeclaredRules.RULE.matcher(rule);
         Map<String, String> ports = new LinkedHashMap<>();

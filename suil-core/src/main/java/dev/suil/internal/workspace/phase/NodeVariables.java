@@ -5,6 +5,7 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.Secret;
 import dev.suil.internal.support.data.LabelMap;
 import dev.suil.internal.template.PlainValues;
+import dev.suil.internal.template.RecordedReads;
 import dev.suil.internal.template.VariableNames;
 import dev.suil.internal.template.Variables;
 import java.util.Collection;
@@ -45,7 +46,10 @@ public final class NodeVariables {
                 found.add(name);
             }
         }
-        return Variables.of(ALWAYS.with(found), secret -> values(node, found, secret), reveal);
+        Variables variables = Variables.of(ALWAYS.with(found), secret -> values(node, found, secret), reveal);
+        RecordedReads reads = new RecordedReads(Map.of(), false);
+        found.forEach(name -> node.get(KeyPath.of(name)).ifPresent(reads::configured));
+        return reads.mayHoldUnknown() ? variables.with(Variables.Rules.PLAIN.recording(reads)) : variables;
     }
 
     private static Map<String, @Nullable Object> values(

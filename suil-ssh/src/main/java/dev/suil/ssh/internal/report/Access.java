@@ -53,12 +53,17 @@ record Access(RowMark mark, Way way, String who, String what) {
         } else if (step.type().equals("firewall")) {
             found.addAll(PortAccess.of(step));
         } else if (step.type().equals("file") || step.isEdit()) {
-            LineAccess.ofLines(step, found); }
-// An unknown value that comes can be the one that goes, as after a node was renamed.
-if (step.doubt() != null && found.stream().anyMatch(one -> one.mark == RowMark.NEW && one.what.contains("<"))) {
-found.replaceAll(one -> one.mark == RowMark.REMOVED ? other(RowMark.UNKNOWN, Messages.text("Access.mayStay", one.way == Way.OTHER ? one.what : one.who + ": " + one.what)) : one);
-}
-return found; }
+            LineAccess.ofLines(step, found);
+        }
+        // An unknown account may not exist, and an unknown key that comes can be the one that goes.
+        if (step.doubt() != null
+                && found.stream().anyMatch(one -> (one.mark == RowMark.NEW ? one.what : one.who).contains("<"))) {
+            found.replaceAll(one -> one.mark == RowMark.REMOVED
+                    ? other(RowMark.UNKNOWN, Messages.text("Access.mayEnd", (one.who + " " + one.what).strip()))
+                    : one);
+        }
+        return found;
+    }
 
     /** For a thing of which only is known that its access ends, such as {@code user bob}. */
     static Access ending(ReportedStep step) {

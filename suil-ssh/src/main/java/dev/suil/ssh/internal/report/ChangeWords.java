@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.report;
 
-import dev.suil.internal.template.Unknown;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.template.Unknown;
 import dev.suil.ssh.RunEvent.ShownChange;
 import java.util.LinkedHashSet;
 import java.util.List;
