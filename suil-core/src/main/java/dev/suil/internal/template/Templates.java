@@ -285,7 +285,7 @@ public final class Templates {
             }
             @Nullable Object here = first(values, variables);
             for (String key : rest()) {
-                if (variables.isUnknown(here)) {
+                if (variables.isUnknown(here) || OpenLists.is(here)) {
                     here = Unknown.child(here, key);
                     continue;
                 } else if (!DataAttributes.keys(here).contains(key)) {
@@ -315,8 +315,8 @@ public final class Templates {
         public Object truth(Variables variables) {
             @Nullable Object here = first(variables.open(), variables);
             for (String key : rest()) {
-                here = variables.isUnknown(here) ? Unknown.child(here, key) : DataAttributes.child(here, key);
-            }
+                here = variables.isUnknown(here) || OpenLists.is(here) ? Unknown.child(here, key) : DataAttributes.child(here, key); }
+here = OpenLists.tested(here);
             return variables.isUnknown(here) ? String.valueOf(here) : (Object) Truth.ofObject(here);
         }
 
