@@ -1,5 +1,6 @@
 package dev.suil;
 
+import dev.suil.internal.workspace.MemoryLayers;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -8,13 +9,24 @@ import java.util.Set;
 /**
  * Provides layers from outside the workspace, such as a CMDB or Terraform output. A source serves each layer as if it
  * were a file at a path such as {@code data/nodes/web-01.example.com.yaml}. It can also provide the OS of a node, as
- * {@code facts/<node>/suil.yaml}.
+ * {@code facts/<node>/suil.yaml}, and {@code data/common.yaml} if no such file exists.
  *
- * <p>A workspace asks for each folder and each path once, on the calling thread or its executor, and again when it is
+ * <p>A workspace asks for each folder and each layer once, on the calling thread or its executor, and again when it is
  * {@linkplain OpenWorkspace#refresh refreshed}. It sets no timeout. Exceptions other than {@link IOException} propagate
  * to the caller of the workspace.
  */
 public interface LayerSource {
+
+    /**
+     * Layers from memory.
+     *
+     * @param layers YAML or JSON by path, such as {@code data/roles/web.yaml}; the map is copied
+     * @throws IllegalArgumentException if a path is not that of a {@code .yaml} file below {@code data} or {@code facts}
+     * @since 0.5.0
+     */
+    static LayerSource of(Map<String, String> layers) {
+        return new MemoryLayers(layers);
+    }
 
     /**
      * Lists a folder: its layers, named as if they were files, and its subfolders that contain layers. Empty if the

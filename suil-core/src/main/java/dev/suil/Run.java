@@ -3,6 +3,7 @@ package dev.suil;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.data.KeyPath;
 import dev.suil.internal.json.RunJson;
+import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.yaml.YamlScalars;
 import dev.suil.problem.Problem;
@@ -185,7 +186,7 @@ public record Run(
     }
 
     /**
-     * Adds a layer above all others that sets one value. A string stays that string, whatever it contains, so it may
+     * Sets one value above all layers, for this run only. A string stays that string, whatever it contains, so it may
      * come from a form. Lists and maps merge with the lower layers. Records and diffs show the value: pass a secret with
      * {@link WorkspaceOptions#withSecret}.
      *
@@ -211,7 +212,13 @@ public record Run(
      */
     public Run where(Predicate<? super Node> condition) {
         Predicate<? super Node> before = where;
-        Predicate<Node> both = node -> (before == null || before.test(node)) && condition.test(node);
+        Predicate<Node> both = node -> {
+            try {
+                return (before == null || before.test(node)) && condition.test(node);
+            } catch (RuntimeException e) {
+                throw OwnCode.noting("node " + node.name(), e);
+            }
+        };
         return new Run(kind, name, limits, only, phase, shard, scope, overrides, both, phases, job, skipped);
     }
 

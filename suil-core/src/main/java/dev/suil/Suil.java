@@ -4,6 +4,7 @@ import dev.suil.data.KeyPath;
 import dev.suil.internal.check.CheckedRuns;
 import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.resolve.LayeredWorkspace;
+import dev.suil.internal.workspace.MemoryLayers;
 import dev.suil.internal.workspace.NewWorkspace;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -42,6 +43,24 @@ public final class Suil {
      */
     public static OpenWorkspace open(Path workspace, WorkspaceOptions options) {
         return options.addModules(new WorkspaceFacade(new LayeredWorkspace(workspace, options.of(workspace))));
+    }
+
+    /**
+     * Opens a workspace that has no folder, only these layers. It needs no {@code data/common.yaml}.
+     *
+     * @since 0.5.0
+     */
+    public static OpenWorkspace openLayers(LayerSource layers) {
+        return openLayers(layers, WorkspaceOptions.defaults());
+    }
+
+    /**
+     * Like {@link #openLayers(LayerSource)}, with options. An apply needs {@link WorkspaceOptions#withState}.
+     *
+     * @since 0.5.0
+     */
+    public static OpenWorkspace openLayers(LayerSource layers, WorkspaceOptions options) {
+        return open(MemoryLayers.noFolder(), options.withSource(layers));
     }
 
     /**

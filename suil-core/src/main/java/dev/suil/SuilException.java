@@ -1,11 +1,16 @@
 package dev.suil;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.suil.internal.support.problem.KeptCauses;
 import dev.suil.problem.Problem;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Thrown if the data of a workspace is invalid. Contains all problems that were found, not only the first. */
+/**
+ * Thrown if the data of a workspace is invalid. Contains all problems that were found, not only the first. Its cause is
+ * the first {@link Problem#cause}.
+ */
 public final class SuilException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -15,6 +20,7 @@ public final class SuilException extends RuntimeException {
     public SuilException(List<Problem> problems) {
         super(problems.stream().map(Problem::toString).collect(Collectors.joining("\n")));
         this.problems = List.copyOf(problems);
+        Optional.ofNullable(KeptCauses.first(problems)).ifPresent(this::initCause);
     }
 
     /** @throws SuilException if {@code problems} is not empty */

@@ -47,6 +47,60 @@ class EmbeddingTest {
                 .isNotEmpty();
     }
 
+    @Test
+    void theOpeningExamplePrintsItsCommentsWithTwoJars() throws Exception {
+        String example = first(Files.readString(ROOT.resolve("docs/embedding.md")), "```java\n(.*?)```");
+
+        assertThat(example.lines()).hasSizeLessThanOrEqualTo(15);
+        assertThat(runAlone(example, ""))
+                .isNotEmpty()
+                .isEqualTo(example.lines()
+                        .filter(line -> line.contains("println"))
+                        .map(line -> first(line, " // (.*)"))
+                        .toList());
+    }
+
+    @Test
+    void typesOfTheJdkBindWithTwoJars() throws Exception {
+        assertThat(runAlone("""
+                record All(Path p, UUID u, LocalDate d, LocalTime t, Instant i, LocalDateTime l, ZoneId z) {}
+                Node node = Suil.openLayers(LayerSource.of(Map.of("data/nodes/a.yaml", "role: r", "data/roles/r.yaml",
+                        "a: {p: /a, u: 123e4567-e89b-12d3-a456-426614174000, d: 2026-01-02, t: 08:30,"
+                        + " i: 2026-01-02 08:30:00 +01:00, l: 2026-01-02T08:30, z: UTC}"))).resolve(Run.all()).nodes().get(0);
+                System.out.println(node.get("a", All.class));
+                for (Class<?> type : List.of(LocalDate.class, Locale.class)) {
+                    try { node.get("a.p", type); } catch (SuilException e) { System.out.println(e.problems().get(0).message()); }
+                }
+                """, ""))
+                .containsExactly(
+                        "All[p=/a, u=123e4567-e89b-12d3-a456-426614174000, d=2026-01-02, t=08:30, i=2026-01-02T07:30:00Z,"
+                                + " l=2026-01-02T08:30, z=UTC]",
+                        "must be a valid LocalDate, such as 2026-01-31",
+                        "cannot be bound to Locale without jackson-databind: add that jar, or use a record");
+    }
+
+    @Test
+    void decryptingAlsoNeedsJagged() throws Exception {
+        WorkspaceSecrets.Key key = WorkspaceSecrets.keygen();
+        String secret = WorkspaceSecrets.of(folder)
+                .withRecipients(List.of(key.recipient()))
+                .encrypt(new byte[] {'x'});
+
+        assertThat(runAlone("""
+                System.out.println(Suil.openLayers(LayerSource.of(Map.of("data/nodes/a.yaml", "role: r", "data/roles/r.yaml", "s: %s")))
+                        .resolve(Run.all()).nodes().get(0).get("s", Secret.class).decrypt("%s"));
+                """.formatted(secret, key.identity()), "|jagged-.*"))
+                .containsExactly("x");
+    }
+
+    private List<String> runAlone(String statements, String moreJars) throws Exception {
+        return run(compiled("""
+                ```java
+                import dev.suil.*; import dev.suil.data.*; import java.net.URI; import java.nio.file.Path; import java.time.*;
+                import java.util.*; class Versions { public static void main(String[] arguments) {
+                %s }}```""".formatted(statements)), classPath("snakeyaml-engine|jackson-annotations" + moreJars));
+    }
+
     private Path compiled(String page) throws IOException {
         String program = first(page, "```java\n(import .*?)```");
         assertThat(program.lines()).as("lines of the program").hasSizeLessThanOrEqualTo(20);

@@ -1,5 +1,11 @@
 package dev.suil.data;
 
+import dev.suil.SuilException;
+import dev.suil.internal.secret.Identities;
+import dev.suil.internal.secret.Revealer;
+import dev.suil.internal.secret.SecretException;
+import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -9,7 +15,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An encrypted value. This class cannot decrypt it. A secret usually has one part, the ciphertext. It has several parts
+ * An encrypted value. A secret usually has one part, the ciphertext. It has several parts
  * if a lookup's format inserts secrets into a longer string.
  */
 public record Secret(List<Part> parts, Origin origin) implements Value {
@@ -21,6 +27,22 @@ public record Secret(List<Part> parts, Origin origin) implements Value {
     /** Creates a secret from a single ciphertext. */
     public static Secret of(byte[] ciphertext, Origin origin) {
         return new Secret(List.of(new Ciphertext(ciphertext)), origin);
+    }
+
+    /**
+     * Returns the plain text. A value of {@code WorkspaceOptions.withSecret} is not encrypted, so no key decrypts it.
+     *
+     * @param ageKeys a private key, or the text of a key file; null is an error, as for a variable that is not set
+     * @throws SuilException if no key decrypts the secret, or it is not UTF-8
+     * @since 0.5.0
+     */
+    public String decrypt(@Nullable String ageKeys) {
+        try {
+            return new Revealer(Identities.parse(ageKeys == null ? "" : ageKeys)).apply(this);
+        } catch (SecretException e) {
+            throw new SuilException(List.of(
+                    Problem.of(e.code().orElse(ProblemCode.SECRET_WRONG_KEY), origin, String.valueOf(e.getMessage()))));
+        }
     }
 
     /** A part of the decrypted string. */

@@ -2,9 +2,11 @@ package dev.suil.problem;
 
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
+import dev.suil.internal.support.problem.KeptCauses;
 import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
 import java.io.Serializable;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,11 +47,11 @@ public record Problem(
     }
 
     public Problem withMessage(String message) {
-        return new Problem(code, message, place, node, others, path, other, hint);
+        return keeping(new Problem(code, message, place, node, others, path, other, hint));
     }
 
     public Problem withPlace(@Nullable Origin place) {
-        return new Problem(code, message, place, node, others, path, other, hint);
+        return keeping(new Problem(code, message, place, node, others, path, other, hint));
     }
 
     /** Returns a copy attributed to one node. */
@@ -59,19 +61,32 @@ public record Problem(
 
     /** Returns a copy attributed to {@code node}, the first by name, and to {@code others} more nodes. */
     public Problem withNodes(@Nullable String node, int others) {
-        return new Problem(code, message, place, node, others, path, other, hint);
+        return keeping(new Problem(code, message, place, node, others, path, other, hint));
     }
 
     public Problem withPath(@Nullable KeyPath path) {
-        return new Problem(code, message, place, node, others, path, other, hint);
+        return keeping(new Problem(code, message, place, node, others, path, other, hint));
     }
 
     public Problem withOther(@Nullable Origin other) {
-        return new Problem(code, message, place, node, others, path, other, hint);
+        return keeping(new Problem(code, message, place, node, others, path, other, hint));
     }
 
     public Problem withHint(@Nullable String hint) {
-        return new Problem(code, message, place, node, others, path, other, hint);
+        return keeping(new Problem(code, message, place, node, others, path, other, hint));
+    }
+
+    private Problem keeping(Problem copy) {
+        return KeptCauses.keep(copy, KeptCauses.of(this));
+    }
+
+    /**
+     * The exception from your own module, type or source that led to this problem. It is not compared or serialized.
+     *
+     * @since 0.5.0
+     */
+    public Optional<Throwable> cause() {
+        return Optional.ofNullable(KeptCauses.of(this));
     }
 
     /** The affected nodes as shown in messages, such as {@code web-01 and 51 more nodes}; empty if there is no node. */

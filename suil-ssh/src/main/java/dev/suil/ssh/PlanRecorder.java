@@ -7,6 +7,7 @@ import dev.suil.internal.json.RunJson;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.revision.Revision;
+import dev.suil.internal.support.problem.KeptCauses;
 import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunEvent.NodeResult;
@@ -82,7 +83,7 @@ public final class PlanRecorder implements RunListener {
             }
         } else if (event instanceof RunEvent.NodeEnded e) {
             keep(e.node(), e);
-            nodes.put(e.node(), node(e));
+            nodes.put(e.node(), KeptCauses.keep(node(e), KeptCauses.of(e)));
         }
         inner.on(event);
     }

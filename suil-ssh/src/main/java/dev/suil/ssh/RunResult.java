@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.Run;
 import dev.suil.internal.json.JsonTrees;
+import dev.suil.internal.support.problem.KeptCauses;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.ssh.RunEvent.NodeResult;
 import java.util.Collections;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param nodes the result of every node, in run order
  * @param interrupted whether the run was stopped
  * @param problems the errors in the workspace's data. Only a run that reads facts continues if there are any
- * @param failures why nodes failed or were interrupted, by node and without secrets
+ * @param failures an entry for every node that did not succeed, without secrets
  * @param changed the nodes for which {@link #changes} is true, in run order; since 0.4.0
  */
 public record RunResult(
@@ -48,6 +51,15 @@ public record RunResult(
         /** A failure with the code {@link FailureCode#OTHER}. */
         public Failure(String message, @Nullable String hint) {
             this(message, hint, FailureCode.OTHER);
+        }
+
+        /**
+         * The exception from your own code that failed the node. It is not compared, and a stored plan does not have it.
+         *
+         * @since 0.5.0
+         */
+        public Optional<Throwable> cause() {
+            return Optional.ofNullable(KeptCauses.of(this));
         }
     }
 
@@ -98,7 +110,11 @@ public record RunResult(
         /** A jar on the class path is older than suil needs. */
         LIBRARY_CONFLICT,
         /** Any other cause. */
-        OTHER;
+        OTHER,
+        /** The run ended before it started the node, as after a failure of another node. Since 0.5.0. */
+        NOT_REACHED,
+        /** Your own module, type or connector threw an exception: see {@link Failure#cause}. Since 0.5.0. */
+        OWN_CODE;
 
         static FailureCode named(@Nullable String name) {
             return Stream.of(values())
@@ -131,7 +147,9 @@ public record RunResult(
     }
 
     public RunResult {
-        failures = Collections.unmodifiableMap(new LinkedHashMap<>(failures));
+        Map<String, Failure> all = new LinkedHashMap<>(failures);
+        nodes.forEach((node, result) -> all.computeIfAbsent(node, unexplained -> failureOf(result, interrupted)));
+        failures = Collections.unmodifiableMap(all);
         nodes = Collections.unmodifiableMap(new LinkedHashMap<>(nodes));
         problems = List.copyOf(problems);
         Set<String> partly = Set.copyOf(changed);
@@ -141,6 +159,19 @@ public record RunResult(
                         || partly.contains(node.getKey()))
                 .map(Map.Entry::getKey)
                 .toList();
+    }
+
+    private static @Nullable Failure failureOf(NodeResult result, boolean interrupted) {
+        return switch (result) {
+            case UNCHANGED, CHANGED, WOULD_CHANGE -> null;
+            case FAILED -> new Failure(Messages.text("RunResult.failed"), null);
+            case INTERRUPTED -> new Failure(Messages.text("NodeRun.interrupted"), null, FailureCode.INTERRUPTED);
+            case NOT_REACHED ->
+                new Failure(
+                        Messages.text("RunResult.notReached"),
+                        null,
+                        interrupted ? FailureCode.INTERRUPTED : FailureCode.NOT_REACHED);
+        };
     }
 
     /** Whether all nodes succeeded. A run without nodes is not OK, except for a shard, which may have none. */

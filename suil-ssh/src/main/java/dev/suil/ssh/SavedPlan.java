@@ -5,6 +5,7 @@ import dev.suil.Run;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.json.RunJson;
+import dev.suil.internal.support.problem.KeptCauses;
 import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunResult.FailureCode;
@@ -250,7 +251,11 @@ public record SavedPlan(
         Map<String, RunResult.Failure> failures = new LinkedHashMap<>();
         for (PlannedNode node : nodes) {
             if (node.message() != null) {
-                failures.put(node.name(), new RunResult.Failure(node.message(), null, FailureCode.named(node.code())));
+                failures.put(
+                        node.name(),
+                        KeptCauses.keep(
+                                new RunResult.Failure(node.message(), null, FailureCode.named(node.code())),
+                                KeptCauses.of(node)));
             }
         }
         return Collections.unmodifiableMap(failures);

@@ -6,9 +6,11 @@ import dev.suil.Suil;
 import dev.suil.WorkspaceOptions;
 import dev.suil.internal.check.tests.ModuleTests;
 import dev.suil.internal.check.tests.TestResult;
+import dev.suil.internal.open.WorkspaceFacade;
+import dev.suil.internal.support.problem.KeptCauses;
 import dev.suil.internal.workspace.FileTrees;
-import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.module.Module;
+import dev.suil.resource.ResourceType;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
@@ -36,7 +38,15 @@ public final class ModuleTest {
     /** The folder that the module was read from; null if it comes from a {@link TestWorkspace}. */
     private final @Nullable Path source;
 
-    private ModuleTest(TestWorkspace workspace, String module, @Nullable Module<?> code, @Nullable Path source) {
+    private final List<Class<? extends ResourceType>> types;
+
+    private ModuleTest(
+            TestWorkspace workspace,
+            String module,
+            @Nullable Module<?> code,
+            @Nullable Path source,
+            List<Class<? extends ResourceType>> types) {
+        this.types = types;
         this.source = source;
         this.workspace = workspace;
         this.module = module;
@@ -49,12 +59,12 @@ public final class ModuleTest {
      * @param workspace a workspace that contains the module
      */
     public static ModuleTest of(TestWorkspace workspace, String module) {
-        return new ModuleTest(workspace, module, null, null);
+        return new ModuleTest(workspace, module, null, null, List.of());
     }
 
     /** Creates tests for the module in {@code folder}, such as {@code modules/nginx} in a real workspace. */
     public static ModuleTest of(Path folder) {
-        return of(folder, null);
+        return of(folder, null, List.of());
     }
 
     /**
@@ -65,12 +75,31 @@ public final class ModuleTest {
      *     folder's name is the module's name
      */
     public static ModuleTest of(Module<?> code, Path folder) {
-        return of(folder, code);
+        return of(folder, code, List.of());
     }
 
-    private static ModuleTest of(Path folder, @Nullable Module<?> code) {
+    private static ModuleTest of(Path folder, @Nullable Module<?> code, List<Class<? extends ResourceType>> types) {
         String name = String.valueOf(folder.getFileName());
-        return new ModuleTest(TestWorkspace.empty().folder("modules/" + name, folder), name, code, folder);
+        return new ModuleTest(TestWorkspace.empty().folder("modules/" + name, folder), name, code, folder, types);
+    }
+
+    /**
+     * Returns a copy whose module can use {@code type}, as with {@link WorkspaceOptions#withType}.
+     *
+     * @since 0.5.0
+     */
+    public ModuleTest withType(Class<? extends ResourceType> type) {
+        List<Class<? extends ResourceType>> more = new ArrayList<>(types);
+        more.add(type);
+        return new ModuleTest(workspace, module, code, source, List.copyOf(more));
+    }
+
+    private OpenWorkspace open(Path folder) {
+        WorkspaceOptions options = WorkspaceOptions.defaults().withCache(folder.resolve("cache"));
+        for (Class<? extends ResourceType> type : types) {
+            options = options.withType(type);
+        }
+        return Suil.open(folder, code == null ? options : options.withModule(module, code));
     }
 
     /**
@@ -106,13 +135,12 @@ public final class ModuleTest {
                     }
                 }
             }
-            return of(target, code);
+            return of(target, code, types);
         });
     }
 
     private List<TestResult> cases(Path folder, boolean update) {
-        ModuleHomes homes = ModuleHomes.read(folder, folder.resolve("cache"));
-        return ModuleTests.run(code == null ? homes : homes.with(module, code), module, update);
+        return ModuleTests.run(WorkspaceFacade.layered(open(folder)).moduleHomes(), module, update);
     }
 
     private int passed(List<TestResult> results) {
@@ -127,7 +155,7 @@ public final class ModuleTest {
                         .append(String.join("\n", result.failures()))
                         .append('\n'));
         if (!failures.isEmpty()) {
-            throw new AssertionError(failures.toString());
+            throw new AssertionError(failures.toString(), KeptCauses.first(results));
         }
         return results.size();
     }
@@ -184,18 +212,15 @@ public final class ModuleTest {
 
     private List<String> run(Path folder, Run run, RunSettings settings) {
         List<String> changed = Collections.synchronizedList(new ArrayList<>());
-        List<String> problems = Collections.synchronizedList(new ArrayList<>());
-        WorkspaceOptions options = WorkspaceOptions.defaults().withCache(folder.resolve("cache"));
-        OpenWorkspace opened = Suil.open(folder, code == null ? options : options.withModule(module, code));
-        RunResult result = SuilRun.of(opened, run, settings).apply(event -> {
+        RunResult result = SuilRun.of(open(folder), run, settings).apply(event -> {
             if (event instanceof RunEvent.ResourcePlanned planned) {
                 changed.add(planned.resource().toString());
-            } else if (event instanceof RunEvent.NodeEnded ended) {
-                problems.add(ended.toString());
             }
         });
         if (!result.ok()) {
-            throw new AssertionError("the apply failed: " + problems);
+            throw new AssertionError(
+                    "the apply failed: " + result.failures(),
+                    KeptCauses.first(result.failures().values()));
         }
         return List.copyOf(changed);
     }

@@ -28,6 +28,7 @@ import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -154,7 +155,7 @@ public record Invocation(
      * them.
      */
     public Directory resolve(Run run) {
-        Directory directory = open().resolve(run);
+        Directory directory = open().resolve(run, Map.of()); // also warns of keys that only a program could read
         if (!json()) {
             warn(directory.warnings());
         }

@@ -45,6 +45,8 @@ final class JavaInDocumentsTest {
             import dev.suil.ssh.report.*;
             import dev.suil.testkit.*;
             import java.io.*;
+            import java.net.URI;
+            import java.time.*;
             import java.nio.file.Path;
             import java.util.*;
             import static java.nio.charset.StandardCharsets.UTF_8;

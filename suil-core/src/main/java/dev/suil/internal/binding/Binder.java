@@ -58,6 +58,7 @@ public final class Binder {
     private final Problems problems;
     private final boolean rendered;
     private final Scalars scalars = new Scalars();
+    private boolean forProgram;
 
     /**
      * A binder for one configuration.
@@ -86,6 +87,13 @@ public final class Binder {
      */
     public static Binder ofFields(boolean confidential, Problems problems) {
         return new Binder("", Secret::digest, confidential, problems, true);
+    }
+
+    /** A binder for a program. Unlike a module, it never gets the plain text later, so a digest causes a warning. */
+    public static Binder ofProgram(Problems problems) {
+        Binder binder = new Binder("", Secret::digest, false, problems);
+        binder.forProgram = true;
+        return binder;
     }
 
     /** Converts {@code configuration} to a {@code type}; empty if there are problems. */
@@ -148,8 +156,39 @@ public final class Binder {
         } else if (scalars.takes(raw)) {
             return scalar(value, raw, path);
         }
-        return byJackson(PlainValues.of(value, reveal), type)
-                .orElseGet(() -> wrong(value, path, raw, Messages.text("Binder.valid", raw.getSimpleName())));
+        return other(value, type, path);
+    }
+
+    private @Nullable Object other(Value value, Type type, KeyPath path) {
+        Class<?> raw = raw(type);
+        ParsedText known = ParsedText.TYPES.get(raw);
+        String text = known == null
+                ? null
+                : value instanceof Secret secret
+                        ? text(secret, path)
+                        : value instanceof Scalar scalar ? scalar.text() : null;
+        Optional<Object> bound = known == null || text == null ? Optional.empty() : known.parse(text);
+        try {
+            bound = bound.or(() -> byJackson(PlainValues.of(value, reveal), type));
+        } catch (NoClassDefFoundError e) {
+            if (known == null) {
+                problem(value.origin(), path, Messages.text("Binder.needsJackson", raw.getSimpleName()));
+                return null;
+            }
+        }
+        if (bound.isEmpty() && known != null && value instanceof Scalar && !rendered) {
+            problem(value.origin(), path, Messages.text("Binder.suchAs", raw.getSimpleName(), known.example()));
+            return null;
+        }
+        return bound.orElseGet(() -> wrong(value, path, raw, Messages.text("Binder.valid", raw.getSimpleName())));
+    }
+
+    private String text(Secret secret, KeyPath path) {
+        if (forProgram) {
+            System.getLogger(Secret.class.getName())
+                    .log(System.Logger.Level.WARNING, Messages.text("Binder.digest", secret.origin(), path));
+        }
+        return reveal.apply(secret);
     }
 
     /** Whether a template left a list or a mapping empty. An explicit empty list counts as a value. */
@@ -236,7 +275,7 @@ public final class Binder {
         if (value instanceof Scalar scalar) {
             bound = scalars.read(scalar, raw);
         } else if (value instanceof Secret secret && raw == String.class) {
-            bound = reveal.apply(secret);
+            bound = text(secret, path);
         }
         if (bound == null && !rendered && value instanceof Scalar scalar && scalars.isOfKind(scalar, raw)) {
             problems.add(Problem.of(

@@ -7,6 +7,8 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Value;
+import dev.suil.internal.support.problem.KeptCauses;
+import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
@@ -112,6 +114,8 @@ public record RecordBinding(Binder binder, Type generic, Mapping mapping, KeyPat
         String message = cause == null || cause.getMessage() == null || binder.confidential()
                 ? Messages.text("RecordBinding.invalidValues", type().getSimpleName())
                 : cause.getMessage();
-        binder.problem(mapping.origin(), path, message);
+        binder.problem(KeptCauses.keep(
+                Problem.of(ProblemCode.MODULE_CONFIG, mapping.origin(), message).withPath(path),
+                cause != null && binder.confidential() ? OwnCode.withoutMessages(cause) : cause));
     }
 }

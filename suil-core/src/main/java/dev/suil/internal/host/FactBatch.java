@@ -1,6 +1,9 @@
 package dev.suil.internal.host;
 
+import dev.suil.SuilException;
+import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactException;
 import dev.suil.resource.FactSource;
@@ -12,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,7 +61,19 @@ public record FactBatch<K, V>(FactSource<K, V> source, List<K> keys) {
 
     /** The script that reads these facts. */
     public Section section() {
-        return new Section(Messages.text("FactBatch.facts", source.name()), source.script(keys), isAside());
+        return new Section(
+                Messages.text("FactBatch.facts", source.name()), asking(() -> source.script(keys)), isAside());
+    }
+
+    private <T> T asking(Supplier<T> code) {
+        return source instanceof BuiltInSource
+                ? code.get()
+                : OwnCode.call(
+                        () -> Messages.text(
+                                "FactBatch.item", source.name(), keys.get(0), keys.size() > 1 ? ", ..." : ""),
+                        null,
+                        false,
+                        code);
     }
 
     private boolean isAside() {
@@ -76,8 +92,8 @@ public record FactBatch<K, V>(FactSource<K, V> source, List<K> keys) {
         }
         Map<K, V> values;
         try {
-            values = source.parse(answer.output().toArray(), keys);
-        } catch (FactException e) {
+            values = asking(() -> source.parse(answer.output().toArray(), keys));
+        } catch (FactException | SuilException e) {
             throw e;
         } catch (RuntimeException | StackOverflowError e) {
             throw new FactException(Messages.text("FactBatch.invalidAnswer"));

@@ -5,14 +5,17 @@ import dev.suil.data.Origin;
 import dev.suil.data.Value;
 import dev.suil.internal.module.config.ItemFields;
 import dev.suil.internal.module.config.TypeRecord;
+import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.ReadContent;
 import dev.suil.internal.types.base.RunAs;
 import dev.suil.internal.types.remark.Remark;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.DeclaredResource;
+import dev.suil.resource.Fact;
 import dev.suil.resource.NodeContext;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceType;
@@ -91,7 +94,8 @@ public record ResourceList(
             }
             for (ResourceType one : type.bind(about, fields, place, item, confidential || path == null, wrong)) {
                 ReadContent files = new ReadContent(content, content.folder().isJob());
-                for (Resource resource : one.resources(node, files)) {
+                for (Resource resource : answer(one, "resources", one.resources(node, files))) {
+                    tryOut(resource);
                     Resource declared = as.map(user -> as(resource, user)).orElse(resource);
                     resources.add(new DeclaredResource(
                             declared,
@@ -107,10 +111,50 @@ public record ResourceList(
             }
         } catch (BadResource e) {
             refused(type, place, e, confidential);
+        } catch (Exception | Error e) {
+            if (!OwnCode.threw(e)) {
+                throw e;
+            }
+            problems.add(OwnCode.ofItem(type.name() + (confidential ? "" : " " + about), place, confidential, e)
+                    .withNode(node.name()));
         }
         wrong.list()
                 .forEach(problem ->
                         problems.add(path == null ? problem.withPath(null).withPlace(place) : problem));
+    }
+
+    /** Adds a resource that Java code has created. */
+    public void add(Resource resource, List<String> notifies, @Nullable Origin place) {
+        boolean confidential = content.variables().confidential();
+        OwnCode.call(() -> confidential ? resource.id().type() : resource.id(), place, confidential, () -> {
+            tryOut(resource);
+            return resources.add(new DeclaredResource(resource, notifies, place));
+        });
+    }
+
+    /** Asks a custom resource all that needs no host. It then fails here, where its item is known, or never. */
+    private static void tryOut(Resource resource) {
+        if (resource instanceof BuiltInResource) {
+            return;
+        }
+        answer(resource, "id", resource.id());
+        answer(resource, "notifies", resource.notifies());
+        answer(resource, "needs", resource.needs());
+        answer(resource, "removes", resource.removes());
+        answer(resource, "declaredRisks", resource.declaredRisks());
+        for (Fact<?, ?> fact : answer(resource, "reads", resource.reads())) {
+            answer(fact.source(), "name", fact.source().name());
+            fact.source().dependsOnAnything();
+        }
+        answer(resource, "footprint", resource.footprint());
+    }
+
+    private static <T> T answer(Object asked, String method, @Nullable T answer) {
+        if (answer == null) {
+            throw new BadResource(
+                    Messages.text("ResourceList.returnedNull", asked.getClass().getName(), method));
+        }
+        return answer;
     }
 
     private static Resource as(Resource resource, String user) {

@@ -11,12 +11,19 @@ import dev.suil.internal.check.WholeWorkspace;
 import dev.suil.internal.module.ModuleSchemas;
 import dev.suil.internal.plan.node.ShellPlanner;
 import dev.suil.internal.resolve.LayeredWorkspace;
+import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.secret.Identities;
+import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.workspace.ModuleHomes;
+import dev.suil.internal.workspace.Names;
 import dev.suil.module.Module;
 import dev.suil.plan.NodePlan;
+import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -57,7 +64,43 @@ public final class WorkspaceFacade implements OpenWorkspace {
 
     @Override
     public Checked check() {
-        return WholeWorkspace.check(layered);
+        Checked all = WholeWorkspace.check(layered);
+        if (layered.surroundings().sources().isEmpty() || all.warnings().isEmpty()) {
+            return all;
+        }
+        // A source may get a layer for any pattern.
+        List<Problem> warnings = forProgram(all.warnings(), resolveForReading(Run.all(), KeyPath.ROOT)).stream()
+                .filter(warning -> warning.code() != ProblemCode.WORKSPACE_UNUSED_PATTERN)
+                .toList();
+        return new Checked(all.nodes(), all.modules(), all.unchecked(), all.problems(), warnings);
+    }
+
+    @Override
+    public Directory resolve(Run run) {
+        Directory directory = layered.resolve(run, Map.of());
+        return directory.warnings().isEmpty()
+                ? directory
+                : ResolvedRun.of(directory).withWarnings(forProgram(directory.warnings(), directory));
+    }
+
+    /** If no module has code, the program reads the data itself. So no key is unused, unless it misspells a module. */
+    private List<Problem> forProgram(List<Problem> warnings, Directory directory) {
+        ModuleHomes homes = layered.moduleHomes();
+        Set<String> modules = new HashSet<>();
+        directory.nodes().forEach(node -> modules.addAll(node.moduleNames()));
+        if (homes.modules().present()
+                || !homes.code().isEmpty()
+                || layered.data().layers().files().names("modules").stream().anyMatch(Names::isModule)
+                || homes.implied().stream().anyMatch(modules::contains)) {
+            return warnings;
+        }
+        return warnings.stream()
+                .filter(warning -> warning.code() != ProblemCode.MODULE_DATA_ONLY)
+                .filter(warning -> warning.code() != ProblemCode.WORKSPACE_UNUSED_KEY
+                        || warning.path() == null
+                        || warning.path().segments().size() != 1
+                        || Suggest.nearest(warning.path().toString(), modules).isPresent())
+                .toList();
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.suil.internal.module.declare.DeclarationChecks;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
+import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AskedFacts;
@@ -28,6 +29,7 @@ import dev.suil.resource.Need;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
+import dev.suil.resource.ResourceType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -212,17 +214,26 @@ public final class Planner {
                         ProblemCode.MODULE_RESOURCE,
                         shown.place(),
                         Messages.text("Planner.wouldFail", Titles.beside(id, shown.title()), e.getMessage())));
-            } catch (RuntimeException e) {
-                wrong.add(Problem.of(
+            } catch (RuntimeException | LinkageError | StackOverflowError | AssertionError e) {
+                wrong.add(unplanned(item, e instanceof SuilException && e.getCause() != null ? e.getCause() : e));
+            }
+        }
+        return resources.joined();
+    }
+
+    private static Problem unplanned(Desired.Item item, Throwable thrown) {
+        DeclaredResource shown = item.declared();
+        String name = Titles.beside(item.id(), shown.title());
+        return BuiltInResource.innermost(shown.resource()) instanceof BuiltInResource
+                        || thrown instanceof ResourceType.BadResource
+                ? Problem.of(
                         ProblemCode.MODULE_RESOURCE,
                         shown.place(),
                         Messages.text(
                                 "Planner.cannotPlan",
-                                Titles.beside(id, shown.title()),
-                                Objects.requireNonNullElse(e.getMessage(), e.toString()))));
-            }
-        }
-        return resources.joined();
+                                name,
+                                Objects.requireNonNullElse(thrown.getMessage(), thrown.toString())))
+                : OwnCode.ofItem(name, shown.place(), item.hasSecret(), thrown);
     }
 
     /** An earlier change may give its fact a value, so the item is planned during the apply. It can change anything. */

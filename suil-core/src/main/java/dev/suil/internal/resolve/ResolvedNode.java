@@ -9,7 +9,6 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
-import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.binding.Binder;
@@ -157,7 +156,7 @@ public record ResolvedNode(
         KeyPath parsed = parsed(path);
         Problems problems = new Problems();
         Optional<T> bound =
-                present(parsed).flatMap(value -> binder(parsed, problems).bind(value, parsed, type));
+                present(parsed).flatMap(value -> Binder.ofProgram(problems).bind(value, parsed, type));
         throwIfAny(problems);
         return bound.orElseThrow(() -> new SuilException(List.of(missing(parsed))));
     }
@@ -185,7 +184,7 @@ public record ResolvedNode(
         Problems problems = new Problems();
         List<T> items = new ArrayList<>();
         for (Value one : sequence.items()) {
-            binder(parsed, problems).bind(one, parsed, item).ifPresent(items::add);
+            Binder.ofProgram(problems).bind(one, parsed, item).ifPresent(items::add);
         }
         throwIfAny(problems);
         return List.copyOf(items);
@@ -203,13 +202,9 @@ public record ResolvedNode(
 
     private <T> Optional<T> bound(Value value, KeyPath path, Class<T> type) {
         Problems problems = new Problems();
-        Optional<T> bound = binder(path, problems).bind(value, path, type);
+        Optional<T> bound = Binder.ofProgram(problems).bind(value, path, type);
         throwIfAny(problems);
         return bound;
-    }
-
-    private static Binder binder(KeyPath path, Problems problems) {
-        return new Binder(path.isRoot() ? "" : path.segments().get(0), Secret::digest, false, problems);
     }
 
     private Optional<Value> present(KeyPath path) {

@@ -68,7 +68,7 @@ public record CommonFile(
      * Reads the file. Reports problems and returns null if it is missing or cannot be used to locate nodes and roles.
      */
     public static @Nullable CommonFile read(WorkspaceFiles files, Problems problems) {
-        ReadFile read = files.file(FILE);
+        ReadFile read = files.common();
         if (read == null) {
             problems.add(Problem.of(
                             ProblemCode.WORKSPACE_MISSING_FILE,

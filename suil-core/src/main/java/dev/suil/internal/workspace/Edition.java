@@ -1,18 +1,18 @@
 package dev.suil.internal.workspace;
 
+import dev.suil.SuilException;
+import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Scalar;
 import dev.suil.data.Written;
-import dev.suil.internal.revision.FileTree;
-import dev.suil.internal.revision.Revision;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.Kinds;
+import dev.suil.internal.support.problem.KeptCauses;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.yaml.YamlReader;
+import dev.suil.internal.yaml.ReadFile;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
-import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** The key {@code edition} of {@code data/common.yaml}. A later edition has better defaults. */
@@ -33,17 +33,12 @@ public enum Edition {
     }
 
     /** The edition of a folder, which need not be a workspace. {@link CommonFile} reports what is wrong with it. */
-    static Edition of(FileTree workspace) {
-        try {
-            return workspace
-                    .content(workspace.stored(CommonFile.FILE), Revision.LARGE)
-                    .map(bytes -> Contents.entries(YamlReader.readLayer(bytes.toArray(), CommonFile.FILE)
-                            .root()))
-                    .map(entries -> read(entries.get(KEY), new Problems()))
-                    .orElse(FIRST);
-        } catch (IOException e) {
-            return FIRST;
+    static Edition of(@Nullable ReadFile common) {
+        if (common != null && KeptCauses.first(common.problems()) != null) {
+            throw new SuilException(common.problems()); // the source may answer the next call
         }
+        Entries<? extends Written> entries = common == null ? null : Contents.entries(common.root());
+        return entries == null ? FIRST : read(entries.get(KEY), new Problems());
     }
 
     static Edition read(@Nullable Written value, Problems problems) {

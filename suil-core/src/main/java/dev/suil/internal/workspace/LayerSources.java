@@ -4,6 +4,8 @@ import dev.suil.LayerSource;
 import dev.suil.LayerSource.Text;
 import dev.suil.SuilException;
 import dev.suil.data.Origin;
+import dev.suil.internal.support.problem.KeptCauses;
+import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.yaml.ReadFile;
 import dev.suil.problem.Problem;
@@ -163,9 +165,11 @@ final class LayerSources {
     }
 
     private static Problem failed(String path, IOException e) {
-        return Problem.of(
-                ProblemCode.WORKSPACE_UNREADABLE,
-                Origin.file(path),
-                Messages.text("LayerSources.unreadable", WorkspaceFiles.reason(e)));
+        return KeptCauses.keep(
+                Problem.of(
+                        ProblemCode.WORKSPACE_UNREADABLE,
+                        Origin.file(path),
+                        Messages.text("LayerSources.unreadable", WorkspaceFiles.reason(e)) + OwnCode.at(e)),
+                e);
     }
 }

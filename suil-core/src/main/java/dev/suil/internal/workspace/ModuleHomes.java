@@ -80,8 +80,9 @@ public record ModuleHomes(
 
     public static ModuleHomes read(Path workspace, Surroundings surroundings) {
         Revision revision = new Revision(workspace);
-        return new ModuleHomes(
-                revision, surroundings, ModulesFile.read(revision.files()), Map.of(), Edition.of(revision.files()));
+        Edition edition = Edition.of(
+                new WorkspaceFiles(revision, surroundings.state(), Map.of(), surroundings.sources()).common());
+        return new ModuleHomes(revision, surroundings, ModulesFile.read(revision.files()), Map.of(), edition);
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.suil.internal.workspace;
 
 import dev.suil.LayerSource;
+import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.threads.CallerThread;
 import dev.suil.internal.template.Text;
 import java.io.IOException;
@@ -13,16 +14,24 @@ record ProgramSource(LayerSource source) implements LayerSource {
 
     @Override
     public Set<String> names(String folder) throws IOException {
-        return CallerThread.call(() -> source.names(folder));
+        return call(folder, () -> source.names(folder));
     }
 
     @Override
     public Optional<Text> read(String path) throws IOException {
-        return CallerThread.call(() -> source.read(path));
+        return call(path, () -> source.read(path));
     }
 
     @Override
     public Optional<Map<String, Text>> readAll(String folder) throws IOException {
-        return CallerThread.call(() -> source.readAll(folder));
+        return call(folder, () -> source.readAll(folder));
+    }
+
+    private static <T> T call(String path, CallerThread.Call<T> call) throws IOException {
+        try {
+            return CallerThread.call(call);
+        } catch (RuntimeException e) {
+            throw OwnCode.noting(path, e);
+        }
     }
 }

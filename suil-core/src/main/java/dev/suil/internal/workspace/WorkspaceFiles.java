@@ -72,11 +72,15 @@ public final class WorkspaceFiles {
      * @param sources where layers come from besides files
      */
     public WorkspaceFiles(ModuleHomes modules, List<LayerSource> sources) {
-        this.revision = modules.revision();
+        this(modules.revision(), modules.surroundings().state(), modules.elsewhere(), sources);
+    }
+
+    WorkspaceFiles(Revision revision, Path state, Map<String, ModuleHomes.Home> elsewhere, List<LayerSource> sources) {
+        this.revision = revision;
         this.disk = new DiskFolder(revision.root());
         this.submodules = new MissingSubmodules(disk, "");
-        this.state = modules.surroundings().state();
-        this.elsewhere = Map.copyOf(modules.elsewhere());
+        this.state = state;
+        this.elsewhere = Map.copyOf(elsewhere);
         List<LayerSource> all = new ArrayList<>();
         all.add(new JsonFiles(this));
         sources.forEach(source -> all.add(new ProgramSource(source)));
@@ -143,6 +147,16 @@ public final class WorkspaceFiles {
                 ? read.root().origin()
                 : read.problems().isEmpty() ? null : read.problems().get(0).place();
         return Origin.file(within == null ? path : within.file());
+    }
+
+    /** Reads {@code data/common.yaml}: the file, or else what a source has. A workspace without a folder needs neither. */
+    @Nullable
+    ReadFile common() {
+        ReadFile read = file(CommonFile.FILE);
+        if (read == null && sources.size() > 1) {
+            read = layer(CommonFile.FILE);
+        }
+        return read == null && MemoryLayers.isNoFolder(root()) ? asLayer(new byte[0], CommonFile.FILE) : read;
     }
 
     /** Reads a file that can contain tags, lookups and secrets; null if there is no such file. */

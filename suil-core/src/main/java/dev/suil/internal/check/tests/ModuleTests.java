@@ -26,6 +26,7 @@ import dev.suil.internal.resolve.merge.References;
 import dev.suil.internal.revision.FileTree;
 import dev.suil.internal.revision.Revision;
 import dev.suil.internal.support.data.Contents;
+import dev.suil.internal.support.problem.KeptCauses;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.YamlFiles;
@@ -161,7 +162,9 @@ public final class ModuleTests {
                     failures.addAll(golden.failures(test.name(), outcome.text()));
                 }
             }
-            results.add(new TestResult(module.name(), test.name(), test.place(), outcome.text(), failures));
+            results.add(KeptCauses.keep(
+                    new TestResult(module.name(), test.name(), test.place(), outcome.text(), failures),
+                    failures.isEmpty() ? null : KeptCauses.first(outcome.problems())));
         }
         if (update && problems.isEmpty()) {
             written.put(golden, plans);
@@ -316,8 +319,8 @@ public final class ModuleTests {
         }
         if (!outcome.problems().isEmpty()) {
             outcome.problems()
-                    .forEach(problem -> failures.add(problem.place() + ": " + problem.message() + " ["
-                            + problem.code().id() + "]"));
+                    .forEach(problem -> failures.add((problem.place() == null ? "" : problem.place() + ": ")
+                            + problem.message() + " [" + problem.code().id() + "]"));
             return failures;
         }
         if (want.nothing() && !outcome.plan().isEmpty()) {

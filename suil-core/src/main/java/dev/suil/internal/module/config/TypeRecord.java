@@ -9,6 +9,7 @@ import dev.suil.data.Value;
 import dev.suil.internal.binding.Binder;
 import dev.suil.internal.binding.RecordBinding;
 import dev.suil.internal.binding.RecordField;
+import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
@@ -301,6 +302,9 @@ public final class TypeRecord {
             } catch (InvocationTargetException e) {
                 if (e.getCause() instanceof BadResource bad) {
                     throw bad;
+                }
+                if (e.getCause() instanceof RuntimeException own && OwnCode.threw(own)) {
+                    throw own;
                 }
                 throw new BadResource(String.valueOf(e.getCause()));
             } catch (ReflectiveOperationException e) {

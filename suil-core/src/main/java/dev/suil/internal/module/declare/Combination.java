@@ -1,8 +1,10 @@
 package dev.suil.internal.module.declare;
 
+import dev.suil.SuilException;
 import dev.suil.data.Origin;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.module.config.ItemFields;
+import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.account.AuthorizedKeyResource;
 import dev.suil.internal.types.account.SshKey;
@@ -128,7 +130,15 @@ final class Combination {
         for (Entry later : same) {
             boolean looks = sameId || LOOKS_AT_OTHERS.get(later.original.getClass());
             for (Entry earlier : looks ? all : attentive) {
-                open |= !combine(earlier, later);
+                try {
+                    open |= !OwnCode.call(
+                            () -> later.id,
+                            later.declared.place(),
+                            earlier.hasSecret || later.hasSecret,
+                            () -> combine(earlier, later));
+                } catch (SuilException e) {
+                    problems.addAll(e.problems());
+                }
             }
             all.add(later);
             if (looks) {

@@ -18,6 +18,7 @@ import dev.suil.internal.module.OfflineHost;
 import dev.suil.internal.module.StandInSecrets;
 import dev.suil.internal.module.config.TypeRecord;
 import dev.suil.internal.secret.Secrets;
+import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.template.PlainValues;
@@ -72,12 +73,12 @@ record JavaModule(
         Module<?> code;
         try {
             code = module.get();
-        } catch (RuntimeException | LinkageError | StackOverflowError | AssertionError e) {
+        } catch (Exception | LinkageError | StackOverflowError | AssertionError e) {
             return Supports.ALL; // declare() reports it
         }
         try {
             return Objects.requireNonNull(code.supports(), "supports()");
-        } catch (RuntimeException | LinkageError | StackOverflowError | AssertionError e) {
+        } catch (Exception | LinkageError | StackOverflowError | AssertionError e) {
             throw new SuilException(List.of(failed(e, false)));
         }
     }
@@ -192,7 +193,7 @@ record JavaModule(
             problems.addAll(e.problems());
         } catch (BadResource e) {
             refused(e, variables, problems);
-        } catch (RuntimeException | LinkageError | StackOverflowError | AssertionError e) {
+        } catch (Exception | LinkageError | StackOverflowError | AssertionError e) {
             problems.add(failed(e, variables.confidential()));
         }
         return Optional.empty();
@@ -225,17 +226,12 @@ record JavaModule(
      * secret.
      */
     private Problem failed(Throwable thrown, boolean confidential) {
-        boolean wraps = thrown instanceof IllegalStateException || thrown instanceof ExceptionInInitializerError;
+        boolean wraps = thrown instanceof ExceptionInInitializerError
+                || OwnCode.at(thrown).isEmpty();
         Throwable cause = wraps && thrown.getCause() != null ? thrown.getCause() : thrown;
         Origin place = places.of(cause).or(() -> places.of(thrown)).orElse(Origin.file(folder.shown()));
-        String kind = cause.getClass().getSimpleName();
-        boolean shown = !confidential && cause.getMessage() != null;
-        Problem problem = Problem.of(
-                        ProblemCode.MODULE_CODE,
-                        place,
-                        Messages.text("JavaModule.moduleCodeFailed", kind, shown ? ": " + cause.getMessage() : ""))
+        return OwnCode.problem(Messages.text("JavaModule.code"), place, confidential, cause)
                 .withPath(KeyPath.of(name()));
-        return confidential ? problem.withHint(Messages.text("JavaModule.hiddenMessage")) : problem;
     }
 
     /** Omits code and templates, because they can be confidential. */

@@ -90,7 +90,7 @@ final class JavaResources implements Resources {
     public void add(Resource resource, String... notify) {
         Objects.requireNonNull(resource, "a resource to add");
         @Nullable Origin place = here();
-        declared.add(list -> list.resources().add(new DeclaredResource(resource, List.of(notify), place)));
+        declared.add(list -> list.add(resource, List.of(notify), place));
     }
 
     @Override

@@ -2,6 +2,8 @@ package dev.suil.internal.plan.node;
 
 import dev.suil.internal.plan.ContentDiff;
 import dev.suil.internal.secret.Redactor;
+import dev.suil.internal.support.problem.KeptCauses;
+import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedChange;
 import dev.suil.plan.PlannedResource;
@@ -14,7 +16,7 @@ import java.util.Set;
  *
  * @param hadSecret the resources that had a secret when they were last applied
  */
-record SafePlan(Redactor redactor, Set<String> hadSecret) {
+record SafePlan(String node, Redactor redactor, Set<String> hadSecret) {
 
     NodePlan of(NodePlan plan) {
         return new NodePlan(
@@ -26,10 +28,13 @@ record SafePlan(Redactor redactor, Set<String> hadSecret) {
                 plan.notes().stream().map(redactor::redact).toList());
     }
 
-    private Problem of(Problem problem) {
+    Problem of(Problem problem) {
         String hint = problem.hint();
-        return problem.withMessage(redactor.redact(problem.message()))
-                .withHint(hint == null ? null : redactor.redact(hint));
+        return KeptCauses.keep(
+                problem.withMessage(redactor.redact(problem.message()))
+                        .withNodes(problem.cause().isPresent() ? node : problem.node(), problem.others())
+                        .withHint(hint == null ? null : redactor.redact(hint)),
+                OwnCode.masked(KeptCauses.of(problem), redactor::redact));
     }
 
     private PlannedResource of(PlannedResource resource) {

@@ -77,6 +77,7 @@ public final class ShellPlanner {
         Node listed = directory
                 .node(name)
                 .orElseThrow(() -> new IllegalArgumentException(Messages.text("ShellPlanner.notInRun", name)));
+        Revealer revealer = new Revealer(identities);
         try {
             Probe probe = Probe.parse(read(Probe.sections()));
             SuilException.throwIfAny(probe.machine().changes(listed));
@@ -93,7 +94,6 @@ public final class ShellPlanner {
             SuilException.throwIfAny(Secrets.check(
                     declarer.secrets(node), identities, workspace.surroundings().workers()));
             NodeContext host = probe.context(node).with(facts(declarer.probes(node, probe.context(node))));
-            Revealer revealer = new Revealer(identities);
             DeclaredNode declared = new DeclaredNode(
                     node,
                     probe,
@@ -114,9 +114,15 @@ public final class ShellPlanner {
                     declared,
                     directory);
             return new SafePlan(
+                            name,
                             Redactor.of(revealer.texts()),
                             OldSecrets.withNeighbours(probe.memory().secrets(), declared.desired(), plan))
                     .of(plan);
+        } catch (SuilException e) {
+            SafePlan safe = new SafePlan(name, Redactor.of(revealer.texts()), Set.of());
+            throw e.getCause() == null
+                    ? e
+                    : new SuilException(e.problems().stream().map(safe::of).toList());
         } catch (FactException e) {
             throw new IOException(e.getMessage(), e);
         }

@@ -2,6 +2,7 @@ package dev.suil.internal.resolve.phase;
 
 import dev.suil.NodeView;
 import dev.suil.PhaseRule;
+import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.template.VariableNames;
 import dev.suil.internal.workspace.phase.NodeVariables;
 import dev.suil.internal.workspace.phase.PhaseCondition;
@@ -19,8 +20,12 @@ public final class Phases {
     /** The first phase whose condition is true, or else the first one without a condition; empty if there is none. */
     public static Optional<PhaseRule> of(NodeView node, List<PhaseRule> phases) {
         for (PhaseRule phase : phases) {
-            if (phase.when() != null && phase.when().test(node)) {
-                return Optional.of(phase);
+            try {
+                if (phase.when() != null && phase.when().test(node)) {
+                    return Optional.of(phase);
+                }
+            } catch (RuntimeException e) {
+                throw OwnCode.noting("node " + node.name(), e);
             }
         }
         return phases.stream().filter(phase -> phase.when() == null).findFirst();

@@ -1,6 +1,7 @@
 package dev.suil.internal.types.base;
 
 import dev.suil.internal.step.Work;
+import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.text.Message;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
@@ -29,7 +30,9 @@ public interface BuiltInResource extends Resource {
     }
 
     static Work workOf(Resource resource, Facts facts, boolean force) {
-        return resource instanceof BuiltInResource own ? own.work(facts, force) : Work.of(resource.plan(facts, force));
+        return resource instanceof BuiltInResource own
+                ? own.work(facts, force)
+                : Work.of(OwnCode.call(resource::id, null, false, () -> resource.plan(facts, force)));
     }
 
     /** Like {@link #declaredRisks}, which is a view of them. */

@@ -1,13 +1,18 @@
 package dev.suil.ssh.internal.node;
 
 import dev.suil.SuilException;
+import dev.suil.internal.support.problem.KeptCauses;
 import dev.suil.internal.support.problem.OldLibrary;
+import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
+import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.remote.ApplyRefusedException;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Objects;
@@ -32,8 +37,12 @@ public final class NodeFailure extends Exception {
     }
 
     public NodeFailure(FailureCode code, String message, @Nullable String hint, List<Problem> problems) {
-        super(message);
-        this.code = code;
+        super(message, KeptCauses.first(problems));
+        this.code = problems.stream()
+                        .anyMatch(one -> one.code() == ProblemCode.MODULE_CODE
+                                && one.cause().isPresent())
+                ? FailureCode.OWN_CODE
+                : code;
         this.hint = hint;
         this.problems = List.copyOf(problems);
     }
@@ -58,7 +67,18 @@ public final class NodeFailure extends Exception {
 
     /** Returns a copy with secrets redacted by {@code safe}. */
     public NodeFailure safe(SafeText safe) {
-        return new NodeFailure(code, safe.of(String.valueOf(getMessage())), safe.ofNullable(hint), problems);
+        return new NodeFailure(code, safe.of(String.valueOf(getMessage())), safe.ofNullable(hint), safe.all(problems));
+    }
+
+    /** The last event of a node; {@code failure} is null if it has none. */
+    public static RunEvent.NodeEnded ended(
+            String node, RunEvent.NodeResult result, int changes, Duration took, @Nullable NodeFailure failure) {
+        return failure == null
+                ? new RunEvent.NodeEnded(node, result, changes, null, null, took)
+                : KeptCauses.keep(
+                        new RunEvent.NodeEnded(
+                                node, result, changes, failure.getMessage(), failure.hint, took, failure.code),
+                        failure.getCause());
     }
 
     /** Converts the exception that ended a node's run into a message and a hint for the user. */
@@ -88,6 +108,9 @@ public final class NodeFailure extends Exception {
         } else if (cause instanceof OutOfMemoryError) {
             return new NodeFailure(
                     Messages.text("NodeFailure.outOfMemory"), Messages.text("NodeFailure.outOfMemoryHint"));
+        } else if (!(cause instanceof IOException) && OwnCode.threw(cause)) {
+            Problem problem = OwnCode.problem(Messages.text("NodeFailure.ownCode"), null, false, cause);
+            return new NodeFailure(FailureCode.OWN_CODE, problem.message(), null, List.of(problem));
         } else if (isBug(cause)) {
             String place = cause.getStackTrace().length == 0 ? "" : " at " + cause.getStackTrace()[0];
             return new NodeFailure(

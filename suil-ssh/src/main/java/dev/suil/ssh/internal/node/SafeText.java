@@ -4,6 +4,8 @@ import dev.suil.data.Origin;
 import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.secret.Redactor;
 import dev.suil.internal.secret.Revealer;
+import dev.suil.internal.support.problem.KeptCauses;
+import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.RunListener;
@@ -111,11 +113,13 @@ public final class SafeText {
                         : word && value instanceof String text ? TerminalSanitizer.inLine(text) : all(value);
                 changed |= !Objects.equals(value, values[i]);
             }
-            if (!changed) {
+            Throwable cause =
+                    OwnCode.masked(KeptCauses.of(record), text -> redactor().redact(text));
+            if (!changed && cause == null) {
                 return record;
             }
             Constructor<? extends Record> constructor = record.getClass().getDeclaredConstructor(types);
-            return constructor.newInstance(values);
+            return KeptCauses.keep(constructor.newInstance(values), cause);
         } catch (ReflectiveOperationException e) {
             throw new IllegalArgumentException(record.getClass() + " is not a public record", e);
         }

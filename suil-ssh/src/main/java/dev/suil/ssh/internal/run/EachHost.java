@@ -237,13 +237,7 @@ public final class EachHost {
         synchronized (results) {
             results.put(node.name(), result);
         }
-        listener.on(safe.all(new RunEvent.NodeEnded(
-                node.name(),
-                result,
-                0,
-                failure == null ? null : failure.getMessage(),
-                failure == null ? null : failure.hint(),
-                Duration.ofNanos(System.nanoTime() - start),
-                failure == null ? null : failure.code())));
+        listener.on(safe.all(
+                NodeFailure.ended(node.name(), result, 0, Duration.ofNanos(System.nanoTime() - start), failure)));
     }
 }

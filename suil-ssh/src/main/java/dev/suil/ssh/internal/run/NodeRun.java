@@ -151,14 +151,8 @@ final class NodeRun {
         if (failure != null && record.isAfterPending()) {
             session.notice(NoticeCode.PENDING, Messages.text("NodeRun.afterPending", node.phase()));
         }
-        session.report(new RunEvent.NodeEnded(
-                node.name(),
-                result,
-                record.changes(),
-                failure == null ? null : failure.getMessage(),
-                failure == null ? null : failure.hint(),
-                session.timeline().took(),
-                failure == null ? null : failure.code()));
+        session.report(NodeFailure.ended(
+                node.name(), result, record.changes(), session.timeline().took(), failure));
         return result;
     }
 
@@ -192,10 +186,12 @@ final class NodeRun {
                 return Optional.empty();
             });
         } catch (NodeFailure | IOException | RuntimeException | Error e) {
+            NodeFailure cause = NodeFailure.of(e);
             return Optional.of(new NodeFailure(
                     FailureCode.NOT_RECORDED,
-                    Messages.text("NodeRun.cannotRecord", NodeFailure.of(e).getMessage()),
-                    Messages.text("NodeRun.cannotRecordHint")));
+                    Messages.text("NodeRun.cannotRecord", cause.getMessage()),
+                    cause.code() == FailureCode.OWN_CODE ? null : Messages.text("NodeRun.cannotRecordHint"),
+                    cause.problems()));
         }
     }
 }

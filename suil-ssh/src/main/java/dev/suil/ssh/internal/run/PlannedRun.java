@@ -82,6 +82,9 @@ public record PlannedRun(SavedPlan plan) {
     public RunResult whole(RunResult result) {
         Map<String, NodeResult> nodes = new LinkedHashMap<>(result.nodes());
         Map<String, RunResult.Failure> failures = new LinkedHashMap<>(result.failures());
+        if (result.interrupted() && nodes.isEmpty()) {
+            plan.nodes().forEach(node -> nodes.put(node.name(), NodeResult.NOT_REACHED));
+        }
         plan.failures().forEach((node, failure) -> {
             nodes.put(node, NodeResult.NOT_REACHED);
             failures.put(

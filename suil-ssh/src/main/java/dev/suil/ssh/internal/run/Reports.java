@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.run;
 
+import dev.suil.internal.support.problem.KeptCauses;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunListener;
@@ -32,10 +33,12 @@ final class Reports implements RunListener {
         if (event instanceof RunEvent.NodeEnded ended && ended.message() != null) {
             failures.put(
                     ended.node(),
-                    new RunResult.Failure(
-                            ended.message(),
-                            ended.hint(),
-                            Objects.requireNonNullElse(ended.code(), FailureCode.OTHER)));
+                    KeptCauses.keep(
+                            new RunResult.Failure(
+                                    ended.message(),
+                                    ended.hint(),
+                                    Objects.requireNonNullElse(ended.code(), FailureCode.OTHER)),
+                            KeptCauses.of(ended)));
         }
         report(() -> listener.on(event));
     }

@@ -4,25 +4,31 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.suil.Suil;
+import dev.suil.OpenWorkspace;
+import dev.suil.Run;
 import dev.suil.ssh.PastRuns;
 import dev.suil.ssh.RunSettings;
+import dev.suil.ssh.SavedPlan;
+import dev.suil.ssh.SuilRun;
 import dev.suil.testkit.TestWorkspace;
 import dev.suil.testkit.ssh.EmbeddedNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class PortalTest {
 
-    private static final String TEXT = "<b>Order #5</b> is late";
+    private static final String TEXT = "<b>Order #5</b> is late\n\"!ENC[x] {{ 1 }} \\";
 
     private final List<String> pages = new ArrayList<>();
+    private final Map<String, String> stored = new HashMap<>();
 
     @TempDir
     Path folder;
@@ -32,21 +38,30 @@ class PortalTest {
         try (EmbeddedNode one = EmbeddedNode.confined();
                 EmbeddedNode two = EmbeddedNode.confined()) {
             TestWorkspace.empty()
-                    .role("web", "modules: [site]")
+                    .common("hierarchy: ['modules/{module}.yaml', 'roles/{role}.yaml', 'portal/{role}/{module}.yaml', 'nodes/{node}.yaml']")
+                    .role("web", "modules: [site]", "site: {banner: old, allow: [a, b]}")
                     .node("web-01", node(one))
                     .node("web-02", node(two))
-                    .module("site", "schema.yaml", "properties: {root: {type: string}, banner: {type: string}}")
-                    .module("site", "module.yaml", "resources: [{file: '{{ root }}/banner', content: '{{ banner }}'}]")
+                    .module("site", "schema.yaml", "properties: {root: {type: string}, banner: {type: string}, allow: {type: array}}")
+                    .module("site", "module.yaml", "resources: [{file: '{{ root }}/banner', content: '{{ banner }}'},",
+                            "  {file: '{{ root }}/allow', content: '{{ allow | join }}'}]")
                     .writeTo(folder);
             Path banner = one.root().resolve("banner");
 
             assertEquals("rejected", submit(TEXT, Optional.empty()));
             assertTrue(pages.get(0).contains("+&lt;b&gt;Order #5"), pages.get(0));
             assertFalse(Files.exists(banner));
+            assertEquals(Map.of(), stored);
 
             assertEquals("done", submit(TEXT, Optional.of("ann")));
             assertEquals("ann", PastRuns.of(folder).list().get(0).record().approver());
             assertEquals("nothing to do", submit(TEXT, Optional.of("ann")));
+
+            assertEquals("a", Files.readString(one.root().resolve("allow")));
+            OpenWorkspace later = portal(Optional.empty()).open(stored);
+            SavedPlan plain = SuilRun.of(later, Run.all(), RunSettings.defaults()).plan();
+            assertTrue(plain.ok() && !plain.changes());
+            assertEquals(List.of(), later.check().warnings());
 
             two.changeHostKeys();
             String answer = submit("other", Optional.of("ann"));
@@ -56,11 +71,14 @@ class PortalTest {
     }
 
     private String submit(String text, Optional<String> approver) {
-        Portal portal = new Portal(Suil.open(folder), RunSettings.defaults(), page -> {
+        return portal(approver).submit(text, List.of("a"), "OPS-7");
+    }
+
+    private Portal portal(Optional<String> approver) {
+        return new Portal(folder, stored, RunSettings.defaults(), page -> {
             pages.add(page);
             return approver;
         });
-        return portal.setBanner(text, "OPS-7");
     }
 
     private static String[] node(EmbeddedNode host) {

@@ -8,6 +8,7 @@ import dev.suil.internal.state.memory.HostMemory;
 import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.state.prune.RemovalOrder;
 import dev.suil.internal.state.prune.Removing;
+import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -173,7 +174,10 @@ public final class NodeRecorder {
                 reads.stream()
                         .filter(facts::has)
                         .sorted((a, b) -> name(a).compareTo(name(b)))
-                        .forEach(fact -> read.put(name(fact), value(fact, facts)));
+                        .forEach(fact -> read.put(
+                                name(fact),
+                                OwnCode.<@Nullable Object>call(
+                                        item::id, item.declared().place(), false, () -> value(fact, facts))));
                 shown.put(id, read);
             }
         }

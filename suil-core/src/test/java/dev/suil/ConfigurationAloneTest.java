@@ -1,0 +1,138 @@
+package dev.suil;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.suil.data.Secret;
+import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A program that only reads layered configuration. */
+final class ConfigurationAloneTest {
+
+    private static final String ROLE = "data/roles/prod.yaml";
+
+    private final Map<String, String> layers = new HashMap<>(Map.of(ROLE, "{}", "data/nodes/a.yaml", "role: prod"));
+
+    @TempDir
+    Path folder;
+
+    private OpenWorkspace open(String role) {
+        layers.put(ROLE, role);
+        return Suil.openLayers(LayerSource.of(layers));
+    }
+
+    private static Node node(OpenWorkspace opened) {
+        return opened.resolve(Run.all()).nodes().get(0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"app: {port: 1}", "{modules: [app], app: {port: 1}, other: 2}"})
+    void dataWithoutCodeGetsNoWarning(String role) throws IOException {
+        OpenWorkspace opened = open(role);
+        assertThat(node(opened).get("app.port", int.class)).isOne();
+        assertThat(opened.resolve(Run.all()).warnings()).isEmpty();
+        assertThat(opened.check().problems()).isEmpty();
+        assertThat(opened.check().warnings()).isEmpty();
+
+        layers.put("data/common.yaml", "{}");
+        for (Map.Entry<String, String> layer : layers.entrySet()) {
+            Files.createDirectories(folder.resolve(layer.getKey()).getParent());
+            Files.writeString(folder.resolve(layer.getKey()), layer.getValue());
+        }
+        assertThat(Suil.resolve(folder, Run.all()).warnings()).isEmpty();
+    }
+
+    @Test
+    void misspeltModuleKeyStillWarns() {
+        assertThat(open("{modules: [server], sevrer: {port: 1}}")
+                        .resolve(Run.all())
+                        .warnings())
+                .extracting(Problem::code)
+                .containsExactly(ProblemCode.WORKSPACE_UNUSED_KEY);
+    }
+
+    @Test
+    void sourceSuppliesHierarchyAndEdition() {
+        layers.put(
+                "data/common.yaml", "{edition: 2, hierarchy: [base.yaml, 'roles/{role}.yaml', 'nodes/{node}.yaml']}");
+        layers.put("data/base.yaml", "own: 7");
+        OpenWorkspace opened = open("modules: [redis]");
+
+        assertThat(node(opened).get("own", int.class)).isEqualTo(7);
+        assertThat(node(opened).get("redis.port", int.class)).isEqualTo(6379);
+        assertThat(opened.check().warnings())
+                .extracting(Problem::code)
+                .contains(ProblemCode.WORKSPACE_UNUSED_KEY)
+                .doesNotContain(ProblemCode.WORKSPACE_UNUSED_PATTERN);
+    }
+
+    @Test
+    void refreshSeesANewCommonFile() {
+        OpenWorkspace opened = Suil.openLayers(new LayerSource() {
+            @Override
+            public Set<String> names(String below) throws IOException {
+                return LayerSource.of(layers).names(below);
+            }
+
+            @Override
+            public Optional<Text> read(String path) throws IOException {
+                return LayerSource.of(layers).read(path);
+            }
+        });
+        assertThat(opened.refresh()).isSameAs(opened);
+
+        layers.put("data/common.yaml", "modules: [app]");
+        assertThat(node(opened.refresh()).moduleNames()).containsExactly("app");
+    }
+
+    @Test
+    void pathThatNothingReadsIsRefused() {
+        assertThatThrownBy(() -> LayerSource.of(Map.of("roles/web.yaml", ""))).hasMessageContaining("start with data/");
+    }
+
+    @Test
+    void secretDecryptsInOneCallAndWarnsAsAString() {
+        WorkspaceSecrets.Key key = WorkspaceSecrets.keygen();
+        String encrypted = WorkspaceSecrets.of(folder)
+                .withRecipients(List.of(key.recipient()))
+                .encrypt("päss".getBytes(UTF_8));
+        Node node = node(open("app:\n  password: " + encrypted));
+        List<String> logged = new ArrayList<>();
+        Logger logger = Logger.getLogger(Secret.class.getName());
+        logger.setLevel(Level.WARNING);
+        logger.setFilter(entry -> !logged.add(entry.getMessage()));
+        try {
+            Secret secret = node.get("app.password", Secret.class);
+            assertThat(secret.decrypt(key.identity())).isEqualTo("päss");
+            assertThatThrownBy(() -> secret.decrypt(null)).hasMessageContainingAll(ROLE + ":2", "secret.no_key");
+            assertThatThrownBy(() -> secret.decrypt(WorkspaceSecrets.keygen().identity()))
+                    .hasMessageContaining("secret.wrong_key");
+
+            assertThat(node.get("app.password", String.class)).isEqualTo(secret.digest());
+            assertThat(logged)
+                    .filteredOn(line -> line.startsWith(ROLE))
+                    .singleElement()
+                    .asString()
+                    .contains("app.password", "digest");
+        } finally {
+            logger.setFilter(null);
+        }
+    }
+}
