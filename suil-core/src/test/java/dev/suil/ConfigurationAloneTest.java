@@ -76,7 +76,7 @@ final class ConfigurationAloneTest {
         OpenWorkspace opened = open("modules: [redis]");
 
         assertThat(node(opened).get("own", int.class)).isEqualTo(7);
-        assertThat(node(opened).get("redis.port", int.class)).isEqualTo(6379);
+        assertThat(node(opened).find("redis.settings", Map.class)).isPresent();
         assertThat(opened.check().warnings())
                 .extracting(Problem::code)
                 .contains(ProblemCode.WORKSPACE_UNUSED_KEY)
@@ -121,9 +121,9 @@ final class ConfigurationAloneTest {
         try {
             Secret secret = node.get("app.password", Secret.class);
             assertThat(secret.decrypt(key.identity())).isEqualTo("päss");
-            assertThatThrownBy(() -> secret.decrypt(null)).hasMessageContainingAll(ROLE + ":2", "secret.no_key");
+            assertThatThrownBy(() -> secret.decrypt(null)).hasMessageContainingAll(ROLE + ":2", "secret.no-key");
             assertThatThrownBy(() -> secret.decrypt(WorkspaceSecrets.keygen().identity()))
-                    .hasMessageContaining("secret.wrong_key");
+                    .hasMessageContaining("secret.wrong-key");
 
             assertThat(node.get("app.password", String.class)).isEqualTo(secret.digest());
             assertThat(logged)

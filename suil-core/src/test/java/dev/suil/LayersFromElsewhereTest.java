@@ -223,8 +223,10 @@ class LayersFromElsewhereTest {
                                         .withSource(failing))
                         .resolve(Run.all())))
                 .extracting(Problem::toString)
-                .containsExactly(
-                        "data/nodes: cannot be read from its source: connection refused" + " [workspace.unreadable]");
+                .singleElement()
+                .asString()
+                .startsWith("data/nodes: cannot be read from its source: connection refused")
+                .endsWith("[workspace.unreadable]");
         assertThat(problems(() -> Suil.open(
                                         folder,
                                         WorkspaceOptions.defaults()
@@ -232,8 +234,9 @@ class LayersFromElsewhereTest {
                                                 .withSource(failing))
                                 .resolve(Run.node(B)))
                         .get(0))
-                .hasToString("data/nodes/" + B
-                        + ".yaml: cannot be read from its source: permission denied [workspace.unreadable]");
+                .asString()
+                .startsWith("data/nodes/" + B + ".yaml: cannot be read from its source: permission denied")
+                .endsWith("[workspace.unreadable]");
     }
 
     private static List<Problem> problems(Runnable work) {

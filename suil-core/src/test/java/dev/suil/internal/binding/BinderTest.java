@@ -146,7 +146,7 @@ class BinderTest {
                 "sites: [a] | must be a mapping, not a string",
                 "ports: [1] | must be a mapping, not a list",
                 "ports: {a: b} | must be a whole number that fits Integer, not a string",
-                "uri: '\":\"' | must be a valid URI, not a string"
+                "uri: '\":\"' | must be a valid URI, such as https://example.com/"
             })
     void wrongTypeIsReportedAtTheValue(String line, String message) {
         bind("real: 1\n" + (line.startsWith("number") ? "" : "number: 1\n") + line, All.class);

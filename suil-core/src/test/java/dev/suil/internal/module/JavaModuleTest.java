@@ -184,7 +184,7 @@ class JavaModuleTest {
                 .containsExactly(tuple(
                         ProblemCode.MODULE_CODE,
                         "modules/x/X.java:7:1",
-                        "the module's code failed: IllegalArgumentException: odd: 1.10",
+                        "the module's code failed: IllegalArgumentException: odd: 1.10, at X.declare(X.java:7)",
                         "web-01.example.com"));
     }
 
@@ -200,9 +200,10 @@ class JavaModuleTest {
 
         assertThat(workspace.problems("x", "{}"))
                 .extracting(problem -> String.valueOf(problem.place()), Problem::message)
-                .containsExactly(tuple(
-                        "modules/x/X.java:2:1",
-                        "the module's code failed: NumberFormatException: For input string: \"none\""));
+                .containsExactly(
+                        tuple(
+                                "modules/x/X.java:2:1",
+                                "the module's code failed: NumberFormatException: For input string: \"none\", at X.<clinit>(X.java:2)"));
     }
 
     @Test

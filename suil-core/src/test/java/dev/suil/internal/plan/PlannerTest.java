@@ -309,7 +309,7 @@ final class PlannerTest {
                         SuilException.class,
                         e -> assertThat(e.problems()).hasSize(2).allSatisfy(problem -> {
                             assertThat(problem.place()).isEqualTo(PLACE);
-                            assertThat(problem.code().id()).isEqualTo("module.resource");
+                            assertThat(problem.code().id()).isEqualTo("module.code");
                         }));
     }
 

@@ -27,6 +27,7 @@ import dev.suil.internal.revision.FileTree;
 import dev.suil.internal.revision.Revision;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.problem.KeptCauses;
+import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.YamlFiles;
@@ -185,7 +186,9 @@ public final class ModuleTests {
             StringBuilder text = new StringBuilder();
             problems.forEach(problem -> text.append(problem.code().id())
                     .append(": ")
-                    .append(problem.message())
+                    // A golden file must not depend on line numbers.
+                    .append(problem.message()
+                            .replace(problem.cause().map(OwnCode::at).orElse(""), ""))
                     .append('\n'));
             return text.toString();
         }

@@ -110,7 +110,7 @@ final class RunEngineFailuresTest extends RunEngineFixture {
         return Stream.of(
                 Arguments.of(new OutOfMemoryError("Java heap space"), "suil ran out of memory"),
                 Arguments.of(new AssertionError("x"), "suil could not handle this host: unexpected AssertionError at "),
-                Arguments.of(new StackOverflowError(), "cannot read the facts 'state': the host's answer is not valid"),
+                Arguments.of(new StackOverflowError(), "the code of the fact state key failed: StackOverflowError"),
                 Arguments.of(
                         new IndexOutOfBoundsException("Index 2 out of bounds for length 1"),
                         "cannot read the facts 'state': the host's answer is not valid"));

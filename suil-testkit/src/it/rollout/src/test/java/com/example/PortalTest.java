@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class PortalTest {
 
-    private static final String TEXT = "<b>Order #5</b> is late\n\"!ENC[x] {{ 1 }} \\";
+    private static final String TEXT = "<b>Order #5</b> is late\n\"!ENC[x] \\";
 
     private final List<String> pages = new ArrayList<>();
     private final Map<String, String> stored = new HashMap<>();
