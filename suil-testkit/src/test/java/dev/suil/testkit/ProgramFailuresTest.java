@@ -97,7 +97,7 @@ final class ProgramFailuresTest {
                 catchThrowable(() ->
                         SuilException.throwIfAny(WorkspaceDiff.of(good, bad).problems())),
                 "buggy one");
-        explained(catchThrowable(() -> NodeResources.of(bad, Run.all(), null)), "buggy one");
+        explained(catchThrowable(() -> NodeResources.of(bad, Run.node("web-01"), null)), "buggy one");
     }
 
     @ParameterizedTest
