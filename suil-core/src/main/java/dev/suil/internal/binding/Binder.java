@@ -1,5 +1,6 @@
 package dev.suil.internal.binding;
 
+import dev.suil.internal.support.data.UnknownFact;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -139,7 +140,10 @@ public final class Binder {
             return raw.isInstance(value)
                     ? value
                     : wrong(value, path, raw, "a " + raw.getSimpleName().toLowerCase(Locale.ROOT));
-        } else if (raw == Object.class) {
+        } else if (forProgram && (raw == Object.class ? UnknownFact.isIn(value) : UnknownFact.is(value))) {
+problems.add(Problem.of(ProblemCode.LOOKUP_UNKNOWN, value.origin(), Messages.text("Rendered.lookupUnknown")).withPath(path));
+return null;
+} else if (raw == Object.class) {
             return PlainValues.of(value, reveal);
         } else if (raw.isRecord() && !scalars.takes(raw)) {
             return value instanceof Mapping mapping
