@@ -7,7 +7,7 @@ import dev.suil.SuilException;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleSupport;
 import dev.suil.internal.module.declare.Declarer;
-import dev.suil.internal.module.mistakes.LikelyMistakes;
+import dev.suil.internal.module.mistakes.ImpossibleValues;
 import dev.suil.internal.module.mistakes.LookupTypos;
 import dev.suil.internal.module.mistakes.UnreadKeys;
 import dev.suil.internal.resolve.IgnoredInput;
@@ -65,7 +65,7 @@ public final class RunChecks {
             warnings.addAll(ModuleSupport.of(node, node.os(), ofNode).warnings());
             for (LoadedModule module : ofNode) {
                 if (seen.add(module.name() + module.digest())) {
-                    warnings.addAll(LikelyMistakes.impossibleConditions(directory, module));
+                    warnings.addAll(ImpossibleValues.of(module, ResolvedRun.of(directory).workspace()));
                     warnings.addAll(module.warnings().stream()
                             .filter(warning -> warning.code() != ProblemCode.MODULE_UPGRADE)
                             .toList());

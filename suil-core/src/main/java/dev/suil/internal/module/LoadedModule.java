@@ -4,6 +4,7 @@ import dev.suil.data.Mapping;
 import dev.suil.data.Secret;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.secret.Secrets;
+import dev.suil.internal.template.PathUse;
 import dev.suil.internal.types.prepared.PreparedType;
 import dev.suil.internal.workspace.EarlierFiles;
 import dev.suil.module.Supports;
@@ -90,9 +91,14 @@ public interface LoadedModule {
         return warnings(configuration);
     }
 
-    /** Warnings about conditions that compare the OS or the role with a value that no node can have. */
-    default List<Problem> impossibleConditions(Function<String, List<String>> values) {
+    /** The places where its strings and templates read a value. Only known for a YAML module of the user. */
+    default List<PathUse> uses() {
         return List.of();
+    }
+
+    /** Whether its templates have the meaning that they have in Ansible. */
+    default boolean isJinja() {
+        return false;
     }
 
     /**

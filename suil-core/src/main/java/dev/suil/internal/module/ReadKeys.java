@@ -35,7 +35,7 @@ public final class ReadKeys {
     public Set<String> names() {
         Set<String> names = new TreeSet<>();
         paths.stream().filter(path -> !path.isEmpty()).forEach(path -> names.add(path.get(0)));
-        names.removeAll(Set.of(PathUse.ANY, PathUse.LOOPED, DataReads.ITSELF));
+        names.removeAll(Set.of(PathUse.ANY, PathUse.LOOPED, PathUse.ITSELF));
         return names;
     }
 
@@ -64,7 +64,7 @@ public final class ReadKeys {
             List<String> rest = path.subList(1, path.size());
             if (first.equals(PathUse.LOOPED) && !list) {
                 rests.add(ofEntry(rest));
-            } else if (list ? !first.equals(DataReads.ITSELF) : first.equals(key) || first.equals(PathUse.ANY)) {
+            } else if (list ? !first.equals(PathUse.ITSELF) : first.equals(key) || first.equals(PathUse.ANY)) {
                 rests.add(rest);
             }
         }
@@ -76,6 +76,6 @@ public final class ReadKeys {
         if (path.isEmpty() || path.get(0).equals(PathUse.ANY)) {
             return List.of();
         }
-        return path.get(0).equals("value") ? path.subList(1, path.size()) : List.of(DataReads.ITSELF);
+        return path.get(0).equals("value") ? path.subList(1, path.size()) : List.of(PathUse.ITSELF);
     }
 }

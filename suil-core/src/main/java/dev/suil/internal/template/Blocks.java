@@ -39,7 +39,7 @@ final class Blocks {
         if (node instanceof BlockNode block && inMacro) {
             found.add(new Differences.Difference(block.getLineNumber(), "block", Messages.text("Blocks.inMacro")));
         } else if (node instanceof BlockNode block && !(block instanceof Scoped) && !locals.isEmpty()) {
-            UsedNames.of(block, List.of(), "block", true).uses().stream()
+            TemplateReads.of(block, List.of(), "block", true).uses().stream()
                     .filter(use -> locals.contains(use.name()))
                     .forEach(use -> found.add(new Differences.Difference(
                             use.line(), use.name(), Messages.text("Blocks.notScoped", use.name()))));

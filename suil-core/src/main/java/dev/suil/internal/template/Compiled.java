@@ -28,14 +28,14 @@ final class Compiled extends PebbleTemplateImpl {
 
     private final PebbleEngine engine;
     private final RootNode root;
-    private final UsedNames.Found names;
+    private final TemplateReads.Found names;
     private final int newlines;
 
     /**
      * @param newlines for Jinja, the number of newlines at the end of the source, which Ansible keeps; negative for
      *     suil's own language
      */
-    Compiled(PebbleEngine engine, RootNode root, String name, UsedNames.Found names, int newlines) {
+    Compiled(PebbleEngine engine, RootNode root, String name, TemplateReads.Found names, int newlines) {
         super(engine, root, name);
         this.engine = engine;
         this.root = root;
@@ -69,7 +69,7 @@ final class Compiled extends PebbleTemplateImpl {
         return scope;
     }
 
-    UsedNames.Found names() {
+    TemplateReads.Found names() {
         return names;
     }
 

@@ -1,95 +1,181 @@
 package dev.suil.internal.template;
 
-import io.pebbletemplates.pebble.node.Node;
+import dev.suil.internal.template.PathUse.Mark;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the paths into the data that the strings, expressions and templates of a module can read. A path stands for
- * everything below it, unless it ends in {@link #ITSELF}. In doubt, more is read.
- *
- * <p>A scope has the path that each variable of a loop stands for. That path is empty if the value is not in the data.
+ * Collects what strings and expressions read, with the files that they include. A scope has the variables of the loops
+ * around them.
  */
 public final class DataReads {
 
-    /** Ends a path whose value is only tested or counted. */
-    public static final String ITSELF = "\0itself";
-
-    /** With these, a file can see the variables of a loop in another file. */
-    private static final Pattern SHARES_VARIABLES = Pattern.compile("%[-+]?\\s*(import|from|extends)\\b|#jinja2");
+    /** With these, a file can see the variables of a loop in another file, or other items of a loop. */
+    private static final Pattern SHARES_VARIABLES = Pattern.compile("%[-+]?\\s*(import|from|extends)\\b|#jinja2|(prev|next)item");
 
     /** The default values of a macro's arguments are not in the syntax tree. */
     private static final Pattern MACRO_DEFAULT = Pattern.compile("%[-+]?\\s*(macro|call)\\b[^%]*=");
 
+    private static final Set<Mark> UNCHECKED = Set.of(Mark.UNCHECKED);
+
     private final Templates templates;
-    private final Set<List<String>> paths = new HashSet<>();
+    private final List<PathUse> uses = new ArrayList<>();
+    private final Set<List<String>> whole = new HashSet<>();
     private final Set<List<String>> looped = new HashSet<>();
     private final Set<String> open = new HashSet<>();
+    private final Set<List<Object>> done = new HashSet<>();
 
     /** Whether any template may be rendered in any loop. */
     private boolean anyFile;
+
+    /**
+     * Where a value is in the data. A path is empty if there is none.
+     *
+     * @param possible the path that it may have
+     * @param certain the path that it always has
+     */
+    public record Source(List<String> possible, List<String> certain) {
+        static final Source NONE = new Source(List.of(), List.of());
+
+        Source at(List<String> keys) {
+            return new Source(Nodes.longer(possible, keys), Nodes.longer(certain, keys));
+        }
+    }
 
     public DataReads(Templates templates) {
         this.templates = templates;
     }
 
-    /** @param files the names of all template files of the module */
+    /** What a condition outside a module reads. */
+    public static List<PathUse> of(Expression condition) {
+        DataReads reads = new DataReads(new Templates("", name -> Optional.empty()));
+        reads.condition(condition, Map.of(), Set.of());
+        return reads.uses();
+    }
+
+    public List<PathUse> uses() {
+        return List.copyOf(uses);
+    }
+
+    /**
+     * All that can be {@link PathUse#read read}. The empty path stands for everything.
+     *
+     * @param files the names of all template files of the module
+     */
     public Set<List<String>> paths(List<String> files) {
         if (anyFile) {
-            files.forEach(name -> file(name, Map.of()));
-            paths.addAll(looped);
+            files.forEach(name -> file(name, Map.of(), UNCHECKED));
+            whole.addAll(looped);
         }
-        return Set.copyOf(paths);
+        return Stream.concat(whole.stream(), uses.stream().map(PathUse::read).filter(path -> !path.isEmpty()))
+                .collect(Collectors.toUnmodifiableSet());
     }
 
-    public void text(Text text, Map<String, List<String>> scope) {
+    public void text(Text text, Map<String, Source> scope, Set<Mark> marks) {
         if (text instanceof PebbleText compiled) {
             source(compiled.source());
-            visit(compiled.template().body(), scope, compiled.template().getName());
+            TemplateReads reads = compiled.reads(scope);
+            reads.visit(compiled.template().body(), marks);
+            add(reads, scope);
+            boolean included = open.size() > 1;
+            for (TemplateReads.Include include : reads.includes()) {
+                Map<String, Source> inside = new HashMap<>(scope);
+                inside.putAll(include.own());
+                file(include.name(), inside, include.required() && !included ? marks : UNCHECKED);
+            }
         } else if (text instanceof Text.YesOrNo one) {
-            condition(one.condition(), scope);
+            condition(one.condition(), scope, marks);
         } else if (text instanceof Text.Assignment one) {
-            text(one.value(), scope);
+            text(one.value(), scope, UNCHECKED);
         } else if (text instanceof Text.Assignments some) {
-            text(some.text(), scope);
+            text(some.text(), scope, UNCHECKED);
         }
     }
 
-    public void condition(Expression condition, Map<String, List<String>> scope) {
+    private void condition(Expression condition, Map<String, Source> scope, Set<Mark> marks) {
         if (condition instanceof Expression.All all) {
-            all.conditions().forEach(one -> condition(one, scope));
+            all.conditions().forEach(one -> condition(one, scope, marks));
         } else {
-            add(longer(value(condition, scope), ITSELF));
+            walk(condition, scope, (reads, tree) -> reads.visit(new Operators(templates.isJinja()).condition(tree), marks));
         }
     }
 
-    /** Returns the path of an item of {@code items}. */
-    public List<String> each(Expression items, Map<String, List<String>> scope) {
-        return loopOver(value(items, scope), PathUse.ANY);
+    /**
+     * Returns the scope inside an {@code each}.
+     *
+     * @param items null if they are written out
+     */
+    public Map<String, Source> each(@Nullable Expression items, Map<String, Source> scope) {
+        Source item = walk(items, scope, (reads, tree) -> reads.item(tree, UNCHECKED, PathUse.ANY));
+        Map<String, Source> inside = new HashMap<>();
+        Stream.ofNullable(scope.get("item")).forEach(outer -> inside.put("outer", new Source(outer.possible(), List.of())));
+        inside.put("item", items != null && items.path().isPresent() ? item : new Source(item.possible(), List.of()));
+        inside.put("key", Source.NONE);
+        return inside;
     }
 
-    /** Adds the template file that {@code name} names. */
-    public void template(Text name, Map<String, List<String>> scope) {
-        file(name instanceof Text.Literal literal ? literal.text() : null, scope);
+    private Source walk(@Nullable Expression expression, Map<String, Source> scope, BiFunction<TemplateReads, Term, Source> visit) {
+        TemplateReads reads;
+        Source value;
+        if (expression instanceof Templates.JinjaPath path) {
+            return walk(path.value(), scope, visit);
+        } else if (expression instanceof Templates.PathExpression path) {
+            reads = new TemplateReads(TemplateErrors.IN_PLACE, false, scope, (line, word) -> path.place());
+            value = visit.apply(reads, tree(path.keys().segments()));
+        } else if (expression instanceof PebbleText text && text.template().expression() instanceof Term tree) {
+            reads = text.reads(scope);
+            value = visit.apply(reads, tree);
+        } else {
+            return Source.NONE;
+        }
+        add(reads, scope);
+        return value;
     }
 
-    /** @param name null if it is computed */
-    private void file(@Nullable String name, Map<String, List<String>> scope) {
+    /** A dotted path as a syntax tree, which is never evaluated. */
+    private static Term tree(List<String> keys) {
+        Term tree = new Term(Term.Kind.VARIABLE, keys.get(0), List.of(), 1, (self, context) -> null);
+        for (String key : keys.subList(1, keys.size())) {
+            tree = new Term(Term.Kind.ATTRIBUTE, "", List.of(tree, Term.literal(key, 1)), 1, tree.rule());
+        }
+        return tree;
+    }
+
+    private void add(TemplateReads reads, Map<String, Source> scope) {
+        uses.addAll(reads.uses());
+        looped.addAll(reads.looped());
+        if (scope.containsKey("outer")) {
+            whole.add(List.of("outer")); // a key of this name in the data wins
+        }
+    }
+
+    /**
+     * Adds a template file.
+     *
+     * @param name null if it is computed
+     */
+    public void file(@Nullable String name, Map<String, Source> scope, Set<Mark> marks) {
         if (name == null || !open.add(name)) {
             anyFile = true;
             return;
         }
         try {
-            source(templates.source(name));
-            text(templates.file(name), scope);
+            if (open.size() < 3 || done.add(List.of(name, scope))) { // deep includes can multiply
+                text(templates.file(name), scope, marks);
+source(templates.source(name));
+            }
         } catch (TemplateException e) {
-            paths.add(List.of()); // it may read anything; its error is reported where it is used
+            whole.add(List.of()); // it may read anything; its error is reported where it is used
         } finally {
             open.remove(name);
         }
@@ -98,111 +184,7 @@ public final class DataReads {
     private void source(String source) {
         anyFile |= SHARES_VARIABLES.matcher(source).find();
         if (MACRO_DEFAULT.matcher(source).find()) {
-            paths.add(List.of());
+            whole.add(List.of());
         }
-    }
-
-    private List<String> value(Expression expression, Map<String, List<String>> scope) {
-        if (expression instanceof PebbleText compiled) {
-            Node only = compiled.template().expression();
-            return only == null
-                    ? List.of()
-                    : value(only, scope, compiled.template().getName());
-        }
-        return expression.path().map(path -> resolved(path.segments(), scope)).orElse(List.of());
-    }
-
-    /** Returns the path whose value {@code node} has, without adding it. Adds everything else that it reads. */
-    private List<String> value(Node node, Map<String, List<String>> scope, String file) {
-        List<Node> below = Nodes.below(node);
-        if (!(node instanceof Term term)) {
-            statement(node, scope, file);
-            return List.of();
-        } else if (term.kind() == Term.Kind.VARIABLE) {
-            return resolved(List.of(term.name()), scope);
-        } else if (below.isEmpty()) {
-            return List.of();
-        }
-        List<String> first = value(below.get(0), scope, file);
-        below.subList(1, below.size()).forEach(one -> visit(one, scope, file));
-        boolean forMissing = Calls.FOR_MISSING.contains(term.name());
-        if (term.kind() == Term.Kind.ATTRIBUTE) {
-            String key = Term.text(below.get(1));
-            anyFile |= "previtem".equals(key) || "nextitem".equals(key);
-            return longer(first, key == null ? PathUse.ANY : key);
-        } else if (term.kind() == Term.Kind.BRACKETS || (term.kind() == Term.Kind.FILTER && forMissing)) {
-            return first;
-        }
-        boolean tested = term.kind() == Term.Kind.CONDITION || (term.kind() == Term.Kind.TEST && forMissing);
-        add(tested ? longer(first, ITSELF) : first);
-        return List.of();
-    }
-
-    private void visit(Node node, Map<String, List<String>> scope, String file) {
-        add(value(node, scope, file));
-    }
-
-    private void statement(Node node, Map<String, List<String>> scope, String file) {
-        if (node instanceof Loop loop) {
-            Map<String, List<String>> inside = enter(loop, scope, file);
-            Stream.<Node>ofNullable(loop.filter()).forEach(one -> visit(one, inside, file));
-            visit(loop.body(), inside, file);
-            Stream.<Node>ofNullable(loop.otherwise()).forEach(one -> visit(one, scope, file));
-            return;
-        }
-        Nodes.below(node).forEach(one -> visit(one, scope, file));
-        if (node instanceof IncludedFile include) {
-            String name = Term.text(include.file());
-            file(name == null ? null : include.pebble().near(file, name), scope);
-        }
-    }
-
-    private Map<String, List<String>> enter(Loop loop, Map<String, List<String>> scope, String file) {
-        List<String> names = loop.target().names();
-        Map<String, List<String>> inside = new HashMap<>(scope);
-        names.forEach(name -> inside.put(name, List.of()));
-        if (loop.items() instanceof Term call
-                && call.kind() == Term.Kind.METHOD
-                && call.name().equals(names.size() == 1 ? "values" : "items")
-                && names.size() <= 2) {
-            inside.put(names.get(names.size() - 1), loopOver(value(call.parts().get(0), scope, file), PathUse.ANY));
-        } else if (names.size() == 1) {
-            inside.put(names.get(0), loopOver(value(loop.items(), scope, file), PathUse.LOOPED));
-        } else {
-            visit(loop.items(), scope, file);
-        }
-        return inside;
-    }
-
-    private List<String> loopOver(List<String> items, String step) {
-        add(longer(longer(items, PathUse.ANY), ITSELF));
-        if (!items.isEmpty()) {
-            looped.add(items);
-        }
-        return longer(items, step);
-    }
-
-    private List<String> resolved(List<String> keys, Map<String, List<String>> scope) {
-        List<String> path = scope.getOrDefault(keys.get(0), keys.subList(0, 1));
-        if (keys.get(0).equals("outer") && scope.containsKey("outer")) {
-            add(path);
-            path = keys.subList(0, 1); // the data may have a key of this name too
-        }
-        for (String key : keys.subList(1, keys.size())) {
-            path = longer(path, key);
-        }
-        return path;
-    }
-
-    private void add(List<String> path) {
-        if (!path.isEmpty()) {
-            paths.add(path);
-        }
-    }
-
-    private static List<String> longer(List<String> path, String key) {
-        return path.isEmpty()
-                ? path
-                : Stream.concat(path.stream(), Stream.of(key)).toList();
     }
 }

@@ -139,7 +139,7 @@ final class Differences {
         } else if (operand instanceof Term term
                 && !isBoolean(term)
                 && !term.name().matches("length|count|int|list")) {
-            List<String> path = PathUses.keys(term);
+            List<String> path = Nodes.keys(term);
             if (path.isEmpty() || !path.get(0).equals("loop")) {
                 add(term.line(), path.isEmpty() ? term.name() : path.get(0), Messages.text("Differences.truth"));
             }

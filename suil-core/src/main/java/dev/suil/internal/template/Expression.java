@@ -36,19 +36,11 @@ public interface Expression {
     /** The variables that it uses: {@code os} for {@code os.family}. */
     List<String> names();
 
-    /** The paths that it tests if it is a condition. */
-    default List<PathUse> tested() {
-        return List.of();
-    }
 
-    /** The paths that it tests with {@code is defined} or {@code is undefined}. */
-    default List<PathUse> guards() {
-        return List.of();
-    }
 
-    /** The first names of its {@link #guards}. They are known in whatever this condition guards. */
+    /** The variables that it tests with {@code is defined} or {@code is undefined}. They are known in what it guards. */
     default List<String> guardedNames() {
-        return guards().stream().map(use -> use.keys().get(0)).toList();
+        return List.of();
     }
 
     /** Whether a part of this condition that uses none of {@code names} makes it false. */
@@ -104,14 +96,10 @@ public interface Expression {
             return ofEach(Expression::names);
         }
 
-        @Override
-        public List<PathUse> tested() {
-            return ofEach(Expression::tested);
-        }
 
         @Override
-        public List<PathUse> guards() {
-            return ofEach(Expression::guards);
+        public List<String> guardedNames() {
+            return ofEach(Expression::guardedNames);
         }
 
         private <T> List<T> ofEach(Function<Expression, List<T>> part) {

@@ -13,6 +13,7 @@ import io.pebbletemplates.pebble.node.expression.RenderableNodeExpression;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -69,5 +70,27 @@ final class Nodes {
     static boolean any(Node node, Predicate<Term> wanted) {
         return (node instanceof Term term && wanted.test(term))
                 || below(node).stream().anyMatch(one -> any(one, wanted));
+    }
+
+    /** The parts of a path; empty if {@code node} is not one. */
+    static List<String> keys(Node node) {
+        if (!(node instanceof Term term) || (term.kind() != Term.Kind.VARIABLE && term.kind() != Term.Kind.ATTRIBUTE)) {
+            return List.of();
+        }
+        return term.kind() == Term.Kind.VARIABLE
+                ? List.of(term.name())
+                : longer(
+                        keys(term.parts().get(0)),
+                        List.of(Objects.requireNonNullElse(Term.text(term.parts().get(1)), PathUse.ANY)));
+    }
+
+    /** An empty path stands for an unknown value, and stays empty. */
+    static List<String> longer(List<String> path, List<String> more) {
+        if (path.isEmpty() || more.isEmpty()) {
+            return path;
+        }
+        List<String> both = new ArrayList<>(path);
+        both.addAll(more);
+        return both;
     }
 }

@@ -126,13 +126,19 @@ final class Pebble implements PebbleCache<Object, PebbleTemplate> {
                         .tokenize(new StringReader(BlockLines.drop(source)), name)
                         .getTokens();
         TokenStream stream = new TokenStream(tokens, name);
-        RootNode root = new TemplateParser(stream, jinja != null, this).parse(stream);
-        SharedName.findUses(root.getBody(), SharedName.Use.OTHER);
+        RootNode root;
+TemplateReads.Found names;
+try {
+root = new TemplateParser(stream, jinja != null, this).parse(stream);
+SharedName.findUses(root.getBody(), SharedName.Use.OTHER);
+names = TemplateReads.of(root.getBody(), tokens, name, jinja != null);
+} catch (StackOverflowError e) {
+throw TemplateReads.tooDeep(stream.current().getLineNumber(), name);
+}
         Compiled template = new Compiled(
                 engine,
                 root,
-                name,
-                UsedNames.of(root.getBody(), tokens, name, jinja != null),
+                name, names,
                 jinja == null ? -1 : Compiled.finalNewlines(source));
         for (NodeVisitorFactory visitor : registry.getNodeVisitors()) {
             visitor.createVisitor(template).visit(root);

@@ -76,11 +76,8 @@ record PebbleText(
     }
 
     @Override
-    public List<PathUse> guards() {
-        return template.names().guards().stream()
-                .filter(path -> names().contains(path.get(0)))
-                .map(path -> new PathUse(path, true, false, word -> errors.place(template.getName(), 1, place, word)))
-                .toList();
+    public List<String> guardedNames() {
+        return template.names().guarded();
     }
 
     private Object truth(Expression<?> only, Variables variables) {
@@ -111,29 +108,12 @@ record PebbleText(
         return template.isJinja() && value != null ? Python.str(value) : Printed.text(value);
     }
 
-    @Override
-    public List<PathUse> tested() {
-        return paths(template, condition());
-    }
 
-    @Override
-    public List<PathUse> paths() {
-        List<PathUse> all = new ArrayList<>(paths(template, template.body()));
-        for (UsedNames.Include include : template.names().includes()) {
-            try {
-                Compiled file = files.apply(include.name());
-                paths(file, file.body()).stream()
-                        .filter(use -> !include.own().contains(use.keys().get(0)))
-                        .forEach(all::add);
-            } catch (RuntimeException e) {
-                // check() reports it
-            }
-        }
-        return all;
-    }
 
-    private List<PathUse> paths(Compiled from, Node node) {
-        return PathUses.of(node, from.isJinja(), line -> word -> errors.place(from.getName(), line, place, word));
+    /** A new walk of this template, inside the loops of {@code scope}. */
+    TemplateReads reads(Map<String, DataReads.Source> scope) {
+        String file = template.getName();
+        return new TemplateReads(file, template.isJinja(), scope, (line, word) -> errors.place(file, line, place, word));
     }
 
     /** Warnings for the places where Jinja has another meaning: {@code all} of them, or only each printed {@code or}. */
@@ -176,13 +156,13 @@ record PebbleText(
     private static List<String> asked(Node node) {
         if (node instanceof Term term && term.parts().size() > 1 && term.name().matches("get|in|not in")) {
             int owner = term.name().equals("get") ? 0 : 1;
-            List<String> path = PathUses.keys(term.parts().get(owner));
+            List<String> path = Nodes.keys(term.parts().get(owner));
             String key = Term.text(term.parts().get(1 - owner));
             if (key != null && !path.isEmpty() && AnsibleVariables.has(path.get(0))) {
                 return Stream.concat(path.stream(), Stream.of(key)).toList();
             }
         }
-        return PathUses.keys(node);
+        return Nodes.keys(node);
     }
 
     private void unsupplied(Node node, List<Map.Entry<String, Problem>> found) {
@@ -252,14 +232,15 @@ record PebbleText(
     }
 
     /** Checks included files too. They can use the variables passed by the including file. */
-    private void check(Compiled from, VariableNames known, Set<UsedNames.Include> done, List<Problem> problems) {
+    private void check(Compiled from, VariableNames known, Set<TemplateReads.Include> done, List<Problem> problems) {
         check(from, known, problems);
-        for (UsedNames.Include include : from.names().includes()) {
-            if (done.add(include)) {
+        for (TemplateReads.Include include : from.names().includes()) {
+            String name = include.name();
+if (name != null && include.required() && done.add(include)) {
                 try {
-                    Compiled file = files.apply(include.name());
+                    Compiled file = files.apply(name);
                     if (!include.optional()) {
-                        check(file, known.with(include.own()), done, problems);
+                        check(file, known.with(include.own().keySet()), done, problems);
                     }
                 } catch (RuntimeException e) {
                     problems.add(errors.compiling(e, place).problem());

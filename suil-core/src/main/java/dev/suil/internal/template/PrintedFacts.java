@@ -107,13 +107,13 @@ public final class PrintedFacts {
     private static boolean asksFacts(Term term) {
         return term.parts().size() > 1
                 && (term.kind() == Term.Kind.ATTRIBUTE || term.name().equals("get"))
-                && PathUses.keys(term.parts().get(0)).equals(List.of("facts"));
+                && Nodes.keys(term.parts().get(0)).equals(List.of("facts"));
     }
 
     /** Notes the facts that {@code body} would print if they passed its {@code condition}. */
     void guarded(Node condition, Node body) {
         for (String fact : followed) {
-            Predicate<Term> reads = term -> PathUses.keys(term).equals(List.of("facts", fact));
+            Predicate<Term> reads = term -> Nodes.keys(term).equals(List.of("facts", fact));
             if (Nodes.any(condition, reads) && Nodes.any(body, reads)) {
                 uses.add(new Use(fact, true));
             }

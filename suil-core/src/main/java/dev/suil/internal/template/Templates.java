@@ -217,7 +217,7 @@ public final class Templates {
     }
 
     /** A dotted path with Jinja's meaning. */
-    private record JinjaPath(Expression value, Optional<KeyPath> path) implements Expression {
+    record JinjaPath(Expression value, Optional<KeyPath> path) implements Expression {
 
         @Override
         public Variables.Found find(Variables variables) {
@@ -239,10 +239,6 @@ public final class Templates {
             return value.names();
         }
 
-        @Override
-        public List<PathUse> tested() {
-            return value.tested();
-        }
     }
 
     private PebbleText compiled(String source, Origin place, boolean inString) {
@@ -259,7 +255,7 @@ public final class Templates {
     }
 
     /** A dotted path, such as {@code sites.0.tls-only}. */
-    private record PathExpression(KeyPath keys, Origin place, TemplateErrors errors) implements Expression {
+    record PathExpression(KeyPath keys, Origin place, TemplateErrors errors) implements Expression {
 
         private static final Pattern NAMES =
                 Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_-]*(\\.([\\p{L}\\p{N}_-]+|\"([^\"\\\\]|\\\\.)*\"))*");
@@ -333,10 +329,6 @@ public final class Templates {
             return List.of(keys.segments().get(0));
         }
 
-        @Override
-        public List<PathUse> tested() {
-            return List.of(new PathUse(keys.segments(), false, true, word -> place));
-        }
 
         @Override
         public Optional<KeyPath> path() {

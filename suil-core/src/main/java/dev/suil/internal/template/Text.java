@@ -34,10 +34,6 @@ public sealed interface Text
         return Printed.text(value);
     }
 
-    /** The paths that it tests, also in the files that it includes. */
-    default List<PathUse> paths() {
-        return List.of();
-    }
 
     /** The problems with names that are not {@code known}, in the string and in the files that it includes. */
     default List<Problem> check(VariableNames known) {
@@ -82,10 +78,6 @@ public sealed interface Text
             return condition.names();
         }
 
-        @Override
-        public List<PathUse> paths() {
-            return condition.tested();
-        }
     }
 
     /** An environment variable with its value: {@code NAME=value}. */

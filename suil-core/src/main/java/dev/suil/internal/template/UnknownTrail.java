@@ -212,7 +212,7 @@ final class UnknownTrail {
     }
 
     private void noteChange(Term term, List<@Nullable Object> operands, boolean unknown) {
-        if (UsedNames.changes(term) && (unknown || guards.isActive())) {
+        if (TemplateReads.changes(term) && (unknown || guards.isActive())) {
             guards.changed(operands.get(0), expression(term, operands));
         }
     }

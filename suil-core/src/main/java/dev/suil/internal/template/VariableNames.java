@@ -28,6 +28,9 @@ public record VariableNames(Map<String, Set<String>> parts) {
 
     /** Returns a copy that adds {@code more}, allowing any child names under them. */
     public VariableNames with(Collection<String> more) {
+if (more.isEmpty()) {
+return this;
+}
         Map<String, Set<String>> all = new LinkedHashMap<>(parts);
         more.forEach(name -> all.putIfAbsent(name, ANYTHING));
         return new VariableNames(all);
@@ -102,5 +105,5 @@ public record VariableNames(Map<String, Set<String>> parts) {
      * @param optional whether it may be unknown, as before {@code default} and {@code is defined}
      * @param line the line in the template
      */
-    record NameUse(String name, @Nullable String part, boolean optional, int line) {}
+    public record NameUse(String name, @Nullable String part, boolean optional, int line) {}
 }

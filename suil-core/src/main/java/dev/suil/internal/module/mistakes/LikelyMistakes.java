@@ -10,9 +10,7 @@ import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.EarlierFiles;
-import dev.suil.problem.Problem;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -56,25 +54,12 @@ public final class LikelyMistakes {
 
     private Optional<String> inCode(LoadedModule module, EarlierFiles earlier) {
         return module.likelyMistake(earlier)
-                .or(() -> impossibleConditions(directory, module).stream()
+                .or(() -> ImpossibleValues.of(module, ResolvedRun.of(directory).workspace()).stream()
                         .map(problem -> problem.place() + ": " + problem.message())
                         .findFirst());
     }
 
-    /** The conditions of a module that compare with a role or a label that no node has. */
-    public static List<Problem> impossibleConditions(Directory directory, LoadedModule module) {
-        WorkspaceData data = ResolvedRun.of(directory).workspace();
-        return module.impossibleConditions(path -> data == null ? List.of() : valuesOf(path, data));
-    }
 
-    /** The values that the workspace has for a variable of templates; empty if they are not known. */
-    private static List<String> valuesOf(String path, WorkspaceData data) {
-        String labels = "node.labels.";
-        if (path.startsWith(labels)) {
-            return data.labelValues(path.substring(labels.length()));
-        }
-        return path.equals("node.role") ? data.roles() : List.of();
-    }
 
     private Optional<String> inConfiguration(String module) {
         UnreadKeys unread = new UnreadKeys(directory, true);

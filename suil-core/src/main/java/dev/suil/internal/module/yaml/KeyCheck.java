@@ -1,25 +1,18 @@
 package dev.suil.internal.module.yaml;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
-import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.ModuleScope;
-import dev.suil.internal.module.ReadKeys;
-import dev.suil.internal.module.Texts;
 import dev.suil.internal.module.config.ConfigSchema;
 import dev.suil.internal.support.data.BareWords;
 import dev.suil.internal.support.data.Truth;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.template.Expression;
 import dev.suil.internal.template.PathUse;
-import dev.suil.internal.template.TemplateException;
-import dev.suil.internal.template.Templates;
-import dev.suil.internal.template.Text;
+import dev.suil.internal.template.PathUse.Mark;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
@@ -28,7 +21,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -39,51 +31,39 @@ final class KeyCheck {
 
     private static final int DEEPEST = 8;
 
-    private final Templates templates;
-    private final ModuleYaml yaml;
     private final ModuleScope scope;
-    private @Nullable List<PathUse> uses;
-    private @Nullable List<Problem> misspelt;
-    private @Nullable ReadKeys reads;
-    private List<PathUse> comparisons = List.of();
+    private final List<PathUse> guards;
+    private final List<PathUse> tested;
+    private final List<Problem> misspelt;
 
-    KeyCheck(Templates templates, ModuleYaml yaml, ModuleScope scope) {
-        this.templates = templates;
-        this.yaml = yaml;
+    KeyCheck(List<PathUse> uses, ModuleYaml yaml, ModuleScope scope) {
+        Set<String> own = new HashSet<>(ModuleScope.RESERVED);
+        own.add("outer");
+        yaml.vars().forEach(one -> own.add(one.name()));
         this.scope = scope;
+        this.guards = uses.stream().filter(use -> use.is(Mark.WHEN) && use.is(Mark.GUARD)).toList();
+        this.tested = uses.stream()
+                .filter(use -> !use.is(Mark.UNCHECKED) && (use.is(Mark.TESTED) || use.is(Mark.OPTIONAL)))
+                .filter(use -> !use.keys().isEmpty() && !own.contains(use.keys().get(0)))
+                .toList();
+        ConfigSchema schema = scope.schema();
+        this.misspelt = schema == null
+                ? List.of()
+                : tested.stream().flatMap(use -> misspelt(use, schema.tree()).stream()).distinct().toList();
     }
 
     /** The keys that the schema does not allow, so that they never have a value. */
-    synchronized List<Problem> misspelt() {
-        if (misspelt == null) {
-            ConfigSchema schema = scope.schema();
-            misspelt = schema == null
-                    ? List.of()
-                    : uses().stream()
-                            .flatMap(use -> misspelt(use, schema.tree()).stream())
-                            .distinct()
-                            .toList();
-        }
+    List<Problem> misspelt() {
         return misspelt;
     }
 
-    /** The comparisons with a value that no node can have. */
-    synchronized List<Problem> impossible(Function<String, List<String>> values) {
-        uses();
-        return comparisons.stream()
-                .flatMap(use -> ImpossibleValues.of(use, templates.isJinja(), values))
-                .distinct()
-                .toList();
-    }
 
     /** The tests with {@code is defined} of a name that is not {@code known}, unless it is reported as misspelt. */
     List<Problem> unknownGuards(Predicate<String> known, Set<String> others) {
         ConfigSchema schema = scope.schema();
-        return Stream.concat(conditions(yaml.items()), handlerConditions())
-                .flatMap(when -> when.guards().stream())
-                .filter(use -> !known.test(use.keys().get(0)))
+        return guards.stream()
                 .filter(use -> schema == null || misspelt(use, schema.tree()).isEmpty())
-                .map(use -> unknownGuard(use.keys().get(0), use, others))
+                .flatMap(use -> use.guarded().filter(known.negate()).map(name -> unknownGuard(name, use, others)).stream())
                 .distinct()
                 .toList();
     }
@@ -98,32 +78,16 @@ final class KeyCheck {
                         .orElse(Messages.text("KeyCheck.neverDefinedHint")));
     }
 
-    private static Stream<Expression> conditions(List<YamlItem> items) {
-        return items.stream()
-                .flatMap(item -> Stream.concat(
-                        Stream.ofNullable(item.common().when()),
-                        item instanceof YamlItem.Group group ? conditions(group.items()) : Stream.empty()));
-    }
 
-    private Stream<Expression> handlerConditions() {
-        return yaml.handlers().values().stream().flatMap(handler -> Stream.ofNullable(handler.when()));
-    }
 
-    /** What the module can read of its configuration. */
-    synchronized ReadKeys reads(ModuleFolder folder) {
-        if (reads == null) {
-            reads = ModuleReads.of(folder, templates, yaml);
-        }
-        return reads;
-    }
 
     /** The conditions that are true in Jinja although their value is a word such as {@code no}. */
     List<Problem> trueWords(Mapping configuration) {
         ConfigSchema schema = scope.schema();
         Mapping typed = schema == null ? configuration : schema.typed(configuration);
         List<Problem> found = new ArrayList<>();
-        for (PathUse use : uses()) {
-            if (use.truth()) {
+        for (PathUse use : tested) {
+            if (use.is(Mark.TRUTH)) {
                 values(typed, use.keys())
                         .filter(value -> value instanceof Scalar word
                                 && word.type() == Scalar.Type.TEXT
@@ -157,70 +121,10 @@ final class KeyCheck {
         return Stream.empty();
     }
 
-    private synchronized List<PathUse> uses() {
-        if (uses == null) {
-            List<PathUse> all = new ArrayList<>();
-            yaml.vars().forEach(one -> one.texts().values().forEach(text -> all.addAll(text.paths())));
-            yaml.handlers()
-                    .values()
-                    .forEach(handler -> handler.command().parts().forEach(text -> all.addAll(text.paths())));
-            yaml.items().forEach(item -> all.addAll(uses(item)));
-            handlerConditions().forEach(when -> all.addAll(when.tested()));
-            Set<String> own = new HashSet<>(ModuleScope.RESERVED);
-            own.add("outer");
-            yaml.vars().forEach(one -> own.add(one.name()));
-            comparisons = all.stream().filter(use -> !use.literals().isEmpty()).toList();
-            all.removeIf(
-                    use -> own.contains(use.keys().get(0)) || !use.literals().isEmpty());
-            uses = all;
-        }
-        return uses;
-    }
 
-    private List<PathUse> uses(YamlItem item) {
-        List<PathUse> all = new ArrayList<>();
-        List<Texts> fields = new ArrayList<>();
-        Expression when = item.common().when();
-        all.addAll(when == null ? List.of() : when.tested());
-        if (item instanceof YamlItem.Group group) {
-            fields.addAll(group.fields().values());
-            group.items().forEach(one -> all.addAll(uses(one)));
-        } else if (item instanceof YamlItem.Typed typed) {
-            fields.add(typed.names());
-            fields.addAll(typed.fields().values());
-            Texts template = typed.fields().get("template");
-            if (template != null
-                    && template.parts().size() == 1
-                    && template.parts().get(0) instanceof Text.Literal name) {
-                try {
-                    all.addAll(templates.file(name.text()).paths());
-                } catch (TemplateException e) {
-                    // NameCheck reports it
-                }
-            }
-        }
-        fields.forEach(texts -> texts.parts().forEach(text -> all.addAll(text.paths())));
-        YamlItem.Each each = item.common().each();
-        if (each != null) {
-            Expression items = each.items();
-            List<String> list = items == null
-                    ? List.of()
-                    : items.path().map(KeyPath::segments).orElse(List.of());
-            all.removeIf(use -> list.isEmpty() && use.keys().get(0).equals("item"));
-            all.replaceAll(use -> use.keys().get(0).equals("item") ? inside(list, use) : use);
-        }
-        return all;
-    }
 
-    /** A path that starts with {@code item}, as a path through {@code list}. */
-    private static PathUse inside(List<String> list, PathUse use) {
-        List<String> keys = new ArrayList<>(list);
-        keys.add(PathUse.ANY);
-        keys.addAll(use.keys().subList(1, use.keys().size()));
-        return new PathUse(keys, use.optional(), use.truth(), use.place(), use.literals());
-    }
 
-    private Optional<Problem> misspelt(PathUse use, JsonNode root) {
+    private static Optional<Problem> misspelt(PathUse use, JsonNode root) {
         List<JsonNode> here = List.of(root);
         for (int i = 0; i < use.keys().size() && !here.isEmpty(); i++) {
             String key = use.keys().get(i);
@@ -254,7 +158,7 @@ final class KeyCheck {
             // An unknown first name is reported as an unknown variable, unless it may be unknown.
             if (!any
                     && next.isEmpty()
-                    && (i > 0 || use.optional())
+                    && (i > 0 || use.is(Mark.OPTIONAL))
                     && here.stream().allMatch(schema -> isClosed(schema, root, DEEPEST))) {
                 return Optional.of(Problem.of(
                                 ProblemCode.MODULE_TEMPLATE,

@@ -1,91 +1,186 @@
 package dev.suil.internal.module.yaml;
 
+import dev.suil.data.KeyPath;
+import dev.suil.data.Origin;
+import dev.suil.internal.module.ModuleContent;
 import dev.suil.internal.module.ModuleFolder;
+import dev.suil.internal.module.ModuleScope;
 import dev.suil.internal.module.ReadKeys;
 import dev.suil.internal.module.Texts;
+import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.template.DataReads;
+import dev.suil.internal.template.DataReads.Source;
 import dev.suil.internal.template.Expression;
+import dev.suil.internal.template.PathUse;
+import dev.suil.internal.template.PathUse.Mark;
+import dev.suil.internal.template.TemplateException;
 import dev.suil.internal.template.Templates;
+import dev.suil.internal.template.Text;
+import dev.suil.internal.template.VariableNames;
+import dev.suil.problem.Problem;
 import java.io.IOException;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds what a {@code module.yaml} and its templates can read of the configuration, on any node. */
+/**
+ * What a {@code module.yaml} and its templates read, even if no node needs it now: a condition with a typo would
+ * otherwise disable its item silently. Thread-safe.
+ */
 final class ModuleReads {
 
-    private final DataReads reads;
+    private static final Set<Mark> CHECKED = Set.of();
+    private static final Set<Mark> UNCHECKED = Set.of(Mark.UNCHECKED);
 
-    private ModuleReads(Templates templates) {
-        this.reads = new DataReads(templates);
+    private final ModuleFolder folder;
+    private final Templates templates;
+    private final DataReads reads;
+    private final List<PathUse> uses;
+    private final Lazy<ReadKeys> keys = new Lazy<>(this::readKeys);
+
+    /** Each finds the unknown names in one string or file. */
+    private final List<Function<VariableNames, Stream<Problem>>> checks = new ArrayList<>();
+
+    /** By the known names. Most nodes configure a module with the same keys, so they share an entry. */
+    private final Map<Map<String, Set<String>>, List<Problem>> unknown = new ConcurrentHashMap<>();
+
+    /** @param names the names that loops and guards add */
+    private record Scope(Map<String, Source> loops, List<String> names) {
+        static final Scope TOP = new Scope(Map.of(), List.of());
+
+        Scope with(List<String> more) {
+            return new Scope(loops, Stream.concat(names.stream(), more.stream()).toList());
+        }
     }
 
-    static ReadKeys of(ModuleFolder folder, Templates templates, ModuleYaml yaml) {
-        ModuleReads module = new ModuleReads(templates);
-        module.add(yaml);
+    ModuleReads(ModuleFolder folder, Templates templates, ModuleYaml yaml) {
+        this.folder = folder;
+        this.templates = templates;
+        this.reads = new DataReads(templates);
+        // Definitions checks the names in facts and variables, because they depend on each other.
+        for (NamedFact fact : yaml.facts()) {
+            read(fact.about());
+            Stream.ofNullable(fact.users()).forEach(users -> reads.text(new Text.YesOrNo(users), Map.of(), UNCHECKED));
+        }
+        yaml.vars().forEach(one -> one.texts().values().forEach(text -> reads.text(text, Map.of(), CHECKED)));
+        yaml.items().forEach(item -> item(item, Scope.TOP));
+        yaml.handlers().forEach((name, handler) -> {
+            Scope scope = Scope.TOP.with(handler.condition().guarded());
+            when(handler.when(), KeyPath.of("handlers", name, "when"), scope);
+            texts(handler.command(), scope, CHECKED);
+            texts(handler.as(), scope, UNCHECKED);
+            texts(handler.chdir(), scope, UNCHECKED);
+            read(handler.environment());
+            read(handler.stdin());
+        });
+        this.uses = reads.uses();
+    }
+
+    List<PathUse> uses() {
+        return uses;
+    }
+
+    /** What the module can read of its configuration. */
+    ReadKeys keys() {
+        return keys.get();
+    }
+
+    private ReadKeys readKeys() {
         try {
-            return new ReadKeys(module.reads.paths(folder.names("templates")));
+            return new ReadKeys(reads.paths(folder.names("templates")));
         } catch (IOException e) {
             return ReadKeys.ALL; // loading the module reports it
         }
     }
 
-    private void add(ModuleYaml yaml) {
-        for (NamedFact fact : yaml.facts()) {
-            add(fact.about(), Map.of());
-            Stream.ofNullable(fact.users()).forEach(users -> reads.condition(users, Map.of()));
-        }
-        yaml.vars().forEach(one -> one.texts().values().forEach(text -> reads.text(text, Map.of())));
-        yaml.items().forEach(item -> add(item, Map.of()));
-        for (ModuleYaml.Handler handler : yaml.handlers().values()) {
-            Stream.ofNullable(handler.when()).forEach(when -> reads.condition(when, Map.of()));
-            add(handler.command(), Map.of());
-            add(handler.as(), Map.of());
-            add(handler.environment(), Map.of());
-            add(handler.stdin(), Map.of());
-            add(handler.chdir(), Map.of());
-        }
+    /** @param known the names that are available outside an {@code each} */
+    List<Problem> unknownNames(VariableNames known) {
+        return unknown.computeIfAbsent(known.parts(), parts -> checks.stream().flatMap(check -> check.apply(known)).toList());
     }
 
-    private void add(YamlItem item, Map<String, List<String>> outside) {
+    private void item(YamlItem item, Scope around) {
         YamlItem.Common common = item.common();
         YamlItem.Each each = common.each();
-        Map<String, List<String>> scope = each == null ? outside : enter(each, outside);
+        Scope outside = around.with(common.guarded());
+        Scope scope = each == null ? outside : enter(each, outside);
         Expression when = common.when();
-        if (when != null) {
-            reads.condition(when, scope);
-            reads.condition(when, common.asksOfEach() ? scope : outside);
+        when(when, ItemReader.RESOURCES.child("when"), scope);
+        if (when != null && each != null && !common.asksOfEach()) {
+            reads.text(new Text.YesOrNo(when), outside.loops(), UNCHECKED);
         }
-        add(common.notifies(), scope);
-        add(common.as(), scope);
-        add(common.optional(), scope);
+        texts(common.notifies(), scope, UNCHECKED);
+        texts(common.as(), scope, UNCHECKED);
+        texts(common.optional(), scope, UNCHECKED);
         if (item instanceof YamlItem.Group group) {
-            group.fields().values().forEach(texts -> add(texts, scope));
-            group.items().forEach(one -> add(one, scope));
+            group.fields().values().forEach(texts -> texts(texts, scope, CHECKED));
+            group.items().forEach(one -> item(one, scope));
         } else if (item instanceof YamlItem.Typed typed) {
-            add(typed.names(), scope);
-            typed.fields().values().forEach(texts -> add(texts, scope));
-            Stream.ofNullable(typed.fields().get("template"))
-                    .forEach(names -> names.parts().forEach(name -> reads.template(name, scope)));
+            texts(typed.names(), scope, CHECKED);
+            typed.fields().values().forEach(texts -> texts(texts, scope, CHECKED));
+            Texts template = typed.fields().get("template");
+            if (template != null && template.parts().size() == 1 && template.parts().get(0) instanceof Text.Literal name) {
+                reads.file(name.text(), scope.loops(), CHECKED);
+                checks.add(known -> template(name.text(), typed.place(), known.with(scope.names())));
+            } else if (template != null) {
+                reads.file(null, scope.loops(), UNCHECKED);
+            }
         }
     }
 
-    private Map<String, List<String>> enter(YamlItem.Each each, Map<String, List<String>> outside) {
-        Stream.ofNullable(each.written())
-                .forEach(written -> written.texts().values().forEach(text -> reads.text(text, outside)));
-        Expression items = each.items();
-        Map<String, List<String>> inside = new HashMap<>();
-        Stream.ofNullable(outside.get("item")).forEach(outer -> inside.put("outer", outer));
-        inside.put("item", items == null ? List.of() : reads.each(items, outside));
-        inside.put("key", List.of());
-        return inside;
+    private Scope enter(YamlItem.Each each, Scope outside) {
+        KeyPath path = ItemReader.RESOURCES.child("each");
+        Stream.ofNullable(each.items()).forEach(items -> check(items::check, outside, problem -> problem.withPath(path)));
+        ModuleVariable written = each.written();
+        if (written != null) {
+            written.texts().values().forEach(text -> reads.text(text, outside.loops(), UNCHECKED));
+            check(written::check, outside, problem -> problem.withPath(path));
+        }
+        return new Scope(reads.each(each.items(), outside.loops()), outside.names()).with(ModuleScope.OF_EACH);
     }
 
-    private void add(@Nullable Texts texts, Map<String, List<String>> scope) {
+    private void when(@Nullable Expression when, KeyPath path, Scope scope) {
+        if (when != null) {
+            reads.text(new Text.YesOrNo(when), scope.loops(), Set.of(Mark.WHEN));
+            check(when::check, scope, problem -> problem.withPath(path));
+        }
+    }
+
+    private void texts(@Nullable Texts texts, Scope scope, Set<Mark> marks) {
         if (texts != null) {
-            texts.parts().forEach(text -> reads.text(text, scope));
+            for (Text part : texts.parts()) {
+                reads.text(part, scope.loops(), marks);
+                check(part::check, scope, problem -> Texts.placed(problem, texts.place(), texts.path()));
+            }
+        }
+    }
+
+    private void read(@Nullable Texts texts) {
+        if (texts != null) {
+            texts.parts().forEach(text -> reads.text(text, Map.of(), UNCHECKED));
+        }
+    }
+
+    private void check(Function<VariableNames, List<Problem>> check, Scope scope, UnaryOperator<Problem> placed) {
+        checks.add(known -> check.apply(known.with(scope.names())).stream().map(placed));
+    }
+
+    private Stream<Problem> template(String name, Origin place, VariableNames known) {
+        try {
+            Optional<Problem> missing = ModuleContent.missing(folder, "templates", name);
+            return missing.isPresent()
+                    ? Stream.of(ModuleContent.placed(missing.get(), place))
+                    : templates.file(name).check(known).stream().map(problem -> problem.withOther(place));
+        } catch (TemplateException e) {
+            return Stream.of(e.problem().withOther(place));
+        } catch (IOException e) {
+            return Stream.empty(); // declaring the resource reports it
         }
     }
 }

@@ -17,9 +17,11 @@ import dev.suil.internal.module.OfflineHost;
 import dev.suil.internal.module.ReadKeys;
 import dev.suil.internal.module.StandInSecrets;
 import dev.suil.internal.module.UserData;
+import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.secret.Secrets;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.template.PathUse;
 import dev.suil.internal.template.Templates;
 import dev.suil.internal.template.Variables;
 import dev.suil.internal.types.prepared.PreparedType;
@@ -50,8 +52,7 @@ record YamlModule(
         ModuleFolder folder,
         Templates templates,
         ModuleYaml yaml,
-        NameCheck names,
-        KeyCheck keys,
+        Lazy<ModuleReads> account, Lazy<KeyCheck> keys,
         Definitions definitions,
         Configuration rules,
         LastResults last,
@@ -103,13 +104,13 @@ record YamlModule(
             return List.of(); // a run must not compile the templates that it does not use
         }
         List<Problem> warnings = new ArrayList<>(ModuleContent.warnings(folder, templates));
-        warnings.addAll(templates.isJinja() ? List.of() : keys.misspelt());
+        warnings.addAll(templates.isJinja() ? List.of() : keys.get().misspelt());
         return warnings;
     }
 
     @Override
     public List<Problem> warnings(Mapping configuration) {
-        List<Problem> warnings = new ArrayList<>(templates.isJinja() ? keys.trueWords(configuration) : List.of());
+        List<Problem> warnings = new ArrayList<>(templates.isJinja() ? keys.get().trueWords(configuration) : List.of());
         List<String> read = new ArrayList<>();
         for (ModuleVariable one : folder.ready() ? List.<ModuleVariable>of() : yaml.vars()) {
             one.texts().values().forEach(text -> read.addAll(text.names()));
@@ -159,8 +160,13 @@ record YamlModule(
     }
 
     @Override
-    public List<Problem> impossibleConditions(Function<String, List<String>> values) {
-        return folder.ready() ? List.of() : keys.impossible(values);
+    public List<PathUse> uses() {
+        return folder.ready() ? List.of() : account.get().uses();
+    }
+
+    @Override
+    public boolean isJinja() {
+        return templates.isJinja();
     }
 
     @Override
@@ -172,7 +178,7 @@ record YamlModule(
                 .keySet();
         return folder.ready()
                 ? List.of()
-                : keys.unknownGuards(
+                : keys.get().unknownGuards(
                         name -> known.contains(name)
                                 || ModuleScope.RESERVED.contains(name)
                                 || !surprises
@@ -194,7 +200,7 @@ record YamlModule(
                         || yaml.items().isEmpty()
                         || usedTypes().stream().anyMatch(PreparedType.class::isAssignableFrom)
                 ? ReadKeys.ALL
-                : keys.reads(folder);
+                : account.get().keys();
     }
 
     @Override
@@ -207,7 +213,7 @@ record YamlModule(
         return folder.ready()
                 ? Optional.empty()
                 : ModuleYaml.emptyPart(folder, earlier)
-                        .or(() -> keys.misspelt().stream()
+                        .or(() -> keys.get().misspelt().stream()
                                 .map(problem -> problem.place() + ": " + problem.message())
                                 .findFirst());
     }
@@ -226,8 +232,8 @@ record YamlModule(
 
     List<Problem> unknownNames(Mapping configuration) {
         List<Problem> problems = new ArrayList<>(definitions.check(configuration));
-        problems.addAll(names.with(definitions.names(configuration)));
-        problems.addAll(templates.isJinja() ? keys.misspelt() : List.of());
+        problems.addAll(account.get().unknownNames(definitions.names(configuration)));
+        problems.addAll(templates.isJinja() ? keys.get().misspelt() : List.of());
         return problems;
     }
 
@@ -333,7 +339,7 @@ record YamlModule(
     }
 
     private YamlModule with(Definitions other) {
-        return new YamlModule(digest, folder, templates, yaml, names, keys, other, rules, last, surprises);
+        return new YamlModule(digest, folder, templates, yaml, account, keys, other, rules, last, surprises);
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.suil.internal.module.ModuleContent;
 import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.ModuleScope;
 import dev.suil.internal.module.config.TypeRecord;
+import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.secret.Secrets;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.template.Templates;
@@ -22,13 +23,13 @@ public record YamlModules(ModuleFolder folder, String digest, ModuleScope scope,
         Templates templates = ModuleContent.templates(folder);
         byte[] bytes = folder.read(".", ModuleYaml.FILE).orElse(new byte[0]);
         ModuleYaml yaml = ModuleYaml.read(bytes, folder, templates, types, complete, problems);
-        return new YamlModule(
+        Lazy<ModuleReads> reads = new Lazy<>(() -> new ModuleReads(folder, templates, yaml));
+return new YamlModule(
                 digest,
                 folder,
                 templates,
                 yaml,
-                new NameCheck(folder, templates, yaml),
-                new KeyCheck(templates, yaml, scope),
+                reads, new Lazy<>(() -> new KeyCheck(reads.get().uses(), yaml, scope)),
                 new Definitions(scope, yaml.facts(), yaml.vars(), secrets(yaml), null, null),
                 configuration,
                 new LastResults(folder),

@@ -1,5 +1,7 @@
-package dev.suil.internal.module.yaml;
+package dev.suil.internal.module.mistakes;
 
+import dev.suil.internal.module.LoadedModule;
+import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.support.problem.NameTypos;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
@@ -12,13 +14,31 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds comparisons of the OS, the role or a label that never match, such as {@code os.family == "Debian"}. */
-final class ImpossibleValues {
+public final class ImpossibleValues {
     private ImpossibleValues() {}
 
+    public static List<Problem> of(LoadedModule module, @Nullable WorkspaceData data) {
+        return module.uses().stream()
+                .flatMap(use -> of(use, module.isJinja(), path -> data == null ? List.of() : valuesOf(path, data)))
+                .distinct()
+                .toList();
+    }
+
+    /** The values that the workspace has for a variable of templates; empty if they are not known. */
+    private static List<String> valuesOf(String path, WorkspaceData data) {
+        String labels = "node.labels.";
+        if (path.startsWith(labels)) {
+            return data.labelValues(path.substring(labels.length()));
+        }
+        return path.equals("node.role") ? data.roles() : List.of();
+    }
+
+
     /** A list that has the right value too gets no warning. */
-    static Stream<Problem> of(PathUse use, boolean jinja, Function<String, List<String>> values) {
+    private static Stream<Problem> of(PathUse use, boolean jinja, Function<String, List<String>> values) {
         String path = String.join(".", use.keys());
         return use.literals().stream()
                 .flatMap(literal -> meant(path, literal, jinja, values)
