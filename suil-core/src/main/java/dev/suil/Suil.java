@@ -2,6 +2,7 @@ package dev.suil;
 
 import dev.suil.data.KeyPath;
 import dev.suil.internal.check.CheckedRuns;
+import dev.suil.internal.check.mistakes.MistakeSearch;
 import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.workspace.NewWorkspace;
@@ -41,7 +42,7 @@ public final class Suil {
      * @throws SuilException if {@code data/common.yaml} is missing or invalid
      */
     public static OpenWorkspace open(Path workspace, WorkspaceOptions options) {
-        return options.addModules(new WorkspaceFacade(new LayeredWorkspace(workspace, options.of(workspace))));
+        return options.addModules(new WorkspaceFacade(new LayeredWorkspace(workspace, options.of(workspace), MistakeSearch::ofRun)));
     }
 
     /**

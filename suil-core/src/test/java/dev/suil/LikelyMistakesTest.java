@@ -2,10 +2,11 @@ package dev.suil;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.internal.check.mistakes.LikelyMistakes;
 import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.module.load.ModuleLoader;
-import dev.suil.internal.module.mistakes.LikelyMistakes;
 import dev.suil.internal.open.WorkspaceFacade;
+import dev.suil.internal.workspace.EarlierFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -125,7 +126,7 @@ class LikelyMistakesTest {
         LikelyMistakes mistakes = new LikelyMistakes(directory, declarer, node);
         Map<String, String> hidden = new TreeMap<>();
         for (String module : List.of("nginx", "cron", "redis")) {
-            mistakes.hiding(module).ifPresent(reason -> hidden.put(module, reason));
+            mistakes.hiding(module, EarlierFiles.UNKNOWN).ifPresent(reason -> hidden.put(module, reason));
         }
         return hidden;
     }

@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param compared how many nodes either workspace has in the run
  * @param differences risks and removals first, then what most nodes share
  * @param problems the errors in the new workspace. What they concern is not compared
- * @param warnings what could not be read in the old workspace. What it concerns may change
+ * @param warnings what could not be read in the old workspace, so that what it concerns may change; and misspelt names
+ *     of labels in the new one
  */
 public record WorkspaceDiff(
         int compared, List<Difference> differences, List<Problem> problems, List<Problem> warnings) {

@@ -7,8 +7,9 @@ import dev.suil.OpenWorkspace;
 import dev.suil.Run;
 import dev.suil.Suil;
 import dev.suil.WorkspaceOptions;
-import dev.suil.internal.resolve.NodeMistakes;
+import dev.suil.internal.check.mistakes.NodeMistakes;
 import dev.suil.internal.resolve.ResolvedRun;
+import dev.suil.internal.workspace.EarlierFiles;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.nio.file.Path;
@@ -72,8 +73,8 @@ final class LayerTyposTest {
         }
         NodeMistakes mistakes = new NodeMistakes(
                 ResolvedRun.of(run).workspace(), run.node("a").orElseThrow(), List.of(), (module, key) -> false);
-        assertThat(mistakes.hiding("m").isPresent()).isEqualTo(says != null);
-        assertThat(mistakes.hiding("unrelated")).isEmpty();
+        assertThat(mistakes.hiding("m", EarlierFiles.UNKNOWN).isPresent()).isEqualTo(says != null);
+        assertThat(mistakes.hiding("unrelated", EarlierFiles.UNKNOWN)).isEmpty();
     }
 
     @ParameterizedTest

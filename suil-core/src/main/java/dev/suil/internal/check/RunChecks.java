@@ -4,14 +4,11 @@ import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.Node.NodeModule;
 import dev.suil.SuilException;
+import dev.suil.internal.check.mistakes.IgnoredModules;
+import dev.suil.internal.check.mistakes.ModuleMistakes;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleSupport;
 import dev.suil.internal.module.declare.Declarer;
-import dev.suil.internal.module.mistakes.ImpossibleValues;
-import dev.suil.internal.module.mistakes.LookupTypos;
-import dev.suil.internal.module.mistakes.UnreadKeys;
-import dev.suil.internal.resolve.IgnoredInput;
-import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.support.problem.ProblemCollector;
@@ -38,12 +35,12 @@ public final class RunChecks {
     public static Directory forApply(Directory directory, Declarer declarer) {
         WorkspaceData data = ResolvedRun.of(directory).workspace();
         if (data != null) {
-            IgnoredInput ignored = new IgnoredInput(data);
+            
             Map<String, Optional<Problem>> known = new HashMap<>();
             ProblemCollector python = new ProblemCollector();
             for (Node node : directory.nodes()) {
                 for (NodeModule module : node.modules()) {
-                    known.computeIfAbsent(module.code(), ignored::python)
+                    known.computeIfAbsent(module.code(), code -> IgnoredModules.python(data, code))
                             .filter(problem -> declarer.isTouched(module.name()))
                             .ifPresent(problem -> python.addAll(List.of(problem.withNode(node.name()))));
                 }
@@ -57,22 +54,16 @@ public final class RunChecks {
     static List<Problem> warnings(Directory directory, Function<Node, List<LoadedModule>> modules) {
         ProblemCollector warnings = new ProblemCollector();
         Set<String> seen = new HashSet<>();
-        UnreadKeys unread = new UnreadKeys(directory, false);
-        LookupTypos typos = new LookupTypos(directory);
+        warnings.addAll(ModuleMistakes.of(directory, modules));
         for (Node node : directory.nodes()) {
             List<LoadedModule> ofNode = modules.apply(node);
-            warnings.addAll(typos.of(node, ResolvedNode.of(node).lookups()));
             warnings.addAll(ModuleSupport.of(node, node.os(), ofNode).warnings());
             for (LoadedModule module : ofNode) {
                 if (seen.add(module.name() + module.digest())) {
-                    warnings.addAll(ImpossibleValues.of(module, ResolvedRun.of(directory).workspace()));
                     warnings.addAll(module.warnings().stream()
                             .filter(warning -> warning.code() != ProblemCode.MODULE_UPGRADE)
                             .toList());
                 }
-                warnings.addAll(unread.of(node, module).stream()
-                        .map(UnreadKeys.Key::warning)
-                        .toList());
                 node.config(module.name())
                         .ifPresent(configuration ->
                                 warnings.addAll(module.warnings(configuration, ModuleChecks.withoutHost(node)).stream()

@@ -6,10 +6,12 @@ import dev.suil.OpenWorkspace.Checked;
 import dev.suil.Run;
 import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
+import dev.suil.internal.check.mistakes.MistakeSearch;
 import dev.suil.internal.json.export.Exports;
 import dev.suil.internal.module.ModuleSchemas;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.resolve.LayeredWorkspace;
+import dev.suil.internal.resolve.LoadedNode;
 import dev.suil.internal.support.problem.ProblemCollector;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.CommonFile;
@@ -41,7 +43,13 @@ public final class WholeWorkspace {
     }
 
     private Checked check() {
-        Directory directory = workspace.resolveForReading(Run.all().scope(Run.Scope.WORKSPACE), KeyPath.ROOT);
+        List<LoadedNode> nodes = new ArrayList<>();
+// The search for mistakes waits until the modules are loaded.
+LayeredWorkspace unsearched = workspace.searching((data, run, loaded, overrides) -> {
+nodes.addAll(loaded);
+return List.of();
+});
+Directory directory = unsearched.resolveForReading(Run.all().scope(Run.Scope.WORKSPACE), KeyPath.ROOT);
         Set<String> names = new TreeSet<>();
         directory.nodes().forEach(node -> names.addAll(ModuleChecks.code(node)));
         attempt(workspace::modules).ifPresent(modules -> modules.forEach(module -> names.add(module.name())));
@@ -57,9 +65,11 @@ public final class WholeWorkspace {
         if (directory.problems().isEmpty()) {
             Set<String> withCode = new TreeSet<>(modules.withCode());
             withCode.addAll(new ModuleLoader(workspace).withJars(names));
-            attempt(() -> new WorkspaceWarnings(workspace).find(withCode, nix)).ifPresent(warnings::addAll);
+            attempt(() -> MistakeSearch.everywhere(workspace.data(), nodes, new MistakeSearch.Code(withCode, nix))).ifPresent(warnings::addAll);
             warnings.addAll(modules.unknownGuards(directory));
-        }
+} else {
+warnings.addAll(MistakeSearch.ofRun(workspace.data(), directory.run(), nodes, List.of()));
+}
         // A clone has no facts. The modules that need them are listed as not checked.
         warnings.addAll(directory.warnings().stream()
                 .filter(warning -> warning.code() != ProblemCode.LOOKUP_UNKNOWN)

@@ -8,6 +8,7 @@ import dev.suil.Shell;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Value;
 import dev.suil.internal.check.WholeWorkspace;
+import dev.suil.internal.check.mistakes.LikelyMistakes;
 import dev.suil.internal.module.ModuleSchemas;
 import dev.suil.internal.plan.node.ShellPlanner;
 import dev.suil.internal.resolve.LayeredWorkspace;
@@ -67,7 +68,7 @@ public final class WorkspaceFacade implements OpenWorkspace {
 
     @Override
     public NodePlan plan(Run run, String node, Shell shell, List<String> ageKeys) throws IOException {
-        return new ShellPlanner(layered, shell)
+        return new ShellPlanner(layered, shell, LikelyMistakes::new)
                 .plan(
                         run,
                         node,

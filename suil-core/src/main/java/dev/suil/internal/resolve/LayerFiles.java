@@ -13,6 +13,7 @@ import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.Kinds;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.support.text.YamlFiles;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.DataFiles;
 import dev.suil.internal.workspace.Labels;
@@ -40,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 public final class LayerFiles {
 
     /** The keys that are only allowed in a node or role file. */
-    static final Set<String> OWN = Set.of("role", "modules", "labels");
+    public static final Set<String> OWN = Set.of("role", "modules", "labels");
 
     private static final String DEPLOYMENT = "deployment";
 
@@ -57,7 +58,7 @@ public final class LayerFiles {
     private final Map<OsFacts, OsFacts> sameSystems = new ConcurrentHashMap<>();
 
     /** The content of a file, and its problems. */
-    record Read<T>(T value, List<Problem> problems) {}
+    public record Read<T>(T value, List<Problem> problems) {}
 
     /** A layer whose pattern has only labels as placeholders, and the modules that it lists. */
     record LabelFile(Layer layer, ModuleNames modules) {}
@@ -135,8 +136,7 @@ public final class LayerFiles {
     }
 
     /** A layer from a module's data; null if it does not exist. */
-    @Nullable
-    Layer ofModule(String path) {
+    @Nullable Layer ofModule(String path) {
         return once(layers, path, p -> Optional.ofNullable(readLayer(p, true))).orElse(null);
     }
 
@@ -167,7 +167,35 @@ public final class LayerFiles {
         });
     }
 
-    Read<Requires> requires(String module) {
+    /** The data files of a module, for no particular OS. */
+    public Stream<Layer> defaults(String module) {
+        return moduleData(module).stream().flatMap(path -> Stream.ofNullable(ofModule(path)));
+    }
+
+    /** The data files of a module for each OS. */
+    Stream<Layer> osData(String module) {
+        String folder = "modules/" + module + "/data/os";
+        return files.names(folder).stream()
+                .flatMap(family -> files.layerNames(folder + "/" + family).stream()
+                        .filter(name -> name.endsWith(YamlFiles.YAML))
+                        .flatMap(name -> Stream.ofNullable(ofModule(folder + "/" + family + "/" + name))));
+    }
+
+    /** Whether the folder of a module has a {@code module.yaml}, a jar or Java sources. */
+    public boolean hasCode(String module) {
+        String folder = "modules/" + module;
+        return files.names(folder).stream().anyMatch(name -> YamlFiles.asYaml(name).equals("module.yaml") || name.endsWith(".jar"))
+                || hasJava(folder, 0);
+    }
+
+    private boolean hasJava(String folder, int depth) {
+        return files.names(folder).stream()
+                .filter(name -> !name.startsWith(".") && (depth > 0 || !Set.of("data", "tests").contains(name)))
+                .anyMatch(name -> name.endsWith(".java")
+                        || (depth < 20 && files.isFolder(folder + "/" + name) && hasJava(folder + "/" + name, depth + 1)));
+    }
+
+    public Read<Requires> requires(String module) {
         return once(requires, module, m -> {
             Problems problems = new Problems();
             Requires read = Requires.read(files, m, problems);

@@ -1,6 +1,5 @@
 package dev.suil.internal.resolve;
 
-import dev.suil.CancelledException;
 import dev.suil.Directory;
 import dev.suil.Directory.Phase;
 import dev.suil.Node;
@@ -45,7 +44,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -63,15 +61,22 @@ public final class LayeredWorkspace {
 
     private final WorkspaceData data;
     private final @Nullable AssignedPhases assigned;
+    private final Search search;
 
-    /** @throws SuilException if {@code data/common.yaml} is missing or invalid */
-    public LayeredWorkspace(Path root, Surroundings surroundings) {
-        this(new WorkspaceData(ModuleHomes.read(root, surroundings)), null);
+    /** Finds the warnings about the input of a run. */
+    public interface Search {
+        List<Problem> of(WorkspaceData data, Run run, List<LoadedNode> nodes, List<Layer> overrides);
     }
 
-    private LayeredWorkspace(WorkspaceData data, @Nullable AssignedPhases assigned) {
+    /** @throws SuilException if {@code data/common.yaml} is missing or invalid */
+    public LayeredWorkspace(Path root, Surroundings surroundings, Search search) {
+        this(new WorkspaceData(ModuleHomes.read(root, surroundings)), null, search);
+    }
+
+    private LayeredWorkspace(WorkspaceData data, @Nullable AssignedPhases assigned, Search search) {
         this.data = data;
         this.assigned = assigned;
+this.search = search;
     }
 
     public WorkspaceData data() {
@@ -108,12 +113,16 @@ public final class LayeredWorkspace {
     }
 
     public LayeredWorkspace with(String module, Module<?> code) {
-        return new LayeredWorkspace(data.with(moduleHomes().with(module, code)), assigned);
+        return new LayeredWorkspace(data.with(moduleHomes().with(module, code)), assigned, search);
     }
 
     /** Returns this workspace with {@code phases} joined to those in common.yaml, until one of its files changes. */
     public LayeredWorkspace with(AssignedPhases phases) {
-        return new LayeredWorkspace(data, phases);
+        return new LayeredWorkspace(data, phases, search);
+    }
+
+    public LayeredWorkspace searching(Search other) {
+return new LayeredWorkspace(data, assigned, other);
     }
 
     private List<PhaseRule> phases() {
@@ -123,7 +132,7 @@ public final class LayeredWorkspace {
 
     public LayeredWorkspace refresh() {
         WorkspaceData now = data.refreshed();
-        return now == data ? this : new LayeredWorkspace(now, null);
+        return now == data ? this : new LayeredWorkspace(now, null, search);
     }
 
     public Set<Path> inputs() {
@@ -168,15 +177,13 @@ public final class LayeredWorkspace {
 
     /** The files from which a node gets its data and its modules. Some may not exist. */
     public List<String> filesOf(String node, Map<String, OsFacts> systems) {
-        try (Cancellation cancellation = new Cancellation()) {
-            LoadedNode loaded = new NodeLoader(data, systems, List.of(), cancellation).load(node);
+        LoadedNode loaded = data.load(node, systems);
             List<String> files =
                     new ArrayList<>(List.of(data.nodeFile(node), data.roleFile(loaded.role()), CommonFile.FILE));
             loaded.modules().forEach(module -> files.add("modules/" + module.name() + "/requires.yaml"));
             files.replaceAll(data.revision().files()::stored);
             data.nodeLayers().found(loaded.files()).forEach(layer -> files.add(layer.file()));
             return files;
-        }
     }
 
     /** A resolved run, with the layers and lookups that it was resolved from. */
@@ -216,7 +223,7 @@ public final class LayeredWorkspace {
                         rule.maxFailures(),
                         members.stream().map(Node::name).toList()));
             });
-            List<Problem> warnings = new ArrayList<>(new RunWarnings(data).of(run, nodes.touched(), overrides));
+            List<Problem> warnings = new ArrayList<>(search.of(data, run, nodes.touched(), overrides));
             if (assigned != null) {
                 warnings.addAll(assigned.warnings());
             }
@@ -340,27 +347,6 @@ public final class LayeredWorkspace {
         return new Explanations(explanations, resolved.directory().problems());
     }
 
-    /**
-     * All nodes of the workspace, each with its layers, lowest first.
-     *
-     * @throws SuilException if a node's data is invalid
-     * @throws CancelledException if this thread is interrupted meanwhile
-     */
-    public Map<LoadedNode, List<Layer>> layers() {
-        try (Cancellation cancellation = new Cancellation()) {
-            ProblemCollector reported = new ProblemCollector();
-            NodeLoader loader = new NodeLoader(data, Map.of(), List.of(), cancellation);
-            List<LoadedNode> nodes =
-                    new Selection(data, loader, reported).of(Run.all()).touched();
-            nodes.forEach(node -> reported.addAll(node.problems().stream()
-                    .filter(problem -> !node.waitsForOs(problem))
-                    .toList()));
-            SuilException.throwIfAny(reported.list());
-            Map<LoadedNode, List<Layer>> layers = new LinkedHashMap<>();
-            nodes.forEach(node -> layers.put(node, data.nodeLayers().found(node.files())));
-            return layers;
-        }
-    }
 
     private List<Layer> overrides(List<String> assignments, Problems problems) {
         List<Layer> overrides = new ArrayList<>();

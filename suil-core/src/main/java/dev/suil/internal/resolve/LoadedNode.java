@@ -53,7 +53,7 @@ public final class LoadedNode implements SeenNode {
         this.merging = merging;
     }
 
-    NodeFiles files() {
+    public NodeFiles files() {
         return files;
     }
 
@@ -103,8 +103,7 @@ public final class LoadedNode implements SeenNode {
                         .map(module -> facts.ofModule(name(), module.code(), path));
     }
 
-    @Nullable
-    OsFacts os() {
+    public @Nullable OsFacts os() {
         return files.os();
     }
 
@@ -125,7 +124,7 @@ public final class LoadedNode implements SeenNode {
         return problem.code().id().startsWith("merge.");
     }
 
-    Merged merged() {
+    public Merged merged() {
         return resolved().merged();
     }
 

@@ -35,7 +35,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The modules in {@code modules/} and {@code modules.yaml}, and their order on each node. Thread-safe. */
-final class ModuleSet {
+public final class ModuleSet {
 
     private final LayerFiles layers;
     private final ModuleHomes homes;
@@ -103,25 +103,25 @@ final class ModuleSet {
         return homes.check().list();
     }
 
-    ModuleHomes homes() {
+    public ModuleHomes homes() {
         return homes;
     }
 
-    boolean has(String module) {
+    public boolean has(String module) {
         return sources.containsKey(module);
     }
 
-    Set<String> names() {
+    public Set<String> names() {
         return names;
     }
 
     /** Whether the workspace has a modules.yaml. */
-    boolean hasFile() {
+    public boolean hasFile() {
         return homes.modules().present();
     }
 
     /** Whether {@code module} comes from a Git repository or is bundled with suil. */
-    boolean isFromElsewhere(String module) {
+    public boolean isFromElsewhere(String module) {
         return !sources.getOrDefault(module, "modules/").startsWith("modules/");
     }
 

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * Nodes with the same role, OS, modules and labels share all layers below the first one whose path contains the node
  * name. These are merged only once. Thread-safe.
  */
-final class NodeLayers {
+public final class NodeLayers {
 
     private final LayerFiles files;
     private final CommonFile common;
@@ -145,7 +145,7 @@ final class NodeLayers {
     }
 
     /** The module lists in the layers of {@code labels}, lowest first. */
-    List<ModuleNames> modulesOfLabels(Map<String, String> labels) {
+    public List<ModuleNames> modulesOfLabels(Map<String, String> labels) {
         List<ModuleNames> lists = new ArrayList<>();
         for (LayerPattern pattern : ofLabels) {
             for (Map<String, String> choice : pattern.choices(labels)) {
@@ -262,7 +262,7 @@ final class NodeLayers {
      *
      * @param overrides the layers above all others
      */
-    Merged merge(NodeFiles node, List<Layer> overrides) {
+    public Merged merge(NodeFiles node, List<Layer> overrides) {
         Kind kind = new Kind(
                 node.role(),
                 node.os(),
@@ -296,7 +296,7 @@ final class NodeLayers {
     }
 
     /** The layers that {@code node} has, lowest first. */
-    List<Layer> found(NodeFiles node) {
+    public List<Layer> found(NodeFiles node) {
         return existing(visitor -> {
             visitShared(node, visitor);
             visitOwn(node, visitor);
@@ -314,7 +314,7 @@ final class NodeLayers {
     }
 
     /** Every layer that {@code node} may have, lowest first, including those that do not exist. */
-    List<ExplainedLayer> explain(NodeFiles node, List<Layer> overrides) {
+    public List<ExplainedLayer> explain(NodeFiles node, List<Layer> overrides) {
         Explaining explaining = new Explaining(node);
         visitShared(node, explaining);
         visitOwn(node, explaining);

@@ -9,7 +9,6 @@ import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.Layer;
 import dev.suil.internal.yaml.ReadFile;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,6 +19,8 @@ import java.util.stream.Stream;
 /** What lookups, references, phases, exports and Nix can read of the data. Reads the layers when it is first asked. Thread-safe. */
 public final class OtherReaders {
 
+    private static final int MOST_OTHER_NODES = 300;
+
     private final WorkspaceData data;
     private final Lazy<Boolean> nix;
     private final Lazy<String> expressions;
@@ -28,14 +29,19 @@ public final class OtherReaders {
 
     OtherReaders(WorkspaceData data) {
         this.data = data;
-        this.nix = new Lazy<>(() -> IgnoredKeys.goesToNix(data));
+        this.nix = new Lazy<>(this::findNix);
         this.expressions = new Lazy<>(this::expressions);
-        this.used = new Lazy<>(this::used);
+        this.used = new Lazy<>(() -> new UsedKeys(data.common(), layers()));
     }
 
     /** Whether {@link #read} would slow {@code run} down, because it needs the files of many other nodes. */
     public boolean isSlowFor(Run run) {
-        return IgnoredKeys.hasManyOthers(data, run);
+        return run.kind() == Run.Kind.NODE && data.layers().files().hasMore(data.common().hierarchy().nodesFolder(), MOST_OTHER_NODES);
+    }
+
+    /** Nix gets all of the data, so it may read any key. */
+    public boolean includeNix() {
+        return nix.get();
     }
 
     /** @param path a path of keys, without list positions */
@@ -66,10 +72,6 @@ public final class OtherReaders {
                         .collect(Collectors.joining("\n"));
     }
 
-    /** Whether a lookup in any layer reads a fact. */
-    boolean readFacts() {
-        return used.get().readsFacts();
-    }
 
     /** Whether any layer has a key at {@code field}, even without a value. */
     public boolean canFind(KeyPath field) {
@@ -81,14 +83,36 @@ public final class OtherReaders {
                 .anyMatch(layer -> WorkspaceData.OsLayers.has(layer.data(), field));
     }
 
-    private UsedKeys used() {
-        return new UsedKeys(data.common(), List.of(), layers());
+    /** What all layers read. */
+    public UsedKeys used() {
+        return used.get();
+    }
+
+    /** What {@code some} layers, {@code common.yaml} and the data of the modules read. */
+    public UsedKeys used(Stream<Layer> some) {
+        return new UsedKeys(data.common(), layers(some));
     }
 
     private List<Layer> layers() {
-        List<Layer> layers = new ArrayList<>(IgnoredKeys.ofModules(data));
-        layers.add(data.common().layer());
-        data.layers().all().forEach(file -> layers.add(file.layer()));
-        return layers;
+        return layers(data.layers().all().stream().map(OwnFile::layer));
     }
+
+    private List<Layer> layers(Stream<Layer> some) {
+        Stream<Layer> ofModules = data.modules().names().stream()
+                .flatMap(module -> Stream.concat(data.layers().defaults(module), data.layers().osData(module)));
+        return Stream.concat(Stream.concat(ofModules, Stream.of(data.common().layer())), some).toList();
+    }
+
+    private boolean findNix() {
+        return data.common().exports().values().stream()
+                        .anyMatch(export -> CommonFile.nixFile(export).isPresent())
+                || data.modules().names().stream().anyMatch(module -> hasNix("modules/" + module, 1));
+    }
+
+    private boolean hasNix(String folder, int deeper) {
+        return data.layers().files().names(folder).stream()
+                .anyMatch(name -> name.endsWith(".nix")
+                        || deeper > 0 && !name.contains(".") && hasNix(folder + "/" + name, deeper - 1));
+    }
+
 }

@@ -45,7 +45,7 @@ public record OwnFile(
     }
 
     /** The files that have its labels and data, lowest first. */
-    Stream<OwnFile> parts() {
+    public Stream<OwnFile> parts() {
         return generated == null ? Stream.of(this) : Stream.of(generated, this);
     }
 }

@@ -229,7 +229,6 @@ public final class ResolvedRun implements Directory {
         return data != null
                 && new UsedKeys(
                                 data.data().common(),
-                                List.of(),
                                 data.data().nodeLayers().found(files))
                         .isShared(module);
     }
@@ -243,7 +242,7 @@ public final class ResolvedRun implements Directory {
         boolean inRun = nodes.stream()
                 .flatMap(node -> ResolvedNode.of(node).lookups().stream())
                 .anyMatch(one -> !one.facts().isEmpty());
-        if (data == null || !inRun && !data.data().otherReaders().readFacts()) {
+        if (data == null || !inRun && !data.data().otherReaders().used().readsFacts()) {
             return List.of();
         }
         return data.everyNode().stream()

@@ -96,7 +96,7 @@ public final class SkippedInput {
             return true;
         }
         NodeFiles own = new NodeFiles(node.name(), node.role(), node.labels(), node.os(), node.modules());
-        UsedKeys read = new UsedKeys(data.common(), List.of(), data.nodeLayers().found(own));
+        UsedKeys read = new UsedKeys(data.common(), data.nodeLayers().found(own));
         return keys.stream().anyMatch(key -> !key.equals("deployment") && read.has(key));
     }
 

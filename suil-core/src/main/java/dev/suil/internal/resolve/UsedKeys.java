@@ -10,23 +10,17 @@ import dev.suil.data.Value;
 import dev.suil.data.Written;
 import dev.suil.internal.resolve.phase.Phases;
 import dev.suil.internal.support.data.Contents;
-import dev.suil.internal.support.problem.Suggest;
-import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.CommonFile;
-import dev.suil.internal.workspace.DeploymentKey;
 import dev.suil.internal.workspace.Layer;
 import dev.suil.internal.workspace.ReadyModules;
-import dev.suil.problem.Problem;
-import dev.suil.problem.ProblemCode;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** The top-level data keys that are used by a module, a lookup, a reference, a phase or an export. */
+/** The top-level data keys that are used by a lookup, a reference, a phase or an export. */
 public final class UsedKeys {
 
     private static final String DEPLOYMENT = "deployment";
@@ -37,12 +31,8 @@ public final class UsedKeys {
     private final Set<String> shared = new HashSet<>();
     private boolean facts;
 
-    /**
-     * @param modules the modules of all nodes
-     * @param layers the layers to search for lookups and references
-     */
-    public UsedKeys(CommonFile common, Collection<String> modules, Collection<Layer> layers) {
-        names.addAll(modules);
+    /** @param layers the layers to search for lookups and references */
+UsedKeys(CommonFile common, Collection<Layer> layers) {
         for (Layer layer : layers) {
             for (int i = 0; i < layer.data().size(); i++) {
                 addLookedUp(layer.data().key(i), layer.data().value(i));
@@ -121,44 +111,7 @@ public final class UsedKeys {
         });
     }
 
-    /** A suggestion for {@code key}: one of {@code modules}, or a special key such as {@code modules}. */
-    public static Optional<String> meant(String key, Collection<String> modules) {
-        Set<String> known = new TreeSet<>(modules);
-        known.addAll(LayerFiles.OWN);
-        known.add(DEPLOYMENT);
-        if (key.equals("roles") || key.equals("classes")) {
-            return Optional.of("modules"); // Ansible and Puppet terms
-        }
-        int colons = key.indexOf("::");
-        if (colons > 0) {
-            return Suggest.nearest(key.substring(0, colons), modules);
-        }
-        return setting(key).isPresent() ? Optional.of(DEPLOYMENT) : Suggest.nearest(key, known);
-    }
 
-    /**
-     * The connection setting that {@code key} was probably meant to set. Outside {@code deployment}, it has no effect.
-     */
-    private static Optional<DeploymentKey> setting(String key) {
-        return key.startsWith("ssh_") ? DeploymentKey.of(key) : DeploymentKey.ofAnsible(key);
-    }
 
-    /** The suil equivalent of a Puppet class parameter, such as {@code app::port}. */
-    private static Optional<String> nested(String key) {
-        int depth = key.split("::", -1).length - 1;
-        return depth == 0
-                ? Optional.empty()
-                : Optional.of(Messages.text("UsedKeys.nested", key.replace("::", ": {"), "}".repeat(depth)));
-    }
 
-    /** @param meant the suggestion for {@code key} */
-    public static Problem unused(String key, Origin place, Optional<String> meant) {
-        return Problem.of(ProblemCode.WORKSPACE_UNUSED_KEY, place, Messages.text("UsedKeys.unusedKey", key))
-                .withPath(KeyPath.of(key))
-                .withHint(setting(key)
-                        .map(setting -> Messages.text("UsedKeys.belowDeployment", setting.key()))
-                        .or(() -> nested(key))
-                        .or(() -> meant.map(near -> Messages.text("Suggest.didYouMean", near)))
-                        .orElse(Messages.text("UsedKeys.unusedModuleHint", key)));
-    }
 }

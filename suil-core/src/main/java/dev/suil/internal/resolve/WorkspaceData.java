@@ -1,6 +1,7 @@
 package dev.suil.internal.resolve;
 
 import dev.suil.CancelledException;
+import dev.suil.OsFacts;
 import dev.suil.SuilException;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
@@ -16,7 +17,6 @@ import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.support.text.YamlFiles;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.DataFiles;
 import dev.suil.internal.workspace.Layer;
@@ -119,15 +119,18 @@ public final class WorkspaceData {
         return !layers.requires(module).value().anywhere().isEmpty();
     }
 
-    public boolean hasModule(String name) {
-        return modules.has(name);
+    /** Reads one node, outside a run. {@code systems} win over the saved OS. */
+    public LoadedNode load(String node, Map<String, OsFacts> systems) {
+        try (Cancellation cancellation = new Cancellation()) {
+            return new NodeLoader(this, systems, List.of(), cancellation).load(node);
+        }
     }
 
-    ModuleSet modules() {
+    public ModuleSet modules() {
         return modules;
     }
 
-    NodeLayers nodeLayers() {
+    public NodeLayers nodeLayers() {
         return nodeLayers;
     }
 
@@ -200,7 +203,7 @@ public final class WorkspaceData {
             this.layers = layers;
             this.osLayers = osLayers;
             this.modules = modules;
-            this.anyCode = new Lazy<>(() -> modules.names().stream().anyMatch(this::hasCode));
+            this.anyCode = new Lazy<>(() -> modules.names().stream().anyMatch(name -> modules.isFromElsewhere(name) || layers.hasCode(name)));
             this.keys = new Lazy<>(this::readKeys);
         }
 
@@ -240,36 +243,13 @@ public final class WorkspaceData {
                     .withHint(near != null ? near : Messages.text("WorkspaceData.createModuleHint", name));
         }
 
-        private boolean hasCode(String module) {
-            return modules.isFromElsewhere(module) || hasCode(layers.files(), "modules/" + module, true);
-        }
 
-        private static boolean hasCode(WorkspaceFiles files, String folder, boolean top) {
-            for (String name : files.names(folder)) {
-                if (name.endsWith(".java")
-                        || top && (YamlFiles.asYaml(name).equals("module.yaml") || name.endsWith(".jar"))) {
-                    return true;
-                }
-                boolean code = !top || !name.equals("data") && !name.equals("tests");
-                if (code && files.isFolder(folder + "/" + name) && hasCode(files, folder + "/" + name, false)) {
-                    return true;
-                }
-            }
-            return false;
-        }
 
         /** The top-level keys of all layers. */
         private Set<String> readKeys() {
             Set<String> found = new HashSet<>();
             layers.all().forEach(file -> found.addAll(file.layer().data().keys()));
-            for (String module : modules.names()) {
-                for (String path : layers.moduleData(module)) {
-                    Layer layer = layers.ofModule(path);
-                    if (layer != null) {
-                        found.addAll(layer.data().keys());
-                    }
-                }
-            }
+            modules.names().stream().flatMap(layers::defaults).forEach(layer -> found.addAll(layer.data().keys()));
             return found;
         }
     }
@@ -370,8 +350,7 @@ public final class WorkspaceData {
 
         private boolean isReferredTo(LayerFiles files, Set<String> modules) {
             Stream<Layer> ofModules = modules.stream()
-                    .flatMap(module -> files.moduleData(module).stream())
-                    .flatMap(path -> Stream.ofNullable(files.ofModule(path)));
+                    .flatMap(files::defaults);
             return Stream.concat(files.all().stream().map(OwnFile::layer), ofModules)
                     .flatMap(layer -> References.in(new WrittenMapping(layer.data(), Origin.file(layer.file()))))
                     .anyMatch(reference -> reference.paths().stream().anyMatch(this::have));
@@ -385,26 +364,13 @@ public final class WorkspaceData {
                     .toList();
             for (String path : data.all()) {
                 if (patterns.stream().anyMatch(pattern -> data.values(pattern, path) != null)) {
-                    add(files.site("data/" + path), found);
+                    Stream.ofNullable(files.site("data/" + path)).forEach(found::add);
                 }
             }
-            WorkspaceFiles folders = files.files();
-            for (String module : modules) {
-                String systems = "modules/" + module + "/data/os";
-                for (String family : folders.names(systems)) {
-                    for (String release : folders.names(systems + "/" + family)) {
-                        add(files.ofModule(systems + "/" + family + "/" + YamlFiles.asYaml(release)), found);
-                    }
-                }
-            }
+            modules.stream().flatMap(files::osData).forEach(found::add);
             return found;
         }
 
-        private static void add(@Nullable Layer layer, List<Layer> found) {
-            if (layer != null) {
-                found.add(layer);
-            }
-        }
 
         /** Whether a layer has a value at {@code field}. */
         boolean have(KeyPath field) {

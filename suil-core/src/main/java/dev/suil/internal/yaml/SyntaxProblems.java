@@ -7,6 +7,8 @@ import dev.suil.problem.ProblemCode;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
@@ -19,6 +21,8 @@ final class SyntaxProblems {
 
     private static final String ALIAS = "while scanning an alias";
     private static final String MISPLACED = "expected <block end>";
+
+    private static final Pattern STRING_OR_COMMENT = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"|(?<!:)(/[/*])");
 
     private final Places places;
     private final Optional<Mark> reached;
@@ -40,6 +44,13 @@ final class SyntaxProblems {
     }
 
     Problem of(RuntimeException refusal) {
+Matcher json = STRING_OR_COMMENT.matcher(places.file.endsWith(".json") ? places.text : "");
+while (json.find()) {
+if (json.group(1) != null) {
+Origin place = SourceText.placeAfter(places.text(0, json.start()), places.file);
+return Problem.of(ProblemCode.YAML_SYNTAX, place, Messages.text("SyntaxProblems.jsonComment")).withHint(Messages.text("SyntaxProblems.jsonCommentHint"));
+}
+}
         if (refusal instanceof ReaderException reader) {
             return badCharacter(reader);
         } else if (refusal instanceof MarkedYamlEngineException marked) {

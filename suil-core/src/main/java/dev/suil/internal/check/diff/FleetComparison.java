@@ -9,6 +9,7 @@ import dev.suil.diff.Difference;
 import dev.suil.diff.WorkspaceDiff;
 import dev.suil.internal.check.Rendered;
 import dev.suil.internal.check.SavedFacts;
+import dev.suil.internal.check.mistakes.ModuleMistakes;
 import dev.suil.internal.module.ModuleSupport;
 import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.support.problem.ProblemCollector;
@@ -107,7 +108,9 @@ public final class FleetComparison {
         differences.sort(Comparator.comparingInt(FleetComparison::rank)
                 .thenComparing(one -> -one.nodes().size()));
         modules.problems(problems, oldProblems);
-        return new WorkspaceDiff(all.size(), new DifferenceList(differences), problems.list(), oldProblems.list());
+        List<Problem> warnings = new ArrayList<>(oldProblems.list());
+warnings.addAll(ModuleMistakes.ofLabels(after.directory(), after::loaded));
+return new WorkspaceDiff(all.size(), new DifferenceList(differences), problems.list(), warnings);
     }
 
     private void join(Difference difference, String node) {

@@ -11,6 +11,7 @@ import dev.suil.data.Origin;
 import dev.suil.diff.NodeResources;
 import dev.suil.internal.check.Rendered;
 import dev.suil.internal.check.SavedFacts;
+import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleSupport;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.resolve.LayeredWorkspace;
@@ -140,13 +141,13 @@ public final class Side {
     }
 
     ModuleSupport support(Node node) {
-        return ModuleSupport.of(
-                node,
-                node.os(),
-                node.modules().stream()
-                        .flatMap(module -> Stream.ofNullable(Objects.requireNonNull(modules.get(module.code()))
-                                .loaded()))
-                        .toList());
+        return ModuleSupport.of(node, node.os(), loaded(node));
+    }
+
+    List<LoadedModule> loaded(Node node) {
+        return node.modules().stream()
+                .flatMap(module -> Stream.ofNullable(Objects.requireNonNull(modules.get(module.code())).loaded()))
+                .toList();
     }
 
     /** The paths that were read to resolve the nodes and to load their modules. */

@@ -2,7 +2,6 @@ package dev.suil.internal.plan.node;
 
 import dev.suil.Run;
 import dev.suil.internal.declared.Desired;
-import dev.suil.internal.module.mistakes.LikelyMistakes;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.WorkspaceData;
@@ -28,7 +27,7 @@ final class NodeCircumstances implements Circumstances {
     private final NodeContext host;
     private final Map<String, Optional<String>> hidden = new HashMap<>();
     private final Map<String, Boolean> narrowed = new HashMap<>();
-    private @Nullable LikelyMistakes mistakes;
+    private PlanScope.@Nullable Mistakes mistakes;
 
     NodeCircumstances(PlanScope scope, DeclaredNode declared) {
         this.scope = scope;
@@ -139,9 +138,9 @@ final class NodeCircumstances implements Circumstances {
     @Override
     public Optional<String> mistake(String module, String commit) {
         if (mistakes == null) {
-            mistakes = new LikelyMistakes(scope.directory(), scope.declarer(), declared.node());
+            mistakes = scope.mistakes().of(scope.directory(), scope.declarer(), declared.node());
         }
-        LikelyMistakes all = mistakes;
+        PlanScope.Mistakes all = mistakes;
         return hidden.computeIfAbsent(
                 commit + " " + module,
                 any -> all.hiding(module, path -> checkout().file(commit, path)));

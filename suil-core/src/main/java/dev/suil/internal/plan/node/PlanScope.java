@@ -1,8 +1,11 @@
 package dev.suil.internal.plan.node;
 
 import dev.suil.Directory;
+import dev.suil.Node;
 import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.state.prune.Revisions;
+import dev.suil.internal.workspace.EarlierFiles;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -22,4 +25,20 @@ public record PlanScope(
         Predicate<String> overruled,
         Predicate<String> reviewed,
         Predicate<String> waited,
-        Revisions checkout) {}
+        Revisions checkout, Search mistakes) {
+
+    /** The likely mistakes in the input of one node. */
+    public interface Mistakes {
+        /**
+         * Returns a mistake, with its place, that can hide something that {@code module} declared before. The node need
+         * not have that module any more.
+         *
+         * @param earlier the files from which the host last got that thing
+         */
+        Optional<String> hiding(String module, EarlierFiles earlier);
+    }
+
+    public interface Search {
+        Mistakes of(Directory directory, Declarer declarer, Node node);
+    }
+}

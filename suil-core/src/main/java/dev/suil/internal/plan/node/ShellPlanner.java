@@ -58,14 +58,16 @@ import java.util.stream.Stream;
 public final class ShellPlanner {
     private final LayeredWorkspace workspace;
     private final Shell shell;
+private final PlanScope.Search mistakes;
     private final Map<Fact<?, ?>, Object> known = new HashMap<>();
 
     /** Why a change may not be needed. */
     private final Map<ResourceId, String> unknown = new LinkedHashMap<>();
 
-    public ShellPlanner(LayeredWorkspace workspace, Shell shell) {
+    public ShellPlanner(LayeredWorkspace workspace, Shell shell, PlanScope.Search mistakes) {
         this.workspace = workspace;
         this.shell = shell;
+this.mistakes = mistakes;
     }
 
     /**
@@ -108,7 +110,7 @@ public final class ShellPlanner {
                     leftover -> false,
                     step -> false,
                     leftover -> false,
-                    Revisions.UNKNOWN);
+                    Revisions.UNKNOWN, mistakes);
             NodePlan plan = withUnknowns(
                     new NodePlanner(scope, declared).plan(elsewhere, (desired, facts) -> desired, this::facts),
                     declared,

@@ -3,6 +3,7 @@ package dev.suil.internal.workspace.phase;
 import dev.suil.NodeView;
 import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
+import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
 import dev.suil.internal.support.data.Glob;
@@ -73,7 +74,7 @@ public sealed interface PhaseCondition extends Predicate<NodeView> {
     }
 
     /** The node's label is one of these. */
-    record Label(String name, List<String> any) implements PhaseCondition {
+    record Label(String name, List<String> any, Origin place) implements PhaseCondition {
         @Override
         public boolean test(NodeView node) {
             return LabelMap.values(node.labels(), name).stream().anyMatch(any::contains);

@@ -180,7 +180,7 @@ public final class PhaseReader {
             String key = entries.key(i);
             Value value = entries.value(i);
             if (key.startsWith(LABEL) && key.length() > LABEL.length()) {
-                parts.add(new PhaseCondition.Label(key.substring(LABEL.length()), texts(value)));
+                parts.add(new PhaseCondition.Label(key.substring(LABEL.length()), texts(value), entries.keyOrigin(i)));
                 continue;
             }
             switch (key) {

@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.node.inspect;
 import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.SuilException;
+import dev.suil.internal.check.mistakes.LikelyMistakes;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleSupport;
@@ -199,7 +200,7 @@ public final class Inspector {
                 name -> reviewed.stream()
                         .flatMap(node -> node.leftovers().stream())
                         .anyMatch(one -> one.waits() && one.name().equals(name)),
-                context.source().checkout());
+                context.source().checkout(), LikelyMistakes::new);
     }
 
     private static Set<String> changedCode(List<LoadedModule> modules, Probe probe) {

@@ -1,4 +1,4 @@
-package dev.suil.internal.resolve;
+package dev.suil.internal.check.mistakes;
 
 import dev.suil.Node;
 import dev.suil.OsFacts;
@@ -8,6 +8,9 @@ import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Written;
 import dev.suil.explain.LayerLookup;
+import dev.suil.internal.resolve.LoadedNode;
+import dev.suil.internal.resolve.UsedKeys;
+import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.resolve.explain.Explainer.ExplainedLayer;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.problem.Suggest;
@@ -17,7 +20,6 @@ import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.DataFiles;
 import dev.suil.internal.workspace.EarlierFiles;
 import dev.suil.internal.workspace.Layer;
-import dev.suil.internal.workspace.LayerPattern;
 import dev.suil.internal.workspace.NearNames;
 import dev.suil.internal.workspace.WorkspaceFiles;
 import dev.suil.internal.yaml.ReadFile;
@@ -65,28 +67,20 @@ public final class NodeMistakes {
         this.modules = node.moduleNames();
         this.hasKey = hasKey;
         OsFacts os = node.os();
-        try (Cancellation cancellation = new Cancellation()) {
-            LoadedNode loaded = new NodeLoader(
-                            data, os == null ? Map.of() : Map.of(node.name(), os), List.of(), cancellation)
-                    .load(node.name());
+        LoadedNode loaded = data.load(node.name(), os == null ? Map.of() : Map.of(node.name(), os));
             List<ExplainedLayer> explained = data.nodeLayers().explain(loaded.files(), List.of());
             explained.forEach(one -> Stream.ofNullable(one.layer()).forEach(layers::add));
-            new RunWarnings(data).beforeRemoval(loaded).forEach(this::warning);
+            labels();
+MistakeSearch.beforeRemoval(data, loaded).forEach(this::warning);
             ofRun.stream()
                     .filter(one -> one.code() == ProblemCode.WORKSPACE_UNUSED_KEY)
                     .forEach(this::warning);
             explained.forEach(one -> emptyModuleFile(one.lookup()));
-        }
         emptyParts();
-        labels();
     }
 
-    /** The first mistake that can hide something of {@code module}. */
-    public Optional<String> hiding(String module) {
-        return hiding(module, EarlierFiles.UNKNOWN);
-    }
 
-    /** The first such mistake that {@code earlier} did not have. */
+    /** The first mistake that can hide something of {@code module}, and that {@code earlier} did not have. */
     public Optional<String> hiding(String module, EarlierFiles earlier) {
         return found.stream()
                 .filter(mistake ->
@@ -98,8 +92,10 @@ public final class NodeMistakes {
     private void warning(Problem warning) {
         Origin place = warning.place();
         KeyPath path = warning.path();
-        boolean ofLabels = path != null && path.segments().indexOf("labels") == 0; // see labels()
-        if (place != null && warning.code() == ProblemCode.WORKSPACE_UNUSED_FILE && !ofLabels) {
+        Origin label = LabelTypos.isAboutName(warning) ? warning.other() : null;
+if (label != null && warning.code() == ProblemCode.WORKSPACE_UNUSED_FILE) {
+misnamedLabel(place + ": " + warning.message(), label.file());
+} else if (place != null && warning.code() == ProblemCode.WORKSPACE_UNUSED_FILE) {
             unread(place.file());
         } else if (place != null
                 && warning.code() == ProblemCode.WORKSPACE_UNUSED_KEY
@@ -169,7 +165,7 @@ public final class NodeMistakes {
     private void misspelt(String key, Origin place, Layer layer) {
         boolean common = YamlFiles.asYaml(layer.file()).equals(CommonFile.FILE);
         Optional<String> meant =
-                UsedKeys.meant(key, modules).or(() -> Suggest.nearest(key, common ? List.of("hierarchy") : List.of()));
+                IgnoredKeys.meant(key, modules).or(() -> Suggest.nearest(key, common ? List.of("hierarchy") : List.of()));
         if (meant.isEmpty() || data.modules().has(key)) {
             return;
         }
@@ -244,12 +240,9 @@ public final class NodeMistakes {
         }
     }
 
-    /** Finds a label that has almost the name of one that selects layers. */
+    /** Finds a label that has almost the name of one that selects layers. Its layer may be gone too, so it needs no warning. */
     private void labels() {
-        List<String> known = data.common().hierarchy().patterns().stream()
-                .flatMap(pattern -> pattern.placeholders().stream())
-                .flatMap(placeholder -> Stream.ofNullable(LayerPattern.label(placeholder)))
-                .toList();
+        Set<String> known = new LabelTypos(data, List.of()).inHierarchy().keySet();
         List<String> missing =
                 known.stream().filter(name -> !node.labels().containsKey(name)).toList();
         for (String file : List.of(data.roleFile(node.role()), data.nodeFile(node.name()))) {
@@ -259,13 +252,14 @@ public final class NodeMistakes {
                 String name = labels.key(i);
                 Origin place = labels.keyOrigin(i);
                 Suggest.nearest(name, known.contains(name) ? List.of() : missing)
-                        .ifPresent(near -> add(
-                                Messages.text("NodeMistakes.misspelt", place, name, near),
-                                module -> true,
-                                sameKey(file, "labels").and(sameKey(CommonFile.FILE, "hierarchy"))));
-            }
-        }
-    }
+                        .ifPresent(near -> misnamedLabel(Messages.text("NodeMistakes.misspelt", place, name, near), file));
+}
+}
+}
+
+private void misnamedLabel(String reason, String file) {
+add(reason, module -> true, sameKey(file, "labels").and(sameKey(CommonFile.FILE, "hierarchy")));
+}
 
     /**
      * The modules that the node lacks because {@code list} was not read, and those that would get data from them.
@@ -287,8 +281,7 @@ public final class NodeMistakes {
             String module = ahead.remove(0);
             if (!modules.contains(module) && lacking.add(module)) {
                 ahead.addAll(data.layers().requires(module).value().anywhere().keySet());
-                data.layers().moduleData(module).stream()
-                        .flatMap(path -> Stream.ofNullable(data.layers().ofModule(path)))
+                data.layers().defaults(module)
                         .forEach(layer -> withData.addAll(layer.data().keys()));
             }
         }

@@ -1,4 +1,4 @@
-package dev.suil.internal.module.mistakes;
+package dev.suil.internal.check.mistakes;
 
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.resolve.WorkspaceData;
@@ -14,15 +14,14 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Finds comparisons of the OS, the role or a label that never match, such as {@code os.family == "Debian"}. */
-public final class ImpossibleValues {
+final class ImpossibleValues {
     private ImpossibleValues() {}
 
-    public static List<Problem> of(LoadedModule module, @Nullable WorkspaceData data) {
+    static List<Problem> of(LoadedModule module, WorkspaceData data) {
         return module.uses().stream()
-                .flatMap(use -> of(use, module.isJinja(), path -> data == null ? List.of() : valuesOf(path, data)))
+                .flatMap(use -> of(use, module.isJinja(), path ->  valuesOf(path, data)))
                 .distinct()
                 .toList();
     }

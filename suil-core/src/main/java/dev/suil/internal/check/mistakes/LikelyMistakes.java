@@ -1,16 +1,18 @@
-package dev.suil.internal.module.mistakes;
+package dev.suil.internal.check.mistakes;
 
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.declare.Declarer;
-import dev.suil.internal.resolve.NodeMistakes;
+import dev.suil.internal.plan.node.PlanScope;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.EarlierFiles;
+import dev.suil.problem.Problem;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Finds the mistakes in the input of a node that can explain why a thing is no longer declared. Reads nothing before it
  * is first asked.
  */
-public final class LikelyMistakes {
+public final class LikelyMistakes implements PlanScope.Mistakes {
 
     private final Directory directory;
     private final Node node;
@@ -32,37 +34,38 @@ public final class LikelyMistakes {
         declarer.touched(node).forEach(module -> modules.put(module.name(), module));
     }
 
-    /**
-     * Returns a mistake, with its place, that can hide something that {@code module} declared before. The node need not
-     * have that module any more.
-     */
-    public Optional<String> hiding(String module) {
-        return hiding(module, EarlierFiles.UNKNOWN);
-    }
 
-    /** @param earlier the files from which the host last got that thing */
+    @Override
     public Optional<String> hiding(String module, EarlierFiles earlier) {
-        return Optional.ofNullable(modules.get(module))
-                .flatMap(loaded -> inCode(loaded, earlier))
-                .or(() -> inConfiguration(module))
-                .or(() -> new LookupTypos(directory)
-                        .of(node, ResolvedNode.of(node).lookups(module)).stream()
-                                .map(typo -> typo.place() + ": " + typo.message())
-                                .findFirst())
-                .or(() -> inFiles(module, earlier));
+        WorkspaceData data = ResolvedRun.of(directory).workspace();
+        Optional<LoadedModule> loaded = Optional.ofNullable(modules.get(module));
+        Optional<String> inCode = loaded.flatMap(code -> code.likelyMistake(earlier));
+        if (data == null) {
+            return inCode;
+        }
+        LabelTypos labels = new LabelTypos(data, List.of(node.name()));
+        return inCode.or(() -> loaded.flatMap(code -> first(ImpossibleValues.of(code, data))))
+                .or(() -> loaded.flatMap(code -> first(labels.in(code, any -> true))))
+                .or(() -> inConfiguration(module, new UnreadKeys(data.otherReaders())))
+                .or(() -> first(new LookupTypos(data, directory.seen()).of(node, ResolvedNode.of(node).lookups(module))))
+                .or(() -> inFiles(data).hiding(module, earlier));
     }
 
-    private Optional<String> inCode(LoadedModule module, EarlierFiles earlier) {
-        return module.likelyMistake(earlier)
-                .or(() -> ImpossibleValues.of(module, ResolvedRun.of(directory).workspace()).stream()
-                        .map(problem -> problem.place() + ": " + problem.message())
-                        .findFirst());
+    private static Optional<String> first(List<Problem> warnings) {
+        return warnings.stream().map(one -> one.place() + ": " + one.message()).findFirst();
+    }
+
+    private NodeMistakes inFiles(WorkspaceData data) {
+        if (inFiles == null) {
+            inFiles = new NodeMistakes(data, node, directory.warnings(), this::hasKey);
+        }
+        return inFiles;
     }
 
 
 
-    private Optional<String> inConfiguration(String module) {
-        UnreadKeys unread = new UnreadKeys(directory, true);
+
+    private Optional<String> inConfiguration(String module, UnreadKeys unread) {
         for (LoadedModule owner : modules.values()) {
             for (UnreadKeys.Key key : unread.of(node, owner)) {
                 if (owner.name().equals(module) && key.meant().isPresent()) {
@@ -84,13 +87,6 @@ public final class LikelyMistakes {
         return key.name().equals(node.moduleNames().contains(module) ? module : "modules");
     }
 
-    private Optional<String> inFiles(String module, EarlierFiles earlier) {
-        WorkspaceData data = ResolvedRun.of(directory).workspace();
-        if (inFiles == null && data != null) {
-            inFiles = new NodeMistakes(data, node, directory.warnings(), this::hasKey);
-        }
-        return inFiles == null ? Optional.empty() : inFiles.hiding(module, earlier);
-    }
 
     private boolean hasKey(String module, String key) {
         LoadedModule loaded = modules.get(module);

@@ -1,6 +1,5 @@
-package dev.suil.internal.module.mistakes;
+package dev.suil.internal.check.mistakes;
 
-import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
@@ -13,9 +12,7 @@ import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleScope;
 import dev.suil.internal.module.ReadKeys;
 import dev.suil.internal.resolve.OtherReaders;
-import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.UsedKeys;
-import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
@@ -29,15 +26,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the keys that nothing reads in the configuration of a module without a schema. A value that several nodes share
  * is checked for the first of them.
  */
-public final class UnreadKeys {
+final class UnreadKeys {
 
-    private final @Nullable OtherReaders others;
+    private final OtherReaders others;
     private final Set<List<Object>> judged = new HashSet<>();
     private final Set<Value> seen = Collections.newSetFromMap(new IdentityHashMap<>());
 
@@ -46,7 +42,7 @@ public final class UnreadKeys {
      * @param meant the key that the module reads in this place, and that has almost this name
      * @param value its value
      */
-    public record Key(KeyPath path, String name, Origin place, Optional<String> meant, Value value) {
+    record Key(KeyPath path, String name, Origin place, Optional<String> meant, Value value) {
 
         /** Whether the module reads this key, or one right below it, in another place, as after a wrong indentation. */
         boolean isMisplaced(ReadKeys reads) {
@@ -55,7 +51,7 @@ public final class UnreadKeys {
                             && mapping.entries().keys().stream().anyMatch(reads::namesAnywhere);
         }
 
-        public Problem warning() {
+        Problem warning() {
             String module = path.segments().get(0);
             return Problem.of(ProblemCode.WORKSPACE_UNUSED_KEY, place, Messages.text("UnreadKeys.unread", module, name))
                     .withPath(path)
@@ -64,19 +60,13 @@ public final class UnreadKeys {
         }
     }
 
-    /** @param thorough whether to read the files of any number of other nodes; if not, a large fleet may get no result */
-    public UnreadKeys(Directory directory, boolean thorough) {
-        WorkspaceData data = ResolvedRun.of(directory).workspace();
-        this.others = data == null || !thorough && data.otherReaders().isSlowFor(directory.run())
-                ? null
-                : data.otherReaders();
+    UnreadKeys(OtherReaders others) {
+this.others = others;
     }
 
-    public List<Key> of(Node node, LoadedModule module) {
+    List<Key> of(Node node, LoadedModule module) {
         List<Key> found = new ArrayList<>();
-        if (others == null) {
-            return found;
-        }
+        
         node.config(module.name())
                 .ifPresent(config -> find(node, config, KeyPath.of(module.name()), module.reads(), found));
         return found;
@@ -96,7 +86,7 @@ public final class UnreadKeys {
                     find(node, entries.value(i), path.child(key), reads.at(key), found);
                 } else if (!UsedKeys.isForOthers(entries.keyOrigin(i))
                         && judged.add(List.of(path, entries.keyOrigin(i)))
-                        && others != null
+                        
                         && !others.read(path.child(key))
                         && !isCopied(node, entries.value(i))) {
                     Set<String> known = reads.names();

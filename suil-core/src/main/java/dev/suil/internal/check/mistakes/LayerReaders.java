@@ -1,10 +1,9 @@
-package dev.suil.internal.resolve;
+package dev.suil.internal.check.mistakes;
 
-import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
-import dev.suil.data.Scalar;
-import dev.suil.internal.resolve.IgnoredFiles.Match;
-import dev.suil.internal.support.data.LabelMap;
+import dev.suil.internal.check.mistakes.IgnoredFiles.Match;
+import dev.suil.internal.resolve.OwnFile;
+import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.support.problem.NameTypos;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
@@ -14,9 +13,7 @@ import dev.suil.internal.workspace.OsRelease;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +23,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Decides whether any node reads a layer, and whether a node of the run would but for a typo in its path or in a label. */
+/** Decides whether any node reads a layer, and whether a node of the run would but for a typo in its path. */
 final class LayerReaders {
     private static final int MOST_NAMES = 100_000;
 
@@ -36,7 +33,6 @@ final class LayerReaders {
     private final Map<String, Set<String>> names = new HashMap<>();
     private final Map<String, Set<String>> known = new HashMap<>();
 
-    /** For each label's placeholder, the values that have layers, with those layers. */
     private final Map<String, Map<String, List<String>>> labelled = new TreeMap<>();
 
     /** @param everything whether the run has all nodes, and the layers that concern none of them count too */
@@ -193,95 +189,23 @@ final class LayerReaders {
         });
     }
 
-    private Stream<Scalar> written(String label, Stream<String> files) {
-        return files.flatMap(path -> Stream.ofNullable(data.layers().own(path)))
-                .flatMap(file -> Stream.ofNullable(file.labels().get(label)))
-                .flatMap(one -> one.values().stream());
-    }
 
     private void noteLabels(String path, Match match) {
         match.values().forEach((placeholder, value) -> {
-            if (LayerPattern.label(placeholder) != null) {
-                labelled.computeIfAbsent(placeholder, key -> new TreeMap<>())
+            String label = LayerPattern.label(placeholder);
+if (label != null) {
+labelled.computeIfAbsent(label, key -> new TreeMap<>())
                         .computeIfAbsent(value, key -> new ArrayList<>())
                         .add(path);
             }
         });
     }
 
-    /** Finds the labels that select no layer, but almost do. Call this after {@link #unread} has seen every layer. */
-    List<Problem> missed(Collection<LoadedNode> nodes) {
-        List<Problem> warnings = new ArrayList<>();
-        labelled.forEach((placeholder, layers) -> {
-            String label = String.valueOf(LayerPattern.label(placeholder));
-            Set<String> series =
-                    layers.keySet().stream().map(NameTypos::withoutNumbers).collect(Collectors.toSet());
-            values.possible(placeholder).stream()
-                    .filter(value -> !series.contains(NameTypos.withoutNumbers(value)))
-                    .sorted()
-                    .forEach(value -> layers.forEach((meant, paths) -> {
-                        if (NameTypos.isSlip(value, meant)) {
-                            nodes.stream()
-                                    .filter(node -> LabelMap.values(node.labels(), label)
-                                                    .contains(value)
-                                            && !LabelMap.values(node.labels(), label)
-                                                    .contains(meant))
-                                    .findFirst()
-                                    .ifPresent(node -> paths.forEach(
-                                            path -> warnings.add(missedBy(node, path, label, value, meant))));
-                        }
-                    }));
-            misnamed(nodes, label, layers, warnings);
-        });
-        return warnings;
+    /** For each label, the values that have layers, with the layers that {@link #unread} has seen. */
+    Map<String, Map<String, List<String>>> labelled() {
+        return labelled;
     }
 
-    /** Finds the nodes that lack {@code label}, and have one of its layers' values under almost the same name. */
-    private void misnamed(
-            Collection<LoadedNode> nodes, String label, Map<String, List<String>> layers, List<Problem> warnings) {
-        Set<String> seen = new HashSet<>();
-        data.common().hierarchy().patterns().forEach(pattern -> seen.addAll(pattern.placeholders()));
-        for (LoadedNode node : nodes) {
-            for (String name : node.labels().containsKey(label)
-                    ? Set.<String>of()
-                    : node.labels().keySet()) {
-                for (String value : LabelMap.values(node.labels(), name)) {
-                    if (layers.containsKey(value)
-                            && !seen.contains("label." + name)
-                            && seen.add(name + "=" + value)
-                            && (NameTypos.mayMean(name, label) || Suggest.rank(name, label) >= 0)) {
-                        layers.get(value)
-                                .forEach(path -> warnings.add(missedBy(
-                                        node,
-                                        name,
-                                        value,
-                                        Problem.of(
-                                                        ProblemCode.WORKSPACE_UNUSED_FILE,
-                                                        Origin.file(path),
-                                                        Messages.text(
-                                                                "LayerReaders.misnamed", node.name(), name, label))
-                                                .withPath(KeyPath.of("labels", name))
-                                                .withHint(Messages.text("LayerReaders.misnamedHint", label)))));
-                    }
-                }
-            }
-        }
-    }
 
-    private Problem missedBy(LoadedNode node, String path, String label, String value, String meant) {
-        Problem warning = Problem.of(
-                        ProblemCode.WORKSPACE_UNUSED_FILE,
-                        Origin.file(path),
-                        Messages.text("LayerReaders.missed", node.name(), label, value, meant))
-                .withHint(Messages.text("LayerReaders.missedHint", value));
-        return missedBy(node, label, value, warning);
-    }
 
-    private Problem missedBy(LoadedNode node, String label, String value, Problem warning) {
-        return written(label, Stream.of(data.nodeFile(node.name()), data.roleFile(node.role())))
-                .filter(word -> word.text().equals(value))
-                .findFirst()
-                .map(word -> warning.withOther(word.origin()))
-                .orElse(warning);
-    }
 }

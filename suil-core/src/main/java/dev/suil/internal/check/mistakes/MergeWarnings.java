@@ -1,4 +1,4 @@
-package dev.suil.internal.check;
+package dev.suil.internal.check.mistakes;
 
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
@@ -12,6 +12,7 @@ import dev.suil.data.Value;
 import dev.suil.data.Written;
 import dev.suil.internal.resolve.LayerFiles;
 import dev.suil.internal.resolve.LoadedNode;
+import dev.suil.internal.resolve.NodeLayers;
 import dev.suil.internal.resolve.merge.Merge;
 import dev.suil.internal.resolve.merge.Merged;
 import dev.suil.internal.resolve.merge.SharedMerges;
@@ -57,14 +58,13 @@ final class MergeWarnings {
                 .anyMatch(data::anyFits);
     }
 
-    /** Returns the warnings for {@code nodes}, which maps each node to its layers, lowest first. */
-    List<Problem> of(Map<LoadedNode, List<Layer>> nodes) {
+    List<Problem> of(List<LoadedNode> nodes, NodeLayers layers) {
         SharedMerges merges = new SharedMerges();
-        nodes.forEach((node, layers) -> {
+        nodes.forEach(node -> {
             boolean certain = !node.provisional() || !hasOsLayers(node);
             Search search = new Search(node.name(), certain);
             Merged below = merges.nothing();
-            for (Layer layer : layers) {
+            for (Layer layer : layers.found(node.files())) {
                 if (visited.add(new Visit(below, layer, certain))) {
                     search.mapping(below.data(), layer.data(), KeyPath.ROOT);
                 }

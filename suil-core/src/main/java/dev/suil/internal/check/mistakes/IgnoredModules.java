@@ -1,8 +1,10 @@
-package dev.suil.internal.resolve;
+package dev.suil.internal.check.mistakes;
 
 import dev.suil.OsFacts;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
+import dev.suil.internal.resolve.LoadedNode;
+import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.YamlFiles;
@@ -26,7 +28,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the modules of a run that have no effect, and the files and keys in their folders that have none. */
-final class IgnoredModules {
+public final class IgnoredModules {
 
     private static final String CODE = "module.yaml";
     private static final String PYTHON = "code/main.py";
@@ -40,20 +42,22 @@ final class IgnoredModules {
     private final WorkspaceFiles files;
     private final RunValues values;
     private final boolean everything;
+private final Set<String> withCode;
     private final List<Problem> warnings = new ArrayList<>();
 
-    /** @param everything whether to check the modules that no node has too, and the tests */
-    IgnoredModules(WorkspaceData data, RunValues values, boolean everything) {
+    /** @param code if it is known, this checks the modules that no node has too, and the tests */
+    IgnoredModules(WorkspaceData data, RunValues values, MistakeSearch.@Nullable Code code) {
         this.data = data;
         this.files = data.layers().files();
         this.values = values;
-        this.everything = everything;
+        this.everything = code != null;
+this.withCode = code == null ? Set.of() : code.modules();
     }
 
     List<Problem> of(Collection<LoadedNode> nodes) {
         values.modules().forEach((code, name) -> {
-            if (!isReady(code)) {
-                python(data, code).ifPresentOrElse(warnings::add, () -> withoutCode(code, name, nodes));
+            if (everything || !isReady(code)) {
+python(data, code).ifPresentOrElse(warnings::add, () -> withoutCode(code, name, nodes));
             }
         });
         Set<String> codes = new TreeSet<>(values.modules().keySet());
@@ -75,7 +79,7 @@ final class IgnoredModules {
     }
 
     /** The problem with a module whose only code is Python; empty for any other module. */
-    static Optional<Problem> python(WorkspaceData data, String code) {
+    public static Optional<Problem> python(WorkspaceData data, String code) {
         WorkspaceFiles files = data.layers().files();
         String main = "modules/" + code + "/" + PYTHON;
         return files.names("modules/" + code).contains("code") && files.isFile(main) && !hasCode(data, code)
@@ -88,37 +92,28 @@ final class IgnoredModules {
     }
 
     private static boolean hasCode(WorkspaceData data, String code) {
-        WorkspaceFiles files = data.layers().files();
-        String folder = "modules/" + code;
-        return data.modules().homes().code().containsKey(ModulesFile.module(code))
-                || files.names(folder).stream()
-                        .anyMatch(name -> YamlFiles.asYaml(name).equals(CODE) || name.endsWith(".jar"))
-                || hasJava(files, folder, 0);
+        return data.modules().homes().code().containsKey(ModulesFile.module(code)) || data.layers().hasCode(code);
     }
 
-    private static boolean hasJava(WorkspaceFiles files, String folder, int depth) {
-        return files.names(folder).stream()
-                .filter(name -> !name.startsWith(".") && (depth > 0 || !name.equals("data") && !name.equals("tests")))
-                .anyMatch(name -> name.endsWith(".java")
-                        || depth < 20
-                                && files.isFolder(folder + "/" + name)
-                                && hasJava(files, folder + "/" + name, depth + 1));
-    }
 
-    /** Warns about a data-only module that has the name of a ready module, or almost the name of a folder. */
+    /** A run only warns about a data-only module that has the name of a ready module, or almost the name of a folder. */
     private void withoutCode(String code, String name, Collection<LoadedNode> nodes) {
-        if (data.modules().isFromElsewhere(name) || hasCode(data, code) || data.requiresOthers(code)) {
+        boolean elsewhere = data.modules().isFromElsewhere(name);
+if (data.requiresOthers(code) || (everything ? withCode.contains(name) || withCode.contains(code) : elsewhere || hasCode(data, code))) {
             return;
         }
         Optional<String> hint = data.modules().names().stream()
                 .filter(other -> !data.modules().has(name) && other.equalsIgnoreCase(name))
                 .findFirst()
                 .map(other -> Messages.text("Suggest.didYouMean", other))
-                .or(() -> ReadyModules.hint(name)
+                .or(() -> ReadyModules.hint(name).filter(ready -> !elsewhere)
                         .map(ready -> data.modules().has(name)
                                 ? Messages.text("IgnoredModules.builtinAndFolderHint", name)
                                 : Messages.text("IgnoredModules.builtinHint", name)));
-        if (hint.isPresent()) {
+        if (hint.isEmpty() && everything && !data.otherReaders().used().isShared(name)) {
+hint = Optional.of(Suggest.nearest(name, withCode).map(near -> Messages.text("Suggest.didYouMean", near)).orElse(Messages.text("WorkspaceWarnings.dataOnlyHint", name)));
+}
+if (hint.isPresent()) {
             LoadedNode first = nodes.stream()
                     .filter(node ->
                             node.modules().stream().anyMatch(one -> one.name().equals(name)))

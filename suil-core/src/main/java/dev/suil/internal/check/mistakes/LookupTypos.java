@@ -1,9 +1,7 @@
-package dev.suil.internal.module.mistakes;
+package dev.suil.internal.check.mistakes;
 
-import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.data.LookupMarker;
-import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.resolve.lookup.FactFiles;
 import dev.suil.internal.resolve.lookup.NodeLookup;
@@ -14,32 +12,37 @@ import dev.suil.internal.workspace.Names;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
-/** Finds the optional lookups that are empty because they name something that exists nowhere in the workspace. */
-public final class LookupTypos {
+/** Finds the lookups that miss a node by a typo, or name something that exists nowhere in the workspace. */
+final class LookupTypos {
 
-    private final @Nullable WorkspaceData data;
+    private final WorkspaceData data;
+    private final LabelTypos labels;
+    private final Map<LookupMarker, List<Problem>> misnamed = new HashMap<>();
     private final Map<LookupMarker, Optional<Problem>> known = new HashMap<>();
 
-    public LookupTypos(Directory directory) {
-        this.data = ResolvedRun.of(directory).workspace();
+    /** @param searched the nodes that the lookups search */
+    LookupTypos(WorkspaceData data, Collection<String> searched) {
+        this.data = data;
+        this.labels = new LabelTypos(data, searched);
     }
 
     /** The warnings for some {@code lookups} of {@code node}. */
-    public List<Problem> of(Node node, List<NodeLookup> lookups) {
-        WorkspaceData workspace = data;
+    List<Problem> of(Node node, List<NodeLookup> lookups) {
+        
         List<Problem> warnings = new ArrayList<>();
         for (NodeLookup lookup : lookups) {
-            if (workspace != null
-                    && lookup.marker().optional()
+            List<Problem> typos = lookup.marker().labels().isEmpty() ? List.of() : misnamed.computeIfAbsent(lookup.marker(), labels::in);
+warnings.addAll(typos);
+if (typos.isEmpty() && lookup.marker().optional()
                     && lookup.nodes().isEmpty()
                     && lookup.facts().isEmpty()) {
-                known.computeIfAbsent(lookup.marker(), marker -> find(marker, workspace))
+                known.computeIfAbsent(lookup.marker(), marker -> find(marker, data))
                         .ifPresent(warning ->
                                 warnings.add(warning.withNode(node.name()).withPath(lookup.path())));
             }
@@ -65,7 +68,7 @@ public final class LookupTypos {
         }
         List<String> keys = marker.field().segments();
         if (marker.fact()) {
-            return keys.get(0).equals(FactFiles.HOST) || data.hasModule(keys.get(0))
+            return keys.get(0).equals(FactFiles.HOST) || data.modules().has(keys.get(0))
                     ? Optional.empty()
                     : warning(marker, "fact: " + marker.field(), Messages.text("LookupReader.factHint"));
         }

@@ -1,5 +1,5 @@
 /** Finds input that is probably misspelt or misplaced. */
 @NullMarked
-package dev.suil.internal.module.mistakes;
+package dev.suil.internal.check.mistakes;
 
 import org.jspecify.annotations.NullMarked;

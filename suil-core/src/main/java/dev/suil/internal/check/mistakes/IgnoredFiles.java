@@ -1,10 +1,12 @@
-package dev.suil.internal.resolve;
+package dev.suil.internal.check.mistakes;
 
 import dev.suil.Run;
 import dev.suil.data.Entries;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Written;
+import dev.suil.internal.resolve.OwnFile;
+import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.YamlFiles;
@@ -18,15 +20,16 @@ import dev.suil.internal.yaml.ReadFile;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +71,7 @@ final class IgnoredFiles {
         WORKSPACE
     }
 
-    IgnoredFiles(WorkspaceData data, Run run, Collection<LoadedNode> nodes, RunValues values, Reach reach) {
+    IgnoredFiles(WorkspaceData data, Run run,  RunValues values, Reach reach) {
         this.data = data;
         this.files = data.layers().files();
         this.hierarchy = data.common().hierarchy();
@@ -79,16 +82,19 @@ final class IgnoredFiles {
         this.readers = new LayerReaders(data, values, everything);
         hierarchy.patterns().forEach(pattern -> regexes.put(pattern.text(), DataFiles.regex(pattern)));
         walk("data", 0);
-        warnings.addAll(readers.missed(nodes).stream()
-                .filter(missed -> warnings.stream().noneMatch(other -> Objects.equals(other.place(), missed.place())))
-                .toList());
         if (run.namedNodes().size() == 1 && values.has("node", run.name())) {
             files.hidden(data.nodeFile(run.name())).ifPresent(warnings::add);
         }
     }
 
-    List<Problem> warnings() {
-        return warnings;
+    /** A misspelt name of a label says best why a file is not read, and a misspelt value least. */
+    List<Problem> warnings(LabelTypos labels) {
+        List<Problem> all = new ArrayList<>(labels.namesInLayers(readers.labelled()));
+        for (List<Problem> more : List.of(warnings, labels.valuesInLayers(readers.labelled()))) {
+            Set<String> explained = all.stream().map(one -> String.valueOf(one.place())).collect(Collectors.toSet());
+            more.stream().filter(one -> reach == Reach.REMOVAL || !explained.contains(String.valueOf(one.place()))).forEach(all::add);
+        }
+        return all;
     }
 
     /** The paths of the layers that belong to no single node. */

@@ -1,7 +1,9 @@
-package dev.suil.internal.resolve;
+package dev.suil.internal.check.mistakes;
 
 import dev.suil.data.Entries;
 import dev.suil.data.Written;
+import dev.suil.internal.resolve.LoadedNode;
+import dev.suil.internal.resolve.NodeLayers;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
@@ -43,10 +45,10 @@ final class OverrideWarnings {
             if (modules.contains(key)) {
                 compare(key, override.data().value(0), below(roots, key));
             } else if (!roots.isEmpty()
-                    && UsedKeys.meant(key, modules).isEmpty() // the others are reported as in any layer
+                    && IgnoredKeys.meant(key, modules).isEmpty() // the others are reported as in any layer
                     && !keys(roots).contains(key)
                     && !used.test(key)) {
-                found.add(UsedKeys.unused(key, override.data().keyOrigin(0), Optional.empty())
+                found.add(IgnoredKeys.unused(key, override.data().keyOrigin(0), Optional.empty())
                         .withHint(modules.stream()
                                 .filter(module -> keys(below(roots, module)).contains(key))
                                 .findFirst()

@@ -1,7 +1,8 @@
-package dev.suil.internal.resolve;
+package dev.suil.internal.check.mistakes;
 
 import dev.suil.Node.NodeModule;
 import dev.suil.OsFacts;
+import dev.suil.internal.resolve.LoadedNode;
 import dev.suil.internal.support.data.LabelMap;
 import dev.suil.internal.workspace.LayerPattern;
 import dev.suil.internal.workspace.OsRelease;
