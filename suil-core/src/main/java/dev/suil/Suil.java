@@ -42,7 +42,8 @@ public final class Suil {
      * @throws SuilException if {@code data/common.yaml} is missing or invalid
      */
     public static OpenWorkspace open(Path workspace, WorkspaceOptions options) {
-        return options.addModules(new WorkspaceFacade(new LayeredWorkspace(workspace, options.of(workspace), MistakeSearch::ofRun)));
+        return options.addModules(
+                new WorkspaceFacade(new LayeredWorkspace(workspace, options.of(workspace), MistakeSearch::ofRun)));
     }
 
     /**

@@ -55,9 +55,11 @@ final class LabelNamesTest {
         SmallSite site = reading(reader, label)
                 .with("data/roles/web.yaml", "modules: [m]\nlabels: {" + Objects.toString(ofRole, "") + "}\n")
                 .with("data/nodes/a.yaml", "role: web\nlabels: {" + Objects.toString(ofNode, "") + "}\n");
-        OpenWorkspace workspace = Suil.open(site.root(), WorkspaceOptions.defaults().withCache(folder.resolve("cache")));
+        OpenWorkspace workspace =
+                Suil.open(site.root(), WorkspaceOptions.defaults().withCache(folder.resolve("cache")));
         Directory run = workspace.resolveProvisionally(Run.all());
-        Declarer declarer = new Declarer(new ModuleLoader(WorkspaceFacade.layered(workspace)).loadAll(List.of("m")), Set.of());
+        Declarer declarer =
+                new Declarer(new ModuleLoader(WorkspaceFacade.layered(workspace)).loadAll(List.of("m")), Set.of());
 
         for (Object output : List.of(
                 site.run("validate"),
@@ -67,11 +69,16 @@ final class LabelNamesTest {
             if (misspelt == null) {
                 assertThat(output.toString()).doesNotContain("is named");
             } else {
-                assertThat(output.toString()).containsOnlyOnce("is named '" + misspelt + "'").contains("rename the label to '" + label + "'");
+                assertThat(output.toString())
+                        .containsOnlyOnce("is named '" + misspelt + "'")
+                        .contains("rename the label to '" + label + "'");
             }
         }
         boolean hides = misspelt != null && !reader.matches("phase|expression");
-        assertThat(new LikelyMistakes(run, declarer, run.node("a").orElseThrow()).hiding("m", EarlierFiles.UNKNOWN).isPresent()).isEqualTo(hides);
+        assertThat(new LikelyMistakes(run, declarer, run.node("a").orElseThrow())
+                        .hiding("m", EarlierFiles.UNKNOWN)
+                        .isPresent())
+                .isEqualTo(hides);
     }
 
     private SmallSite reading(String reader, String label) {
@@ -80,12 +87,20 @@ final class LabelNamesTest {
         String phases = "phases: [{name: first, when: WHEN}, {name: rest}]\n";
         String module = "resources:\n  - file: /etc/m\n    when: ";
         return switch (reader) {
-            case "layer" -> site.with("data/by/prod.yaml", "m: {}\n")
-                    .with("data/common.yaml", "hierarchy: ['by/{label." + label + "}.yaml', 'roles/{role}.yaml', 'nodes/{node}.yaml']\n");
+            case "layer" ->
+                site.with("data/by/prod.yaml", "m: {}\n")
+                        .with(
+                                "data/common.yaml",
+                                "hierarchy: ['by/{label." + label
+                                        + "}.yaml', 'roles/{role}.yaml', 'nodes/{node}.yaml']\n");
             case "phase" -> site.with("data/common.yaml", phases.replace("WHEN", "{label." + label + ": prod}"));
             case "expression" -> site.with("data/common.yaml", phases.replace("WHEN", comparison));
-            case "lookup" -> site.with("data/nodes/b.yaml", "role: web\nlabels: {" + label + ": prod}\n")
-                    .with("data/modules/m.yaml", "m: {ip: x, peers: !LOOKUP {field: m.ip, optional: yes, labels: {" + label + ": prod}}}\n");
+            case "lookup" ->
+                site.with("data/nodes/b.yaml", "role: web\nlabels: {" + label + ": prod}\n")
+                        .with(
+                                "data/modules/m.yaml",
+                                "m: {ip: x, peers: !LOOKUP {field: m.ip, optional: yes, labels: {" + label
+                                        + ": prod}}}\n");
             case "comparison" -> site.with("modules/m/module.yaml", module + comparison);
             default -> site.with("modules/m/module.yaml", module + "node.labels." + label);
         };

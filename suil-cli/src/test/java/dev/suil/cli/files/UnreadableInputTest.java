@@ -19,7 +19,8 @@ final class UnreadableInputTest {
     void deepExpressionIsAnErrorWithItsPlace(String before, String after) {
         for (int depth : List.of(600, 20_000)) {
             String content = "{{ " + before.repeat(depth) + "node" + after.repeat(depth) + " }}";
-            SmallSite site = SmallSite.in(folder).with("modules/m/module.yaml", "resources:\n  - file: /a\n    content: '" + content + "'\n");
+            SmallSite site = SmallSite.in(folder)
+                    .with("modules/m/module.yaml", "resources:\n  - file: /a\n    content: '" + content + "'\n");
 
             assertThat(site.refused("validate")).contains("module.yaml:3", "nested too deeply");
         }
@@ -28,7 +29,10 @@ final class UnreadableInputTest {
     @ParameterizedTest
     @ValueSource(strings = {"// the role", "/* the role */"})
     void commentInJsonIsNamed(String comment) {
-        SmallSite site = SmallSite.in(folder).with("data/nodes/b.json", "{\"m\": {\"share\": \"\\\"//a\"},\n  " + comment + "\n  \"role\": \"web\"}");
+        SmallSite site = SmallSite.in(folder)
+                .with(
+                        "data/nodes/b.json",
+                        "{\"m\": {\"share\": \"\\\"//a\"},\n  " + comment + "\n  \"role\": \"web\"}");
 
         assertThat(site.refused("validate")).contains("b.json:2:3", "JSON has no comments");
     }

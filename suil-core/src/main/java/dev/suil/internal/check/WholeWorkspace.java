@@ -44,12 +44,12 @@ public final class WholeWorkspace {
 
     private Checked check() {
         List<LoadedNode> nodes = new ArrayList<>();
-// The search for mistakes waits until the modules are loaded.
-LayeredWorkspace unsearched = workspace.searching((data, run, loaded, overrides) -> {
-nodes.addAll(loaded);
-return List.of();
-});
-Directory directory = unsearched.resolveForReading(Run.all().scope(Run.Scope.WORKSPACE), KeyPath.ROOT);
+        // The search for mistakes waits until the modules are loaded.
+        LayeredWorkspace unsearched = workspace.searching((data, run, loaded, overrides) -> {
+            nodes.addAll(loaded);
+            return List.of();
+        });
+        Directory directory = unsearched.resolveForReading(Run.all().scope(Run.Scope.WORKSPACE), KeyPath.ROOT);
         Set<String> names = new TreeSet<>();
         directory.nodes().forEach(node -> names.addAll(ModuleChecks.code(node)));
         attempt(workspace::modules).ifPresent(modules -> modules.forEach(module -> names.add(module.name())));
@@ -65,11 +65,12 @@ Directory directory = unsearched.resolveForReading(Run.all().scope(Run.Scope.WOR
         if (directory.problems().isEmpty()) {
             Set<String> withCode = new TreeSet<>(modules.withCode());
             withCode.addAll(new ModuleLoader(workspace).withJars(names));
-            attempt(() -> MistakeSearch.everywhere(workspace.data(), nodes, new MistakeSearch.Code(withCode, nix))).ifPresent(warnings::addAll);
+            attempt(() -> MistakeSearch.everywhere(workspace.data(), nodes, new MistakeSearch.Code(withCode, nix)))
+                    .ifPresent(warnings::addAll);
             warnings.addAll(modules.unknownGuards(directory));
-} else {
-warnings.addAll(MistakeSearch.ofRun(workspace.data(), directory.run(), nodes, List.of()));
-}
+        } else {
+            warnings.addAll(MistakeSearch.ofRun(workspace.data(), directory.run(), nodes, List.of()));
+        }
         // A clone has no facts. The modules that need them are listed as not checked.
         warnings.addAll(directory.warnings().stream()
                 .filter(warning -> warning.code() != ProblemCode.LOOKUP_UNKNOWN)

@@ -136,7 +136,8 @@ public final class LayerFiles {
     }
 
     /** A layer from a module's data; null if it does not exist. */
-    @Nullable Layer ofModule(String path) {
+    @Nullable
+    Layer ofModule(String path) {
         return once(layers, path, p -> Optional.ofNullable(readLayer(p, true))).orElse(null);
     }
 
@@ -184,15 +185,19 @@ public final class LayerFiles {
     /** Whether the folder of a module has a {@code module.yaml}, a jar or Java sources. */
     public boolean hasCode(String module) {
         String folder = "modules/" + module;
-        return files.names(folder).stream().anyMatch(name -> YamlFiles.asYaml(name).equals("module.yaml") || name.endsWith(".jar"))
+        return files.names(folder).stream()
+                        .anyMatch(name -> YamlFiles.asYaml(name).equals("module.yaml") || name.endsWith(".jar"))
                 || hasJava(folder, 0);
     }
 
     private boolean hasJava(String folder, int depth) {
         return files.names(folder).stream()
-                .filter(name -> !name.startsWith(".") && (depth > 0 || !Set.of("data", "tests").contains(name)))
+                .filter(name -> !name.startsWith(".")
+                        && (depth > 0 || !Set.of("data", "tests").contains(name)))
                 .anyMatch(name -> name.endsWith(".java")
-                        || (depth < 20 && files.isFolder(folder + "/" + name) && hasJava(folder + "/" + name, depth + 1)));
+                        || (depth < 20
+                                && files.isFolder(folder + "/" + name)
+                                && hasJava(folder + "/" + name, depth + 1)));
     }
 
     public Read<Requires> requires(String module) {

@@ -76,7 +76,7 @@ public final class LayeredWorkspace {
     private LayeredWorkspace(WorkspaceData data, @Nullable AssignedPhases assigned, Search search) {
         this.data = data;
         this.assigned = assigned;
-this.search = search;
+        this.search = search;
     }
 
     public WorkspaceData data() {
@@ -122,7 +122,7 @@ this.search = search;
     }
 
     public LayeredWorkspace searching(Search other) {
-return new LayeredWorkspace(data, assigned, other);
+        return new LayeredWorkspace(data, assigned, other);
     }
 
     private List<PhaseRule> phases() {
@@ -178,12 +178,12 @@ return new LayeredWorkspace(data, assigned, other);
     /** The files from which a node gets its data and its modules. Some may not exist. */
     public List<String> filesOf(String node, Map<String, OsFacts> systems) {
         LoadedNode loaded = data.load(node, systems);
-            List<String> files =
-                    new ArrayList<>(List.of(data.nodeFile(node), data.roleFile(loaded.role()), CommonFile.FILE));
-            loaded.modules().forEach(module -> files.add("modules/" + module.name() + "/requires.yaml"));
-            files.replaceAll(data.revision().files()::stored);
-            data.nodeLayers().found(loaded.files()).forEach(layer -> files.add(layer.file()));
-            return files;
+        List<String> files =
+                new ArrayList<>(List.of(data.nodeFile(node), data.roleFile(loaded.role()), CommonFile.FILE));
+        loaded.modules().forEach(module -> files.add("modules/" + module.name() + "/requires.yaml"));
+        files.replaceAll(data.revision().files()::stored);
+        data.nodeLayers().found(loaded.files()).forEach(layer -> files.add(layer.file()));
+        return files;
     }
 
     /** A resolved run, with the layers and lookups that it was resolved from. */
@@ -346,7 +346,6 @@ return new LayeredWorkspace(data, assigned, other);
         }
         return new Explanations(explanations, resolved.directory().problems());
     }
-
 
     private List<Layer> overrides(List<String> assignments, Problems problems) {
         List<Layer> overrides = new ArrayList<>();

@@ -36,7 +36,8 @@ public final class OtherReaders {
 
     /** Whether {@link #read} would slow {@code run} down, because it needs the files of many other nodes. */
     public boolean isSlowFor(Run run) {
-        return run.kind() == Run.Kind.NODE && data.layers().files().hasMore(data.common().hierarchy().nodesFolder(), MOST_OTHER_NODES);
+        return run.kind() == Run.Kind.NODE
+                && data.layers().files().hasMore(data.common().hierarchy().nodesFolder(), MOST_OTHER_NODES);
     }
 
     /** Nix gets all of the data, so it may read any key. */
@@ -72,7 +73,6 @@ public final class OtherReaders {
                         .collect(Collectors.joining("\n"));
     }
 
-
     /** Whether any layer has a key at {@code field}, even without a value. */
     public boolean canFind(KeyPath field) {
         Stream<Layer> ofNodes = data.nodeNames().stream()
@@ -99,8 +99,10 @@ public final class OtherReaders {
 
     private List<Layer> layers(Stream<Layer> some) {
         Stream<Layer> ofModules = data.modules().names().stream()
-                .flatMap(module -> Stream.concat(data.layers().defaults(module), data.layers().osData(module)));
-        return Stream.concat(Stream.concat(ofModules, Stream.of(data.common().layer())), some).toList();
+                .flatMap(module -> Stream.concat(
+                        data.layers().defaults(module), data.layers().osData(module)));
+        return Stream.concat(Stream.concat(ofModules, Stream.of(data.common().layer())), some)
+                .toList();
     }
 
     private boolean findNix() {
@@ -114,5 +116,4 @@ public final class OtherReaders {
                 .anyMatch(name -> name.endsWith(".nix")
                         || deeper > 0 && !name.contains(".") && hasNix(folder + "/" + name, deeper - 1));
     }
-
 }

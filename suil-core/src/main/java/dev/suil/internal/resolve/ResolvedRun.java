@@ -227,10 +227,7 @@ public final class ResolvedRun implements Directory {
     public boolean isSharedData(Node node, String module) {
         NodeFiles files = new NodeFiles(node.name(), node.role(), node.labels(), node.os(), node.modules());
         return data != null
-                && new UsedKeys(
-                                data.data().common(),
-                                data.data().nodeLayers().found(files))
-                        .isShared(module);
+                && new UsedKeys(data.data().common(), data.data().nodeLayers().found(files)).isShared(module);
     }
 
     /**

@@ -203,7 +203,8 @@ public final class WorkspaceData {
             this.layers = layers;
             this.osLayers = osLayers;
             this.modules = modules;
-            this.anyCode = new Lazy<>(() -> modules.names().stream().anyMatch(name -> modules.isFromElsewhere(name) || layers.hasCode(name)));
+            this.anyCode = new Lazy<>(() ->
+                    modules.names().stream().anyMatch(name -> modules.isFromElsewhere(name) || layers.hasCode(name)));
             this.keys = new Lazy<>(this::readKeys);
         }
 
@@ -243,13 +244,13 @@ public final class WorkspaceData {
                     .withHint(near != null ? near : Messages.text("WorkspaceData.createModuleHint", name));
         }
 
-
-
         /** The top-level keys of all layers. */
         private Set<String> readKeys() {
             Set<String> found = new HashSet<>();
             layers.all().forEach(file -> found.addAll(file.layer().data().keys()));
-            modules.names().stream().flatMap(layers::defaults).forEach(layer -> found.addAll(layer.data().keys()));
+            modules.names().stream()
+                    .flatMap(layers::defaults)
+                    .forEach(layer -> found.addAll(layer.data().keys()));
             return found;
         }
     }
@@ -349,8 +350,7 @@ public final class WorkspaceData {
         }
 
         private boolean isReferredTo(LayerFiles files, Set<String> modules) {
-            Stream<Layer> ofModules = modules.stream()
-                    .flatMap(files::defaults);
+            Stream<Layer> ofModules = modules.stream().flatMap(files::defaults);
             return Stream.concat(files.all().stream().map(OwnFile::layer), ofModules)
                     .flatMap(layer -> References.in(new WrittenMapping(layer.data(), Origin.file(layer.file()))))
                     .anyMatch(reference -> reference.paths().stream().anyMatch(this::have));
@@ -370,7 +370,6 @@ public final class WorkspaceData {
             modules.stream().flatMap(files::osData).forEach(found::add);
             return found;
         }
-
 
         /** Whether a layer has a value at {@code field}. */
         boolean have(KeyPath field) {

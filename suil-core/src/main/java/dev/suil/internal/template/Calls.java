@@ -141,7 +141,7 @@ record Calls(boolean jinja, String file) implements Builtin.Library {
         if (!(filter ? Filters.all() : Tests.all()).containsKey(name)
                 && !(filter ? Builtins.FILTERS : Builtins.TESTS).containsKey(name)) {
             throw new MistakeException(
-                    Messages.text("UsedNames.unknown", filter ? "filter" : "test", name),
+                    Messages.text("TemplateReads.unknown", filter ? "filter" : "test", name),
                     Jinja.filter(name).orElseGet(() -> Suggest.hint(name, names(kind))),
                     line,
                     file);
@@ -241,7 +241,7 @@ record Calls(boolean jinja, String file) implements Builtin.Library {
                 return call(builtin, null, given, self, context);
             } else if (jinja) {
                 throw new MistakeException(
-                        Messages.text("UsedNames.unknown", "function", name), Jinja.function(name), line, file);
+                        Messages.text("TemplateReads.unknown", "function", name), Jinja.function(name), line, file);
             }
             return self.macro(context, name, arguments, false, line);
         });

@@ -21,12 +21,16 @@ import org.jspecify.annotations.Nullable;
 public final class DataReads {
 
     /** With these, a file can see the variables of a loop in another file, or other items of a loop. */
-    private static final Pattern SHARES_VARIABLES = Pattern.compile("%[-+]?\\s*(import|from|extends)\\b|#jinja2|(prev|next)item");
+    private static final Pattern SHARES_VARIABLES =
+            Pattern.compile("%[-+]?\\s*(import|from|extends)\\b|#jinja2|(prev|next)item");
 
     /** The default values of a macro's arguments are not in the syntax tree. */
     private static final Pattern MACRO_DEFAULT = Pattern.compile("%[-+]?\\s*(macro|call)\\b[^%]*=");
 
     private static final Set<Mark> UNCHECKED = Set.of(Mark.UNCHECKED);
+
+    /** Not the name of a variable. Any use of {@code outer} reads all of it, or a key of the data with that name. */
+    private static final String OUTER_ITEM = "outer.item";
 
     private final Templates templates;
     private final List<PathUse> uses = new ArrayList<>();
@@ -106,7 +110,10 @@ public final class DataReads {
         if (condition instanceof Expression.All all) {
             all.conditions().forEach(one -> condition(one, scope, marks));
         } else {
-            walk(condition, scope, (reads, tree) -> reads.visit(new Operators(templates.isJinja()).condition(tree), marks));
+            walk(
+                    condition,
+                    scope,
+                    (reads, tree) -> reads.visit(new Operators(templates.isJinja()).condition(tree), marks));
         }
     }
 
@@ -118,13 +125,14 @@ public final class DataReads {
     public Map<String, Source> each(@Nullable Expression items, Map<String, Source> scope) {
         Source item = walk(items, scope, (reads, tree) -> reads.item(tree, UNCHECKED, PathUse.ANY));
         Map<String, Source> inside = new HashMap<>();
-        Stream.ofNullable(scope.get("item")).forEach(outer -> inside.put("outer", new Source(outer.possible(), List.of())));
+        Stream.ofNullable(scope.get("item")).forEach(outer -> inside.put(OUTER_ITEM, outer));
         inside.put("item", items != null && items.path().isPresent() ? item : new Source(item.possible(), List.of()));
         inside.put("key", Source.NONE);
         return inside;
     }
 
-    private Source walk(@Nullable Expression expression, Map<String, Source> scope, BiFunction<TemplateReads, Term, Source> visit) {
+    private Source walk(
+            @Nullable Expression expression, Map<String, Source> scope, BiFunction<TemplateReads, Term, Source> visit) {
         TemplateReads reads;
         Source value;
         if (expression instanceof Templates.JinjaPath path) {
@@ -154,8 +162,9 @@ public final class DataReads {
     private void add(TemplateReads reads, Map<String, Source> scope) {
         uses.addAll(reads.uses());
         looped.addAll(reads.looped());
-        if (scope.containsKey("outer")) {
-            whole.add(List.of("outer")); // a key of this name in the data wins
+        List<String> outer = scope.getOrDefault(OUTER_ITEM, Source.NONE).possible();
+        if (!outer.isEmpty() && reads.uses().stream().anyMatch(use -> use.read().indexOf("outer") == 0)) {
+            whole.add(outer);
         }
     }
 
@@ -172,7 +181,7 @@ public final class DataReads {
         try {
             if (open.size() < 3 || done.add(List.of(name, scope))) { // deep includes can multiply
                 text(templates.file(name), scope, marks);
-source(templates.source(name));
+                source(templates.source(name));
             }
         } catch (TemplateException e) {
             whole.add(List.of()); // it may read anything; its error is reported where it is used

@@ -36,8 +36,6 @@ public interface Expression {
     /** The variables that it uses: {@code os} for {@code os.family}. */
     List<String> names();
 
-
-
     /** The variables that it tests with {@code is defined} or {@code is undefined}. They are known in what it guards. */
     default List<String> guardedNames() {
         return List.of();
@@ -95,7 +93,6 @@ public interface Expression {
         public List<String> names() {
             return ofEach(Expression::names);
         }
-
 
         @Override
         public List<String> guardedNames() {

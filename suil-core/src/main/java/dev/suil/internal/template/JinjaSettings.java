@@ -43,7 +43,7 @@ record JinjaSettings(boolean trimBlocks, boolean lstripBlocks, boolean keepNewli
             int at = NAMES.indexOf(name);
             if (at < 0) {
                 throw new MistakeException(
-                        Messages.text("UsedNames.unknown", "setting", name), Suggest.hint(name, NAMES), 1, file);
+                        Messages.text("TemplateReads.unknown", "setting", name), Suggest.hint(name, NAMES), 1, file);
             } else if (at < marks.size() && quoted) {
                 marks.set(at, value.substring(1, value.length() - 1));
             } else if (at >= marks.size() && (quoted || value.matches("(?i)true|false"))) {

@@ -81,7 +81,8 @@ final class Nodes {
                 ? List.of(term.name())
                 : longer(
                         keys(term.parts().get(0)),
-                        List.of(Objects.requireNonNullElse(Term.text(term.parts().get(1)), PathUse.ANY)));
+                        List.of(Objects.requireNonNullElse(
+                                Term.text(term.parts().get(1)), PathUse.ANY)));
     }
 
     /** An empty path stands for an unknown value, and stays empty. */

@@ -18,7 +18,12 @@ import org.jspecify.annotations.Nullable;
  * @param place returns the location of one of its keys
  */
 public record PathUse(
-        VariableNames.@Nullable NameUse name, List<String> read, List<String> keys, Set<Mark> marks, List<Object> literals, Function<String, Origin> place) {
+        VariableNames.@Nullable NameUse name,
+        List<String> read,
+        List<String> keys,
+        Set<Mark> marks,
+        List<Object> literals,
+        Function<String, Origin> place) {
 
     /** Stands for any item of a list or value of a mapping. */
     public static final String ANY = "\0any";

@@ -127,19 +127,16 @@ final class Pebble implements PebbleCache<Object, PebbleTemplate> {
                         .getTokens();
         TokenStream stream = new TokenStream(tokens, name);
         RootNode root;
-TemplateReads.Found names;
-try {
-root = new TemplateParser(stream, jinja != null, this).parse(stream);
-SharedName.findUses(root.getBody(), SharedName.Use.OTHER);
-names = TemplateReads.of(root.getBody(), tokens, name, jinja != null);
-} catch (StackOverflowError e) {
-throw TemplateReads.tooDeep(stream.current().getLineNumber(), name);
-}
-        Compiled template = new Compiled(
-                engine,
-                root,
-                name, names,
-                jinja == null ? -1 : Compiled.finalNewlines(source));
+        TemplateReads.Found names;
+        try {
+            root = new TemplateParser(stream, jinja != null, this).parse(stream);
+            SharedName.findUses(root.getBody(), SharedName.Use.OTHER);
+            names = TemplateReads.of(root.getBody(), tokens, name, jinja != null);
+        } catch (StackOverflowError e) {
+            throw TemplateReads.tooDeep(stream.current().getLineNumber(), name);
+        }
+        Compiled template =
+                new Compiled(engine, root, name, names, jinja == null ? -1 : Compiled.finalNewlines(source));
         for (NodeVisitorFactory visitor : registry.getNodeVisitors()) {
             visitor.createVisitor(template).visit(root);
         }

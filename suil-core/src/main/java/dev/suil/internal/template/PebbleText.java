@@ -108,12 +108,11 @@ record PebbleText(
         return template.isJinja() && value != null ? Python.str(value) : Printed.text(value);
     }
 
-
-
     /** A new walk of this template, inside the loops of {@code scope}. */
     TemplateReads reads(Map<String, DataReads.Source> scope) {
         String file = template.getName();
-        return new TemplateReads(file, template.isJinja(), scope, (line, word) -> errors.place(file, line, place, word));
+        return new TemplateReads(
+                file, template.isJinja(), scope, (line, word) -> errors.place(file, line, place, word));
     }
 
     /** Warnings for the places where Jinja has another meaning: {@code all} of them, or only each printed {@code or}. */
@@ -236,7 +235,7 @@ record PebbleText(
         check(from, known, problems);
         for (TemplateReads.Include include : from.names().includes()) {
             String name = include.name();
-if (name != null && include.required() && done.add(include)) {
+            if (name != null && include.required() && done.add(include)) {
                 try {
                     Compiled file = files.apply(name);
                     if (!include.optional()) {

@@ -48,7 +48,6 @@ final class TemplateReads {
             "setdefault",
             "__setitem__");
 
-
     private final List<PathUse> uses = new ArrayList<>();
     private final List<Include> includes = new ArrayList<>();
     private final List<MistakeException> calls = new ArrayList<>();
@@ -87,7 +86,12 @@ final class TemplateReads {
      * @param changes whether it may change a list or a mapping
      * @param guarded the variables that it tests with {@code is defined}. They may be unknown everywhere in it
      */
-    record Found(List<NameUse> uses, List<Include> includes, List<MistakeException> calls, boolean changes, List<String> guarded) {}
+    record Found(
+            List<NameUse> uses,
+            List<Include> includes,
+            List<MistakeException> calls,
+            boolean changes,
+            List<String> guarded) {}
 
     /**
      * @param file the template's name in errors
@@ -113,7 +117,8 @@ final class TemplateReads {
         if (!reads.calls.isEmpty() && file.equals(TemplateErrors.IN_PLACE)) {
             throw reads.calls.get(0);
         }
-        List<String> guarded = reads.uses.stream().flatMap(use -> use.guarded().stream()).toList();
+        List<String> guarded =
+                reads.uses.stream().flatMap(use -> use.guarded().stream()).toList();
         List<NameUse> names = reads.uses.stream()
                 .flatMap(use -> Stream.ofNullable(use.name()))
                 .map(use -> guarded.contains(use.name()) ? new NameUse(use.name(), use.part(), true, use.line()) : use)
@@ -135,7 +140,8 @@ final class TemplateReads {
     }
 
     static MistakeException tooDeep(int line, String file) {
-        return new MistakeException(Messages.text("TemplateReads.tooDeep"), Messages.text("TemplateReads.tooDeepHint"), line, file);
+        return new MistakeException(
+                Messages.text("TemplateReads.tooDeep"), Messages.text("TemplateReads.tooDeepHint"), line, file);
     }
 
     private void declarations(List<Token> tokens) {
@@ -185,12 +191,20 @@ final class TemplateReads {
         if (node instanceof Loop loop) {
             loop(loop, marks);
         } else if (node instanceof Statement statement) {
-            Set<Mark> ofValues = with(marks, Mark.LENIENT, jinja && !statement.defines().isEmpty());
+            Set<Mark> ofValues =
+                    with(marks, Mark.LENIENT, jinja && !statement.defines().isEmpty());
             statement.values().forEach(value -> visit(value, ofValues));
-            within(assigned(statement.locals()), below.subList(statement.values().size(), below.size()), marks);
+            within(
+                    assigned(statement.locals()),
+                    below.subList(statement.values().size(), below.size()),
+                    marks);
             own.putAll(assigned(statement.defines()));
         } else if (node instanceof SetNode set) {
-            own.put(set.getName(), new Source(source(set.getName()).possible(), visit(set.getValue(), marks).certain()));
+            own.put(
+                    set.getName(),
+                    new Source(
+                            source(set.getName()).possible(),
+                            visit(set.getValue(), marks).certain()));
         } else if (node instanceof MacroNode macro) {
             Map<String, Source> before = new HashMap<>(own);
             visit(macro.getBody(), with(marks, Mark.MACRO, true));
@@ -223,7 +237,10 @@ final class TemplateReads {
         Set<Mark> inside = with(marks, Mark.BRANCH, true);
         Node filter = loop.filter();
         within(variables, filter == null ? List.of(loop.body()) : List.of(filter, loop.body()), inside);
-        within(assigned(variables.keySet()), Stream.<Node>ofNullable(loop.otherwise()).toList(), inside);
+        within(
+                assigned(variables.keySet()),
+                Stream.<Node>ofNullable(loop.otherwise()).toList(),
+                inside);
     }
 
     /** Visits the list of a loop, and returns one of its items. */
@@ -258,7 +275,9 @@ final class TemplateReads {
     private Source path(Term term, List<String> written, Set<Mark> marks, List<String> part, List<Object> literals) {
         List<Node> indexes = new ArrayList<>();
         Term variable = term;
-        for (; variable.kind() == Term.Kind.ATTRIBUTE; variable = (Term) variable.parts().get(0)) {
+        for (;
+                variable.kind() == Term.Kind.ATTRIBUTE;
+                variable = (Term) variable.parts().get(0)) {
             indexes.add(0, variable.parts().get(1));
         }
         if (indexes.size() > DEEPEST) {
@@ -276,7 +295,8 @@ final class TemplateReads {
                         variable.line());
         Source value = source(name).at(written.subList(1, written.size()));
         List<String> keys = foreign ? List.of() : value.certain();
-        uses.add(new PathUse(use, value.at(part).possible(), keys, marks, literals, word -> places.apply(term.line(), word)));
+        uses.add(new PathUse(
+                use, value.at(part).possible(), keys, marks, literals, word -> places.apply(term.line(), word)));
         indexes.forEach(index -> visit(index, with(inherited(marks), Mark.UNCHECKED, true)));
         return new Source(value.possible(), keys);
     }
@@ -298,7 +318,8 @@ final class TemplateReads {
         }
         Source value = Source.NONE;
         for (int i = 0; i < term.parts().size(); i++) {
-            Source operand = visit(term.parts().get(i), marks(term, i, marks), i == 0 ? ofFirst : List.of(), literals(term, i));
+            Source operand =
+                    visit(term.parts().get(i), marks(term, i, marks), i == 0 ? ofFirst : List.of(), literals(term, i));
             if (i == 0 && (passesOn(term) || !step.isEmpty())) {
                 value = new Source(operand.at(step).possible(), List.of());
             }
@@ -311,7 +332,10 @@ final class TemplateReads {
         Term.Kind kind = term.kind();
         boolean condition = kind == Term.Kind.CONDITION || kind == Term.Kind.LOGIC;
         boolean ternary = term.name().equals("ternary");
-        Set<Mark> marks = with(inherited(around), Mark.TRUTH, condition || (around.contains(Mark.TRUTH) && passesOn(term)) || (index == 0 && ternary));
+        Set<Mark> marks = with(
+                inherited(around),
+                Mark.TRUTH,
+                condition || (around.contains(Mark.TRUTH) && passesOn(term)) || (index == 0 && ternary));
         if (condition) {
             marks.add(Mark.TESTED);
         }
@@ -343,7 +367,8 @@ final class TemplateReads {
     }
 
     private static boolean isForMissing(Term term) {
-        return (term.kind() == Term.Kind.FILTER || term.kind() == Term.Kind.TEST) && Calls.FOR_MISSING.contains(term.name());
+        return (term.kind() == Term.Kind.FILTER || term.kind() == Term.Kind.TEST)
+                && Calls.FOR_MISSING.contains(term.name());
     }
 
     private static boolean passesOn(Term term) {
@@ -357,11 +382,16 @@ final class TemplateReads {
         }
         List<Node> values = switch (term.name()) {
             case "==", "!=" -> List.of(other);
-            case "in", "not in" -> index == 0 && other.kind() == Term.Kind.OTHER && other.name().isEmpty() ? Nodes.below(other) : List.of();
+            case "in", "not in" ->
+                index == 0 && other.kind() == Term.Kind.OTHER && other.name().isEmpty()
+                        ? Nodes.below(other)
+                        : List.of();
             default -> List.of();
         };
         return values.stream().allMatch(value -> Term.is(value, Term.Kind.LITERAL))
-                ? values.stream().flatMap(value -> Stream.ofNullable(((Term) value).constant())).toList()
+                ? values.stream()
+                        .flatMap(value -> Stream.ofNullable(((Term) value).constant()))
+                        .toList()
                 : List.of();
     }
 
@@ -374,16 +404,21 @@ final class TemplateReads {
         if (call.kind() == Term.Kind.FUNCTION) {
             if (!inherits && !Calls.FUNCTIONS.contains(name) && !callable.contains(name) && !own.containsKey(name)) {
                 calls.add(new MistakeException(
-                        Messages.text("TemplateReads.unknown", "function", name), Jinja.function(name), call.line(), file));
+                        Messages.text("TemplateReads.unknown", "function", name),
+                        Jinja.function(name),
+                        call.line(),
+                        file));
             }
-        } else if (!(call.parts().get(0) instanceof Term owner && owner.kind() == Term.Kind.VARIABLE && callable.contains(owner.name()))
+        } else if (!(call.parts().get(0) instanceof Term owner
+                        && owner.kind() == Term.Kind.VARIABLE
+                        && callable.contains(owner.name()))
                 && !Methods.names().contains(name)
                 && !name.equals("cycle")) {
             String hint = Filters.all().containsKey(name) || Builtins.FILTERS.containsKey(name)
                     ? Messages.text("Jinja.write", "| " + name)
                     : Suggest.hint(name, Methods.names());
-            calls.add(
-                    new MistakeException(Messages.text("TemplateReads.unknown", "method", name), hint, call.line(), file));
+            calls.add(new MistakeException(
+                    Messages.text("TemplateReads.unknown", "method", name), hint, call.line(), file));
         }
     }
 

@@ -238,7 +238,6 @@ public final class Templates {
         public List<String> names() {
             return value.names();
         }
-
     }
 
     private PebbleText compiled(String source, Origin place, boolean inString) {
@@ -328,7 +327,6 @@ public final class Templates {
         public List<String> names() {
             return List.of(keys.segments().get(0));
         }
-
 
         @Override
         public Optional<KeyPath> path() {

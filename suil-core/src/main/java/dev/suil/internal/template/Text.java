@@ -34,7 +34,6 @@ public sealed interface Text
         return Printed.text(value);
     }
 
-
     /** The problems with names that are not {@code known}, in the string and in the files that it includes. */
     default List<Problem> check(VariableNames known) {
         return List.of();
@@ -77,7 +76,6 @@ public sealed interface Text
         public List<String> names() {
             return condition.names();
         }
-
     }
 
     /** An environment variable with its value: {@code NAME=value}. */

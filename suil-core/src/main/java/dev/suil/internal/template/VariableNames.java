@@ -28,9 +28,9 @@ public record VariableNames(Map<String, Set<String>> parts) {
 
     /** Returns a copy that adds {@code more}, allowing any child names under them. */
     public VariableNames with(Collection<String> more) {
-if (more.isEmpty()) {
-return this;
-}
+        if (more.isEmpty()) {
+            return this;
+        }
         Map<String, Set<String>> all = new LinkedHashMap<>(parts);
         more.forEach(name -> all.putIfAbsent(name, ANYTHING));
         return new VariableNames(all);

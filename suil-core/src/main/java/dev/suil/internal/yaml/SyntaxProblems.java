@@ -44,13 +44,14 @@ final class SyntaxProblems {
     }
 
     Problem of(RuntimeException refusal) {
-Matcher json = STRING_OR_COMMENT.matcher(places.file.endsWith(".json") ? places.text : "");
-while (json.find()) {
-if (json.group(1) != null) {
-Origin place = SourceText.placeAfter(places.text(0, json.start()), places.file);
-return Problem.of(ProblemCode.YAML_SYNTAX, place, Messages.text("SyntaxProblems.jsonComment")).withHint(Messages.text("SyntaxProblems.jsonCommentHint"));
-}
-}
+        Matcher json = STRING_OR_COMMENT.matcher(places.file.endsWith(".json") ? places.text : "");
+        while (json.find()) {
+            if (json.group(1) != null) {
+                Origin place = SourceText.placeAfter(places.text(0, json.start()), places.file);
+                return Problem.of(ProblemCode.YAML_SYNTAX, place, Messages.text("SyntaxProblems.jsonComment"))
+                        .withHint(Messages.text("SyntaxProblems.jsonCommentHint"));
+            }
+        }
         if (refusal instanceof ReaderException reader) {
             return badCharacter(reader);
         } else if (refusal instanceof MarkedYamlEngineException marked) {

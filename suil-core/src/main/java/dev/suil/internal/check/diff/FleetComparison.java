@@ -109,8 +109,8 @@ public final class FleetComparison {
                 .thenComparing(one -> -one.nodes().size()));
         modules.problems(problems, oldProblems);
         List<Problem> warnings = new ArrayList<>(oldProblems.list());
-warnings.addAll(ModuleMistakes.ofLabels(after.directory(), after::loaded));
-return new WorkspaceDiff(all.size(), new DifferenceList(differences), problems.list(), warnings);
+        warnings.addAll(ModuleMistakes.ofLabels(after.directory(), after::loaded));
+        return new WorkspaceDiff(all.size(), new DifferenceList(differences), problems.list(), warnings);
     }
 
     private void join(Difference difference, String node) {

@@ -146,7 +146,8 @@ public final class Side {
 
     List<LoadedModule> loaded(Node node) {
         return node.modules().stream()
-                .flatMap(module -> Stream.ofNullable(Objects.requireNonNull(modules.get(module.code())).loaded()))
+                .flatMap(module -> Stream.ofNullable(
+                        Objects.requireNonNull(modules.get(module.code())).loaded()))
                 .toList();
     }
 

@@ -71,7 +71,7 @@ final class IgnoredFiles {
         WORKSPACE
     }
 
-    IgnoredFiles(WorkspaceData data, Run run,  RunValues values, Reach reach) {
+    IgnoredFiles(WorkspaceData data, Run run, RunValues values, Reach reach) {
         this.data = data;
         this.files = data.layers().files();
         this.hierarchy = data.common().hierarchy();
@@ -91,8 +91,11 @@ final class IgnoredFiles {
     List<Problem> warnings(LabelTypos labels) {
         List<Problem> all = new ArrayList<>(labels.namesInLayers(readers.labelled()));
         for (List<Problem> more : List.of(warnings, labels.valuesInLayers(readers.labelled()))) {
-            Set<String> explained = all.stream().map(one -> String.valueOf(one.place())).collect(Collectors.toSet());
-            more.stream().filter(one -> reach == Reach.REMOVAL || !explained.contains(String.valueOf(one.place()))).forEach(all::add);
+            Set<String> explained =
+                    all.stream().map(one -> String.valueOf(one.place())).collect(Collectors.toSet());
+            more.stream()
+                    .filter(one -> reach == Reach.REMOVAL || !explained.contains(String.valueOf(one.place())))
+                    .forEach(all::add);
         }
         return all;
     }

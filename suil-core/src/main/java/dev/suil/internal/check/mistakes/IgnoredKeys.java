@@ -60,9 +60,9 @@ final class IgnoredKeys {
     private final Lazy<Map<String, Set<String>>> modules = new Lazy<>(this::readModules);
 
     /** Nodes with the same merged value, role and labels have it from the same layers. */
-private final IdentityHashMap<Written, Set<List<Object>>> judged = new IdentityHashMap<>();
+    private final IdentityHashMap<Written, Set<List<Object>>> judged = new IdentityHashMap<>();
 
-private final Map<String, Boolean> read = new HashMap<>();
+    private final Map<String, Boolean> read = new HashMap<>();
     private final Map<String, Integer> inNodeFiles = new HashMap<>();
     private final Set<String> reported = new HashSet<>();
     private final List<Problem> misspelt = new ArrayList<>();
@@ -72,19 +72,29 @@ private final Map<String, Boolean> read = new HashMap<>();
      * @param shared the paths of the layers that belong to no single node
      * @param code null unless the whole workspace is searched
      */
-    IgnoredKeys(WorkspaceData data, Run run, Collection<LoadedNode> nodes, List<String> shared, MistakeSearch.@Nullable Code code) {
+    IgnoredKeys(
+            WorkspaceData data,
+            Run run,
+            Collection<LoadedNode> nodes,
+            List<String> shared,
+            MistakeSearch.@Nullable Code code) {
         OtherReaders readers = data.otherReaders();
         this.data = data;
         this.nodes = nodes;
         this.everything = code != null;
         this.nix = new Lazy<>(() -> code != null
                 ? code.nix()
-                : readers.includeNix() || nodes.stream().flatMap(node -> Stream.ofNullable(node.os())).anyMatch(os -> os.family().equals("nixos")));
+                : readers.includeNix()
+                        || nodes.stream()
+                                .flatMap(node -> Stream.ofNullable(node.os()))
+                                .anyMatch(os -> os.family().equals("nixos")));
         this.complete = new Lazy<>(() -> !readers.isSlowFor(run));
-        this.shared = new Lazy<>(() -> Stream.concat(shared.stream(), data.roles().stream().map(data::roleFile))
-                .flatMap(path -> Stream.ofNullable(data.layers().own(path)))
-                .toList());
-        this.readByShared = new Lazy<>(() -> readers.used(this.shared.get().stream().map(OwnFile::layer)));
+        this.shared = new Lazy<>(
+                () -> Stream.concat(shared.stream(), data.roles().stream().map(data::roleFile))
+                        .flatMap(path -> Stream.ofNullable(data.layers().own(path)))
+                        .toList());
+        this.readByShared =
+                new Lazy<>(() -> readers.used(this.shared.get().stream().map(OwnFile::layer)));
         this.readByAll = new Lazy<>(() -> complete.get()
                 ? readers.used()
                 : readers.used(nodes.stream().flatMap(node -> data.nodeLayers().found(node.files()).stream())));
@@ -114,7 +124,9 @@ private final Map<String, Boolean> read = new HashMap<>();
 
     /** What to do for each node that has {@code key} and the modules {@code own}. */
     private Consumer<LoadedNode> check(String key, Set<String> own) {
-        if (own.contains(key) || Names.RESERVED.contains(key) || (!data.modules().has(key) && isRead(key))) {
+        if (own.contains(key)
+                || Names.RESERVED.contains(key)
+                || (!data.modules().has(key) && isRead(key))) {
             return node -> {};
         }
         Optional<String> meant = isListed(key) ? Optional.empty() : meant(key, own);
@@ -122,14 +134,18 @@ private final Map<String, Boolean> read = new HashMap<>();
             return node -> misspelt(node, key, meant);
         } else if (!everything && data.modules().has(key)) {
             return node -> lacking(node, key);
-        } else if (nix.get() || isRead(key) ) {
+        } else if (nix.get() || isRead(key)) {
             return node -> {};
+        } else if (allModules().contains(key)) {
+            return node -> lacking(node, key);
         }
-        return allModules().contains(key) ? node -> lacking(node, key) : node -> unknown(node, key);
+        // A run does not take the module of a role without nodes for a typo.
+        return everything || meant(key, own).isEmpty() ? node -> unknown(node, key) : node -> {};
     }
 
     private void misspelt(LoadedNode node, String key, Optional<String> meant) {
-        place(node.data(), key).ifPresent(place -> misspelt.add(unused(key, place, meant).withNode(node.name())));
+        place(node.data(), key)
+                .ifPresent(place -> misspelt.add(unused(key, place, meant).withNode(node.name())));
         if (everything && !nix.get() && !allModules().contains(key)) {
             unknown(node, key); // it may be in several layers
         }
@@ -142,7 +158,9 @@ private final Map<String, Boolean> read = new HashMap<>();
         if ((inNode.isEmpty() && inRole.isEmpty()) || nix.get() || isRead(module)) {
             return;
         }
-        boolean useless = inRole.isPresent() && complete.get() && !modules.get().getOrDefault(node.role(), Set.of()).contains(module);
+        boolean useless = inRole.isPresent()
+                && complete.get()
+                && !modules.get().getOrDefault(node.role(), Set.of()).contains(module);
         Stream.concat(inNode.filter(place -> isAmongFirst(module)).stream(), inRole.filter(place -> useless).stream())
                 .filter(place -> reported.add(place + module))
                 .forEach(place -> unused.add(unused(module, place, Optional.empty())
@@ -151,11 +169,12 @@ private final Map<String, Boolean> read = new HashMap<>();
     }
 
     private void unknown(LoadedNode node, String key) {
-        if (!judged.computeIfAbsent(node.data().get(key), value -> new HashSet<>()).add(List.of(key, node.role(), node.labels()))) {
-return;
-} else if (data.modules().has(key)) {
-lacking(node, key);
-}
+        if (!judged.computeIfAbsent(node.data().get(key), value -> new HashSet<>())
+                .add(List.of(key, node.role(), node.labels()))) {
+            return;
+        } else if (data.modules().has(key)) {
+            lacking(node, key);
+        }
         for (Layer layer : data.nodeLayers().found(node.files())) {
             Origin place = place(layer.data(), key).orElse(null);
             if (place == null || !reported.add(place + key)) {
@@ -187,7 +206,8 @@ lacking(node, key);
     }
 
     private Optional<Origin> place(String file, String key) {
-        return Optional.ofNullable(data.layers().own(file)).flatMap(own -> place(own.layer().data(), key));
+        return Optional.ofNullable(data.layers().own(file))
+                .flatMap(own -> place(own.layer().data(), key));
     }
 
     private static Optional<Origin> place(Entries<Written> entries, String key) {
@@ -197,7 +217,8 @@ lacking(node, key);
     }
 
     private boolean isRead(String key) {
-        return read.computeIfAbsent(key, unknown -> readByShared.get().has(key) || readByAll.get().has(key));
+        return read.computeIfAbsent(
+                key, unknown -> readByShared.get().has(key) || readByAll.get().has(key));
     }
 
     private boolean isListed(String module) {
@@ -214,12 +235,15 @@ lacking(node, key);
         Map<String, LoadedNode> all = new HashMap<>();
         nodes.forEach(node -> all.put(node.name(), node));
         if (complete.get()) {
-            data.nodeNames().stream().filter(Names::isNode).forEach(name -> all.computeIfAbsent(name, other -> data.load(name, Map.of())));
+            data.nodeNames().stream()
+                    .filter(Names::isNode)
+                    .forEach(name -> all.computeIfAbsent(name, other -> data.load(name, Map.of())));
         }
         Map<String, Set<String>> byRole = new HashMap<>();
         IdentityHashMap<List<NodeModule>, Set<String>> names = new IdentityHashMap<>();
         for (LoadedNode node : all.values()) {
-            byRole.computeIfAbsent(node.role(), role -> new HashSet<>()).addAll(names.computeIfAbsent(node.modules(), list -> mayHave(node)));
+            byRole.computeIfAbsent(node.role(), role -> new HashSet<>())
+                    .addAll(names.computeIfAbsent(node.modules(), list -> mayHave(node)));
         }
         return byRole;
     }

@@ -42,7 +42,7 @@ public final class IgnoredModules {
     private final WorkspaceFiles files;
     private final RunValues values;
     private final boolean everything;
-private final Set<String> withCode;
+    private final Set<String> withCode;
     private final List<Problem> warnings = new ArrayList<>();
 
     /** @param code if it is known, this checks the modules that no node has too, and the tests */
@@ -51,13 +51,13 @@ private final Set<String> withCode;
         this.files = data.layers().files();
         this.values = values;
         this.everything = code != null;
-this.withCode = code == null ? Set.of() : code.modules();
+        this.withCode = code == null ? Set.of() : code.modules();
     }
 
     List<Problem> of(Collection<LoadedNode> nodes) {
         values.modules().forEach((code, name) -> {
             if (everything || !isReady(code)) {
-python(data, code).ifPresentOrElse(warnings::add, () -> withoutCode(code, name, nodes));
+                python(data, code).ifPresentOrElse(warnings::add, () -> withoutCode(code, name, nodes));
             }
         });
         Set<String> codes = new TreeSet<>(values.modules().keySet());
@@ -92,28 +92,34 @@ python(data, code).ifPresentOrElse(warnings::add, () -> withoutCode(code, name, 
     }
 
     private static boolean hasCode(WorkspaceData data, String code) {
-        return data.modules().homes().code().containsKey(ModulesFile.module(code)) || data.layers().hasCode(code);
+        return data.modules().homes().code().containsKey(ModulesFile.module(code))
+                || data.layers().hasCode(code);
     }
-
 
     /** A run only warns about a data-only module that has the name of a ready module, or almost the name of a folder. */
     private void withoutCode(String code, String name, Collection<LoadedNode> nodes) {
         boolean elsewhere = data.modules().isFromElsewhere(name);
-if (data.requiresOthers(code) || (everything ? withCode.contains(name) || withCode.contains(code) : elsewhere || hasCode(data, code))) {
+        if (data.requiresOthers(code)
+                || (everything
+                        ? withCode.contains(name) || withCode.contains(code)
+                        : elsewhere || hasCode(data, code))) {
             return;
         }
         Optional<String> hint = data.modules().names().stream()
                 .filter(other -> !data.modules().has(name) && other.equalsIgnoreCase(name))
                 .findFirst()
                 .map(other -> Messages.text("Suggest.didYouMean", other))
-                .or(() -> ReadyModules.hint(name).filter(ready -> !elsewhere)
+                .or(() -> ReadyModules.hint(name)
+                        .filter(ready -> !elsewhere)
                         .map(ready -> data.modules().has(name)
                                 ? Messages.text("IgnoredModules.builtinAndFolderHint", name)
                                 : Messages.text("IgnoredModules.builtinHint", name)));
         if (hint.isEmpty() && everything && !data.otherReaders().used().isShared(name)) {
-hint = Optional.of(Suggest.nearest(name, withCode).map(near -> Messages.text("Suggest.didYouMean", near)).orElse(Messages.text("WorkspaceWarnings.dataOnlyHint", name)));
-}
-if (hint.isPresent()) {
+            hint = Optional.of(Suggest.nearest(name, withCode)
+                    .map(near -> Messages.text("Suggest.didYouMean", near))
+                    .orElse(Messages.text("WorkspaceWarnings.dataOnlyHint", name)));
+        }
+        if (hint.isPresent()) {
             LoadedNode first = nodes.stream()
                     .filter(node ->
                             node.modules().stream().anyMatch(one -> one.name().equals(name)))

@@ -21,7 +21,7 @@ final class ImpossibleValues {
 
     static List<Problem> of(LoadedModule module, WorkspaceData data) {
         return module.uses().stream()
-                .flatMap(use -> of(use, module.isJinja(), path ->  valuesOf(path, data)))
+                .flatMap(use -> of(use, module.isJinja(), path -> valuesOf(path, data)))
                 .distinct()
                 .toList();
     }
@@ -34,7 +34,6 @@ final class ImpossibleValues {
         }
         return path.equals("node.role") ? data.roles() : List.of();
     }
-
 
     /** A list that has the right value too gets no warning. */
     private static Stream<Problem> of(PathUse use, boolean jinja, Function<String, List<String>> values) {

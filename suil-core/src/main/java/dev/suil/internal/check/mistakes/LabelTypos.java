@@ -57,16 +57,26 @@ final class LabelTypos {
      * @param labels all labels of the node
      * @param files its role's file and its own, lowest first
      */
-    private record Given(String node, String role, String name, Scalar value, Map<String, Labels.Label> labels, List<OwnFile> files) {
+    private record Given(
+            String node,
+            String role,
+            String name,
+            Scalar value,
+            Map<String, Labels.Label> labels,
+            List<OwnFile> files) {
 
         boolean has(String label, String text) {
             Labels.Label other = labels.get(label);
-            return other != null && other.values().stream().anyMatch(one -> one.text().equals(text));
+            return other != null
+                    && other.values().stream().anyMatch(one -> one.text().equals(text));
         }
 
         /** The position of the highest file that has the label; negative for none. */
         int height(String label) {
-            return files.stream().map(file -> file.labels().containsKey(label)).toList().lastIndexOf(true);
+            return files.stream()
+                    .map(file -> file.labels().containsKey(label))
+                    .toList()
+                    .lastIndexOf(true);
         }
     }
 
@@ -90,10 +100,14 @@ final class LabelTypos {
             OwnFile own = Names.isNode(node) ? data.layers().own(data.nodeFile(node)) : null;
             Scalar role = own == null ? null : own.role();
             if (own != null && role != null && Names.isName(role.text())) {
-                List<OwnFile> files = Stream.concat(Stream.ofNullable(data.layers().own(data.roleFile(role.text()))), own.parts()).toList();
-                Map<String, Labels.Label> labels = files.stream().map(OwnFile::labels).reduce(Labels::join).orElseThrow();
-                labels.forEach((name, label) -> label.values().forEach(value -> all.computeIfAbsent(name, key -> new ArrayList<>())
-                        .add(new Given(node, role.text(), name, value, labels, files))));
+                List<OwnFile> files = Stream.concat(
+                                Stream.ofNullable(data.layers().own(data.roleFile(role.text()))), own.parts())
+                        .toList();
+                Map<String, Labels.Label> labels =
+                        files.stream().map(OwnFile::labels).reduce(Labels::join).orElseThrow();
+                labels.forEach((name, label) -> label.values()
+                        .forEach(value -> all.computeIfAbsent(name, key -> new ArrayList<>())
+                                .add(new Given(node, role.text(), name, value, labels, files))));
             }
         }
         return all;
@@ -103,17 +117,24 @@ final class LabelTypos {
     List<Problem> valuesInLayers(Map<String, Map<String, List<String>>> layers) {
         List<Problem> warnings = new ArrayList<>();
         layers.forEach((label, paths) -> {
-            Set<String> series = paths.keySet().stream().map(NameTypos::withoutNumbers).collect(Collectors.toSet());
+            Set<String> series =
+                    paths.keySet().stream().map(NameTypos::withoutNumbers).collect(Collectors.toSet());
             Map<String, List<Given>> byValue = given.get().getOrDefault(label, List.of()).stream()
                     .collect(Collectors.groupingBy(one -> one.value().text(), TreeMap::new, Collectors.toList()));
             byValue.keySet().removeIf(value -> series.contains(NameTypos.withoutNumbers(value)));
             byValue.forEach((value, all) -> paths.forEach((meant, files) -> {
-                Given one = NameTypos.isSlip(value, meant) ? all.stream().filter(node -> !node.has(label, meant)).findFirst().orElse(null) : null;
+                Given one = NameTypos.isSlip(value, meant)
+                        ? all.stream()
+                                .filter(node -> !node.has(label, meant))
+                                .findFirst()
+                                .orElse(null)
+                        : null;
                 if (one != null) {
                     String message = Messages.text("LabelTypos.missed", one.node(), label, value, meant);
-                    files.forEach(file -> warnings.add(Problem.of(ProblemCode.WORKSPACE_UNUSED_FILE, Origin.file(file), message)
-                            .withOther(one.value().origin())
-                            .withHint(Messages.text("LabelTypos.missedHint", value))));
+                    files.forEach(file ->
+                            warnings.add(Problem.of(ProblemCode.WORKSPACE_UNUSED_FILE, Origin.file(file), message)
+                                    .withOther(one.value().origin())
+                                    .withHint(Messages.text("LabelTypos.missedHint", value))));
                 }
             }));
         });
@@ -126,11 +147,14 @@ final class LabelTypos {
             Map<String, List<String>> paths = layers.getOrDefault(label, Map.of());
             Use use = new Use(label, paths.keySet(), place);
             Set<String> seen = new HashSet<>();
-            for (Given one : paths.isEmpty() ? List.<Given>of() : misnamed(use, List.of()).toList()) {
+            for (Given one : paths.isEmpty()
+                    ? List.<Given>of()
+                    : misnamed(use, List.of()).toList()) {
                 String message = Messages.text("LabelTypos.misnamed", one.node(), one.name(), label);
                 paths.getOrDefault(one.value().text(), List.of()).stream()
                         .filter(path -> seen.add(path + one.name()))
-                        .forEach(path -> warnings.add(explained(Problem.of(ProblemCode.WORKSPACE_UNUSED_FILE, Origin.file(path), message), use, one)));
+                        .forEach(path -> warnings.add(explained(
+                                Problem.of(ProblemCode.WORKSPACE_UNUSED_FILE, Origin.file(path), message), use, one)));
             }
         });
         return warnings;
@@ -142,8 +166,11 @@ final class LabelTypos {
 
     List<Problem> in(LookupMarker lookup) {
         return unmatched(
-                lookup.labels().entrySet().stream().map(label -> new Use(label.getKey(), List.of(label.getValue()), lookup.origin())).toList(),
-                one -> (lookup.role() == null || one.role().equals(lookup.role())) && Glob.of(lookup.nodes()).matches(one.node()));
+                lookup.labels().entrySet().stream()
+                        .map(label -> new Use(label.getKey(), List.of(label.getValue()), lookup.origin()))
+                        .toList(),
+                one -> (lookup.role() == null || one.role().equals(lookup.role()))
+                        && Glob.of(lookup.nodes()).matches(one.node()));
     }
 
     /** @param nodes tells by its name whether a node has the module */
@@ -155,10 +182,13 @@ final class LabelTypos {
         List<Problem> warnings = new ArrayList<>();
         for (Use use : uses) {
             Set<String> seen = new HashSet<>();
-            misnamed(use, uses).filter(one -> concerned.test(one) && seen.add(one.name())).forEach(one -> {
-                String message = Messages.text("LabelTypos.unmatched", use.name(), one.node(), one.name());
-                warnings.add(explained(Problem.of(ProblemCode.WORKSPACE_UNUSED_KEY, use.place(), message), use, one));
-            });
+            misnamed(use, uses)
+                    .filter(one -> concerned.test(one) && seen.add(one.name()))
+                    .forEach(one -> {
+                        String message = Messages.text("LabelTypos.unmatched", use.name(), one.node(), one.name());
+                        warnings.add(explained(
+                                Problem.of(ProblemCode.WORKSPACE_UNUSED_KEY, use.place(), message), use, one));
+                    });
         }
         return warnings;
     }
@@ -178,9 +208,11 @@ final class LabelTypos {
                     String name = label.getKey();
                     boolean slip = isSlip(name, wanted);
                     boolean used = inHierarchy().containsKey(name)
-                            || Stream.concat(ofPhases(), beside.stream()).anyMatch(other -> other.name().equals(name));
+                            || Stream.concat(ofPhases(), beside.stream())
+                                    .anyMatch(other -> other.name().equals(name));
                     return label.getValue().stream()
-                            .filter(one -> one.height(wanted) < (slip ? one.height(name) : 0) && !one.has(wanted, one.value().text()))
+                            .filter(one -> one.height(wanted) < (slip ? one.height(name) : 0)
+                                    && !one.has(wanted, one.value().text()))
                             .filter(one -> use.values().contains(one.value().text())
                                     ? slip || Truth.ofWord(one.value().text()) == null
                                     : slip && (use.values().isEmpty() || one.height(wanted) >= 0 || !exists(wanted)))
@@ -189,7 +221,8 @@ final class LabelTypos {
     }
 
     private boolean exists(String label) {
-        return given.get().containsKey(label) || exists.computeIfAbsent(label, name -> !data.labelValues(name).isEmpty());
+        return given.get().containsKey(label)
+                || exists.computeIfAbsent(label, name -> !data.labelValues(name).isEmpty());
     }
 
     private static boolean isNear(String name, String wanted) {
@@ -200,11 +233,17 @@ final class LabelTypos {
     /** Short names that differ in a letter are two words, such as {@code site} and {@code size}. */
     private static boolean isSlip(String name, String wanted) {
         return Arrays.equals(letters(name), letters(wanted))
-                || (NameTypos.isSlip(name, wanted) && name.charAt(0) == wanted.charAt(0) && (name.length() != wanted.length() || name.length() > 5));
+                || (NameTypos.isSlip(name, wanted)
+                        && name.charAt(0) == wanted.charAt(0)
+                        && (name.length() != wanted.length() || name.length() > 5));
     }
 
     private static int[] letters(String name) {
-        return RunValues.lower(name).chars().filter(Character::isLetterOrDigit).sorted().toArray();
+        return RunValues.lower(name)
+                .chars()
+                .filter(Character::isLetterOrDigit)
+                .sorted()
+                .toArray();
     }
 
     /** The labels that select layers, each with the place of its first pattern. */
@@ -228,10 +267,18 @@ final class LabelTypos {
         } else if (condition instanceof PhaseCondition.Label label) {
             return Stream.of(new Use(label.name(), label.any(), label.place()));
         }
-        return condition instanceof PhaseCondition.Holds holds ? uses(DataReads.of(holds.expression())) : Stream.empty();
+        return condition instanceof PhaseCondition.Holds holds
+                ? uses(DataReads.of(holds.expression()))
+                : Stream.empty();
     }
 
     private static Stream<Use> uses(List<PathUse> paths) {
-        return paths.stream().flatMap(path -> path.label().map(name -> new Use(name, path.literals(), path.place().apply(name))).stream());
+        return paths.stream()
+                .flatMap(path ->
+                        path
+                                .label()
+                                .map(name -> new Use(
+                                        name, path.literals(), path.place().apply(name)))
+                                .stream());
     }
 }

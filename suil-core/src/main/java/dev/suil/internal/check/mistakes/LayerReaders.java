@@ -189,12 +189,11 @@ final class LayerReaders {
         });
     }
 
-
     private void noteLabels(String path, Match match) {
         match.values().forEach((placeholder, value) -> {
             String label = LayerPattern.label(placeholder);
-if (label != null) {
-labelled.computeIfAbsent(label, key -> new TreeMap<>())
+            if (label != null) {
+                labelled.computeIfAbsent(label, key -> new TreeMap<>())
                         .computeIfAbsent(value, key -> new ArrayList<>())
                         .add(path);
             }
@@ -205,7 +204,4 @@ labelled.computeIfAbsent(label, key -> new TreeMap<>())
     Map<String, Map<String, List<String>>> labelled() {
         return labelled;
     }
-
-
-
 }

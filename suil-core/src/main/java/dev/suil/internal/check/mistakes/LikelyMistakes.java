@@ -34,7 +34,6 @@ public final class LikelyMistakes implements PlanScope.Mistakes {
         declarer.touched(node).forEach(module -> modules.put(module.name(), module));
     }
 
-
     @Override
     public Optional<String> hiding(String module, EarlierFiles earlier) {
         WorkspaceData data = ResolvedRun.of(directory).workspace();
@@ -47,7 +46,8 @@ public final class LikelyMistakes implements PlanScope.Mistakes {
         return inCode.or(() -> loaded.flatMap(code -> first(ImpossibleValues.of(code, data))))
                 .or(() -> loaded.flatMap(code -> first(labels.in(code, any -> true))))
                 .or(() -> inConfiguration(module, new UnreadKeys(data.otherReaders())))
-                .or(() -> first(new LookupTypos(data, directory.seen()).of(node, ResolvedNode.of(node).lookups(module))))
+                .or(() -> first(new LookupTypos(data, directory.seen())
+                        .of(node, ResolvedNode.of(node).lookups(module))))
                 .or(() -> inFiles(data).hiding(module, earlier));
     }
 
@@ -61,9 +61,6 @@ public final class LikelyMistakes implements PlanScope.Mistakes {
         }
         return inFiles;
     }
-
-
-
 
     private Optional<String> inConfiguration(String module, UnreadKeys unread) {
         for (LoadedModule owner : modules.values()) {
@@ -86,7 +83,6 @@ public final class LikelyMistakes implements PlanScope.Mistakes {
     private boolean isIndented(UnreadKeys.Key key, String module) {
         return key.name().equals(node.moduleNames().contains(module) ? module : "modules");
     }
-
 
     private boolean hasKey(String module, String key) {
         LoadedModule loaded = modules.get(module);

@@ -34,12 +34,15 @@ final class LookupTypos {
 
     /** The warnings for some {@code lookups} of {@code node}. */
     List<Problem> of(Node node, List<NodeLookup> lookups) {
-        
+
         List<Problem> warnings = new ArrayList<>();
         for (NodeLookup lookup : lookups) {
-            List<Problem> typos = lookup.marker().labels().isEmpty() ? List.of() : misnamed.computeIfAbsent(lookup.marker(), labels::in);
-warnings.addAll(typos);
-if (typos.isEmpty() && lookup.marker().optional()
+            List<Problem> typos = lookup.marker().labels().isEmpty()
+                    ? List.of()
+                    : misnamed.computeIfAbsent(lookup.marker(), labels::in);
+            warnings.addAll(typos);
+            if (typos.isEmpty()
+                    && lookup.marker().optional()
                     && lookup.nodes().isEmpty()
                     && lookup.facts().isEmpty()) {
                 known.computeIfAbsent(lookup.marker(), marker -> find(marker, data))

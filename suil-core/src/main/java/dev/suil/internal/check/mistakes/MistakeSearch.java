@@ -59,7 +59,13 @@ public final class MistakeSearch {
         return all;
     }
 
-    private static List<Problem> find(WorkspaceData data, Run run, List<LoadedNode> nodes, List<Layer> overrides, Reach reach, @Nullable Code code) {
+    private static List<Problem> find(
+            WorkspaceData data,
+            Run run,
+            List<LoadedNode> nodes,
+            List<Layer> overrides,
+            Reach reach,
+            @Nullable Code code) {
         boolean everything = reach == Reach.WORKSPACE;
         ProblemCollector warnings = new ProblemCollector();
         warnings.addAll(data.modules().homes().warnings());
@@ -73,7 +79,8 @@ public final class MistakeSearch {
         RunValues values = new RunValues(nodes, data.common().hierarchy().patterns(), everything);
         IgnoredFiles files = new IgnoredFiles(data, run, values, reach);
         IgnoredKeys keys = new IgnoredKeys(data, run, nodes, files.shared(), code);
-        LabelTypos labels = new LabelTypos(data, nodes.stream().map(LoadedNode::name).toList());
+        LabelTypos labels =
+                new LabelTypos(data, nodes.stream().map(LoadedNode::name).toList());
         warnings.addAll(keys.misspelt());
         warnings.addAll(files.warnings(labels));
         warnings.addAll(labels.inPhases());

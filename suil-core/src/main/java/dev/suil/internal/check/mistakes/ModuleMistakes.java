@@ -38,11 +38,14 @@ public final class ModuleMistakes {
                 loaded.putIfAbsent(module.name() + module.digest(), module);
                 nodes.computeIfAbsent(module.name(), name -> new HashSet<>()).add(node.name());
                 if (unread != null) {
-                    warnings.addAll(unread.of(node, module).stream().map(UnreadKeys.Key::warning).toList());
+                    warnings.addAll(unread.of(node, module).stream()
+                            .map(UnreadKeys.Key::warning)
+                            .toList());
                 }
             }
         }
-        LabelTypos labels = new LabelTypos(data, directory.nodes().stream().map(Node::name).toList());
+        LabelTypos labels =
+                new LabelTypos(data, directory.nodes().stream().map(Node::name).toList());
         for (LoadedModule module : loaded.values()) {
             warnings.addAll(ImpossibleValues.of(module, data));
             warnings.addAll(labels.in(module, nodes.getOrDefault(module.name(), Set.of())::contains));
@@ -52,6 +55,8 @@ public final class ModuleMistakes {
 
     /** The warnings of a run that are about the name of a label. */
     public static List<Problem> ofLabels(Directory directory, Function<Node, List<LoadedModule>> modules) {
-        return Stream.concat(directory.warnings().stream(), of(directory, modules).stream()).filter(LabelTypos::isAboutName).toList();
+        return Stream.concat(directory.warnings().stream(), of(directory, modules).stream())
+                .filter(LabelTypos::isAboutName)
+                .toList();
     }
 }

@@ -68,17 +68,16 @@ public final class NodeMistakes {
         this.hasKey = hasKey;
         OsFacts os = node.os();
         LoadedNode loaded = data.load(node.name(), os == null ? Map.of() : Map.of(node.name(), os));
-            List<ExplainedLayer> explained = data.nodeLayers().explain(loaded.files(), List.of());
-            explained.forEach(one -> Stream.ofNullable(one.layer()).forEach(layers::add));
-            labels();
-MistakeSearch.beforeRemoval(data, loaded).forEach(this::warning);
-            ofRun.stream()
-                    .filter(one -> one.code() == ProblemCode.WORKSPACE_UNUSED_KEY)
-                    .forEach(this::warning);
-            explained.forEach(one -> emptyModuleFile(one.lookup()));
+        List<ExplainedLayer> explained = data.nodeLayers().explain(loaded.files(), List.of());
+        explained.forEach(one -> Stream.ofNullable(one.layer()).forEach(layers::add));
+        labels();
+        MistakeSearch.beforeRemoval(data, loaded).forEach(this::warning);
+        ofRun.stream()
+                .filter(one -> one.code() == ProblemCode.WORKSPACE_UNUSED_KEY)
+                .forEach(this::warning);
+        explained.forEach(one -> emptyModuleFile(one.lookup()));
         emptyParts();
     }
-
 
     /** The first mistake that can hide something of {@code module}, and that {@code earlier} did not have. */
     public Optional<String> hiding(String module, EarlierFiles earlier) {
@@ -93,9 +92,9 @@ MistakeSearch.beforeRemoval(data, loaded).forEach(this::warning);
         Origin place = warning.place();
         KeyPath path = warning.path();
         Origin label = LabelTypos.isAboutName(warning) ? warning.other() : null;
-if (label != null && warning.code() == ProblemCode.WORKSPACE_UNUSED_FILE) {
-misnamedLabel(place + ": " + warning.message(), label.file());
-} else if (place != null && warning.code() == ProblemCode.WORKSPACE_UNUSED_FILE) {
+        if (label != null && warning.code() == ProblemCode.WORKSPACE_UNUSED_FILE) {
+            misnamedLabel(place + ": " + warning.message(), label.file());
+        } else if (place != null && warning.code() == ProblemCode.WORKSPACE_UNUSED_FILE) {
             unread(place.file());
         } else if (place != null
                 && warning.code() == ProblemCode.WORKSPACE_UNUSED_KEY
@@ -164,8 +163,8 @@ misnamedLabel(place + ": " + warning.message(), label.file());
 
     private void misspelt(String key, Origin place, Layer layer) {
         boolean common = YamlFiles.asYaml(layer.file()).equals(CommonFile.FILE);
-        Optional<String> meant =
-                IgnoredKeys.meant(key, modules).or(() -> Suggest.nearest(key, common ? List.of("hierarchy") : List.of()));
+        Optional<String> meant = IgnoredKeys.meant(key, modules)
+                .or(() -> Suggest.nearest(key, common ? List.of("hierarchy") : List.of()));
         if (meant.isEmpty() || data.modules().has(key)) {
             return;
         }
@@ -252,14 +251,15 @@ misnamedLabel(place + ": " + warning.message(), label.file());
                 String name = labels.key(i);
                 Origin place = labels.keyOrigin(i);
                 Suggest.nearest(name, known.contains(name) ? List.of() : missing)
-                        .ifPresent(near -> misnamedLabel(Messages.text("NodeMistakes.misspelt", place, name, near), file));
-}
-}
-}
+                        .ifPresent(
+                                near -> misnamedLabel(Messages.text("NodeMistakes.misspelt", place, name, near), file));
+            }
+        }
+    }
 
-private void misnamedLabel(String reason, String file) {
-add(reason, module -> true, sameKey(file, "labels").and(sameKey(CommonFile.FILE, "hierarchy")));
-}
+    private void misnamedLabel(String reason, String file) {
+        add(reason, module -> true, sameKey(file, "labels").and(sameKey(CommonFile.FILE, "hierarchy")));
+    }
 
     /**
      * The modules that the node lacks because {@code list} was not read, and those that would get data from them.
@@ -281,7 +281,8 @@ add(reason, module -> true, sameKey(file, "labels").and(sameKey(CommonFile.FILE,
             String module = ahead.remove(0);
             if (!modules.contains(module) && lacking.add(module)) {
                 ahead.addAll(data.layers().requires(module).value().anywhere().keySet());
-                data.layers().defaults(module)
+                data.layers()
+                        .defaults(module)
                         .forEach(layer -> withData.addAll(layer.data().keys()));
             }
         }

@@ -61,12 +61,12 @@ final class UnreadKeys {
     }
 
     UnreadKeys(OtherReaders others) {
-this.others = others;
+        this.others = others;
     }
 
     List<Key> of(Node node, LoadedModule module) {
         List<Key> found = new ArrayList<>();
-        
+
         node.config(module.name())
                 .ifPresent(config -> find(node, config, KeyPath.of(module.name()), module.reads(), found));
         return found;
@@ -86,7 +86,6 @@ this.others = others;
                     find(node, entries.value(i), path.child(key), reads.at(key), found);
                 } else if (!UsedKeys.isForOthers(entries.keyOrigin(i))
                         && judged.add(List.of(path, entries.keyOrigin(i)))
-                        
                         && !others.read(path.child(key))
                         && !isCopied(node, entries.value(i))) {
                     Set<String> known = reads.names();

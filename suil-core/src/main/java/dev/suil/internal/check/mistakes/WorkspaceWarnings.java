@@ -23,8 +23,8 @@ final class WorkspaceWarnings {
     private final List<Problem> warnings = new ArrayList<>();
 
     WorkspaceWarnings(WorkspaceData data, List<LoadedNode> nodes) {
-this.data = data;
-this.nodes = nodes;
+        this.data = data;
+        this.nodes = nodes;
     }
 
     List<Problem> find() {
@@ -35,13 +35,6 @@ this.nodes = nodes;
         warnings.addAll(new MergeWarnings(files, data.common(), data.layers()).of(nodes, data.nodeLayers()));
         return warnings;
     }
-
-
-
-
-
-
-
 
     /** Ignores the patterns that {@code init} writes: not every workspace needs all of them. */
     private void unusedPatterns(DataFiles files) {

@@ -41,7 +41,9 @@ final class KeyCheck {
         own.add("outer");
         yaml.vars().forEach(one -> own.add(one.name()));
         this.scope = scope;
-        this.guards = uses.stream().filter(use -> use.is(Mark.WHEN) && use.is(Mark.GUARD)).toList();
+        this.guards = uses.stream()
+                .filter(use -> use.is(Mark.WHEN) && use.is(Mark.GUARD))
+                .toList();
         this.tested = uses.stream()
                 .filter(use -> !use.is(Mark.UNCHECKED) && (use.is(Mark.TESTED) || use.is(Mark.OPTIONAL)))
                 .filter(use -> !use.keys().isEmpty() && !own.contains(use.keys().get(0)))
@@ -49,7 +51,10 @@ final class KeyCheck {
         ConfigSchema schema = scope.schema();
         this.misspelt = schema == null
                 ? List.of()
-                : tested.stream().flatMap(use -> misspelt(use, schema.tree()).stream()).distinct().toList();
+                : tested.stream()
+                        .flatMap(use -> misspelt(use, schema.tree()).stream())
+                        .distinct()
+                        .toList();
     }
 
     /** The keys that the schema does not allow, so that they never have a value. */
@@ -57,13 +62,13 @@ final class KeyCheck {
         return misspelt;
     }
 
-
     /** The tests with {@code is defined} of a name that is not {@code known}, unless it is reported as misspelt. */
     List<Problem> unknownGuards(Predicate<String> known, Set<String> others) {
         ConfigSchema schema = scope.schema();
         return guards.stream()
                 .filter(use -> schema == null || misspelt(use, schema.tree()).isEmpty())
-                .flatMap(use -> use.guarded().filter(known.negate()).map(name -> unknownGuard(name, use, others)).stream())
+                .flatMap(use ->
+                        use.guarded().filter(known.negate()).map(name -> unknownGuard(name, use, others)).stream())
                 .distinct()
                 .toList();
     }
@@ -77,9 +82,6 @@ final class KeyCheck {
                         .map(near -> Messages.text("Suggest.didYouMean", near))
                         .orElse(Messages.text("KeyCheck.neverDefinedHint")));
     }
-
-
-
 
     /** The conditions that are true in Jinja although their value is a word such as {@code no}. */
     List<Problem> trueWords(Mapping configuration) {
@@ -120,9 +122,6 @@ final class KeyCheck {
         }
         return Stream.empty();
     }
-
-
-
 
     private static Optional<Problem> misspelt(PathUse use, JsonNode root) {
         List<JsonNode> here = List.of(root);

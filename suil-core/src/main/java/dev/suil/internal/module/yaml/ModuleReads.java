@@ -102,7 +102,9 @@ final class ModuleReads {
 
     /** @param known the names that are available outside an {@code each} */
     List<Problem> unknownNames(VariableNames known) {
-        return unknown.computeIfAbsent(known.parts(), parts -> checks.stream().flatMap(check -> check.apply(known)).toList());
+        return unknown.computeIfAbsent(
+                known.parts(),
+                parts -> checks.stream().flatMap(check -> check.apply(known)).toList());
     }
 
     private void item(YamlItem item, Scope around) {
@@ -125,7 +127,9 @@ final class ModuleReads {
             texts(typed.names(), scope, CHECKED);
             typed.fields().values().forEach(texts -> texts(texts, scope, CHECKED));
             Texts template = typed.fields().get("template");
-            if (template != null && template.parts().size() == 1 && template.parts().get(0) instanceof Text.Literal name) {
+            if (template != null
+                    && template.parts().size() == 1
+                    && template.parts().get(0) instanceof Text.Literal name) {
                 reads.file(name.text(), scope.loops(), CHECKED);
                 checks.add(known -> template(name.text(), typed.place(), known.with(scope.names())));
             } else if (template != null) {
@@ -136,7 +140,8 @@ final class ModuleReads {
 
     private Scope enter(YamlItem.Each each, Scope outside) {
         KeyPath path = ItemReader.RESOURCES.child("each");
-        Stream.ofNullable(each.items()).forEach(items -> check(items::check, outside, problem -> problem.withPath(path)));
+        Stream.ofNullable(each.items())
+                .forEach(items -> check(items::check, outside, problem -> problem.withPath(path)));
         ModuleVariable written = each.written();
         if (written != null) {
             written.texts().values().forEach(text -> reads.text(text, outside.loops(), UNCHECKED));

@@ -52,7 +52,8 @@ record YamlModule(
         ModuleFolder folder,
         Templates templates,
         ModuleYaml yaml,
-        Lazy<ModuleReads> account, Lazy<KeyCheck> keys,
+        Lazy<ModuleReads> account,
+        Lazy<KeyCheck> keys,
         Definitions definitions,
         Configuration rules,
         LastResults last,
@@ -110,7 +111,8 @@ record YamlModule(
 
     @Override
     public List<Problem> warnings(Mapping configuration) {
-        List<Problem> warnings = new ArrayList<>(templates.isJinja() ? keys.get().trueWords(configuration) : List.of());
+        List<Problem> warnings =
+                new ArrayList<>(templates.isJinja() ? keys.get().trueWords(configuration) : List.of());
         List<String> read = new ArrayList<>();
         for (ModuleVariable one : folder.ready() ? List.<ModuleVariable>of() : yaml.vars()) {
             one.texts().values().forEach(text -> read.addAll(text.names()));
@@ -178,14 +180,15 @@ record YamlModule(
                 .keySet();
         return folder.ready()
                 ? List.of()
-                : keys.get().unknownGuards(
-                        name -> known.contains(name)
-                                || ModuleScope.RESERVED.contains(name)
-                                || !surprises
-                                        .unsupplied(other -> !other.equals(name))
-                                        .isEmpty()
-                                || inData.test(name),
-                        known);
+                : keys.get()
+                        .unknownGuards(
+                                name -> known.contains(name)
+                                        || ModuleScope.RESERVED.contains(name)
+                                        || !surprises
+                                                .unsupplied(other -> !other.equals(name))
+                                                .isEmpty()
+                                        || inData.test(name),
+                                known);
     }
 
     @Override

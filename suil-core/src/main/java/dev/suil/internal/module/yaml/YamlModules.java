@@ -24,12 +24,13 @@ public record YamlModules(ModuleFolder folder, String digest, ModuleScope scope,
         byte[] bytes = folder.read(".", ModuleYaml.FILE).orElse(new byte[0]);
         ModuleYaml yaml = ModuleYaml.read(bytes, folder, templates, types, complete, problems);
         Lazy<ModuleReads> reads = new Lazy<>(() -> new ModuleReads(folder, templates, yaml));
-return new YamlModule(
+        return new YamlModule(
                 digest,
                 folder,
                 templates,
                 yaml,
-                reads, new Lazy<>(() -> new KeyCheck(reads.get().uses(), yaml, scope)),
+                reads,
+                new Lazy<>(() -> new KeyCheck(reads.get().uses(), yaml, scope)),
                 new Definitions(scope, yaml.facts(), yaml.vars(), secrets(yaml), null, null),
                 configuration,
                 new LastResults(folder),

@@ -25,7 +25,8 @@ public record PlanScope(
         Predicate<String> overruled,
         Predicate<String> reviewed,
         Predicate<String> waited,
-        Revisions checkout, Search mistakes) {
+        Revisions checkout,
+        Search mistakes) {
 
     /** The likely mistakes in the input of one node. */
     public interface Mistakes {

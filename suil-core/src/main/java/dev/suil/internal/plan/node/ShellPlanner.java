@@ -58,7 +58,7 @@ import java.util.stream.Stream;
 public final class ShellPlanner {
     private final LayeredWorkspace workspace;
     private final Shell shell;
-private final PlanScope.Search mistakes;
+    private final PlanScope.Search mistakes;
     private final Map<Fact<?, ?>, Object> known = new HashMap<>();
 
     /** Why a change may not be needed. */
@@ -67,7 +67,7 @@ private final PlanScope.Search mistakes;
     public ShellPlanner(LayeredWorkspace workspace, Shell shell, PlanScope.Search mistakes) {
         this.workspace = workspace;
         this.shell = shell;
-this.mistakes = mistakes;
+        this.mistakes = mistakes;
     }
 
     /**
@@ -110,7 +110,8 @@ this.mistakes = mistakes;
                     leftover -> false,
                     step -> false,
                     leftover -> false,
-                    Revisions.UNKNOWN, mistakes);
+                    Revisions.UNKNOWN,
+                    mistakes);
             NodePlan plan = withUnknowns(
                     new NodePlanner(scope, declared).plan(elsewhere, (desired, facts) -> desired, this::facts),
                     declared,

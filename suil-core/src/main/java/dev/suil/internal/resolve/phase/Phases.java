@@ -34,17 +34,18 @@ public final class Phases {
     /** Checks the conditions for unknown names, given all {@code keys} in the workspace's nodes and modules. */
     public static List<Problem> check(List<PhaseRule> phases, Collection<String> keys) {
         VariableNames known = NodeVariables.names(keys);
-return conditions(phases).flatMap(condition -> condition.check(known).stream()).toList();
-}
+        return conditions(phases)
+                .flatMap(condition -> condition.check(known).stream())
+                .toList();
+    }
 
-/** The conditions of the phases and of their commands, except those that a program defines. */
-public static Stream<PhaseCondition> conditions(List<PhaseRule> phases) {
+    /** The conditions of the phases and of their commands, except those that a program defines. */
+    public static Stream<PhaseCondition> conditions(List<PhaseRule> phases) {
         return phases.stream()
                 .flatMap(phase -> Stream.of(
                         phase.when(),
                         phase.before() == null ? null : phase.before().on(),
                         phase.after() == null ? null : phase.after().on()))
-                .flatMap(
-                        on -> on instanceof PhaseCondition condition ? Stream.of(condition) : Stream.empty());
+                .flatMap(on -> on instanceof PhaseCondition condition ? Stream.of(condition) : Stream.empty());
     }
 }

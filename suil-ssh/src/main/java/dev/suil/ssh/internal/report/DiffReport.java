@@ -140,11 +140,12 @@ public final class DiffReport {
 
     private static String warning(Problem warning) {
         String line = warning.toString().lines().findFirst().orElse("");
-        boolean inNew = warning.code() == ProblemCode.WORKSPACE_UNUSED_FILE || warning.code() == ProblemCode.WORKSPACE_UNUSED_KEY;
-if (!inNew) {
-return Messages.text("DiffReport.inOld", line);
-}
-return warning.other() == null ? line : line + " (" + warning.other() + ")";
+        boolean inNew = warning.code() == ProblemCode.WORKSPACE_UNUSED_FILE
+                || warning.code() == ProblemCode.WORKSPACE_UNUSED_KEY;
+        if (!inNew) {
+            return Messages.text("DiffReport.inOld", line);
+        }
+        return warning.other() == null ? line : line + " (" + warning.other() + ")";
     }
 
     private Row newNode(Difference difference) {

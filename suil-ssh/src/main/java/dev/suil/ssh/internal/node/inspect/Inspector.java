@@ -200,7 +200,8 @@ public final class Inspector {
                 name -> reviewed.stream()
                         .flatMap(node -> node.leftovers().stream())
                         .anyMatch(one -> one.waits() && one.name().equals(name)),
-                context.source().checkout(), LikelyMistakes::new);
+                context.source().checkout(),
+                LikelyMistakes::new);
     }
 
     private static Set<String> changedCode(List<LoadedModule> modules, Probe probe) {
