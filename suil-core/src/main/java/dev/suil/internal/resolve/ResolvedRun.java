@@ -227,11 +227,7 @@ public final class ResolvedRun implements Directory {
     public boolean isSharedData(Node node, String module) {
         NodeFiles files = new NodeFiles(node.name(), node.role(), node.labels(), node.os(), node.modules());
         return data != null
-                && new UsedKeys(
-                                data.data().common(),
-                                List.of(),
-                                data.data().nodeLayers().found(files))
-                        .isShared(module);
+                && new UsedKeys(data.data().common(), data.data().nodeLayers().found(files)).isShared(module);
     }
 
     /**
@@ -243,7 +239,7 @@ public final class ResolvedRun implements Directory {
         boolean inRun = nodes.stream()
                 .flatMap(node -> ResolvedNode.of(node).lookups().stream())
                 .anyMatch(one -> !one.facts().isEmpty());
-        if (data == null || !inRun && !data.data().otherReaders().readFacts()) {
+        if (data == null || !inRun && !data.data().otherReaders().used().readsFacts()) {
             return List.of();
         }
         return data.everyNode().stream()

@@ -1,5 +1,7 @@
-package dev.suil.internal.module.yaml;
+package dev.suil.internal.check.mistakes;
 
+import dev.suil.internal.module.LoadedModule;
+import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.support.problem.NameTypos;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
@@ -17,8 +19,24 @@ import java.util.stream.Stream;
 final class ImpossibleValues {
     private ImpossibleValues() {}
 
+    static List<Problem> of(LoadedModule module, WorkspaceData data) {
+        return module.uses().stream()
+                .flatMap(use -> of(use, module.isJinja(), path -> valuesOf(path, data)))
+                .distinct()
+                .toList();
+    }
+
+    /** The values that the workspace has for a variable of templates; empty if they are not known. */
+    private static List<String> valuesOf(String path, WorkspaceData data) {
+        String labels = "node.labels.";
+        if (path.startsWith(labels)) {
+            return data.labelValues(path.substring(labels.length()));
+        }
+        return path.equals("node.role") ? data.roles() : List.of();
+    }
+
     /** A list that has the right value too gets no warning. */
-    static Stream<Problem> of(PathUse use, boolean jinja, Function<String, List<String>> values) {
+    private static Stream<Problem> of(PathUse use, boolean jinja, Function<String, List<String>> values) {
         String path = String.join(".", use.keys());
         return use.literals().stream()
                 .flatMap(literal -> meant(path, literal, jinja, values)
