@@ -4,12 +4,10 @@ vars:
   names: "{% for app in apps %}{% if not app.value.absent %}{{ app.key }} {% endif %}{% endfor %}"
   ports: '{% include "health-ports" %}'
   units: '{% include "unit-names" %}'
+  dropped_units: '{% include "dropped-units" %}'
+  dropped: '{{ dropped_units | regex_findall(".+") }}'
 facts:
-  dropped:
-    command: |
-      apps={{ apps | keys | join(" ") | sh }} present={{ names | trim | sh }} units={{ units | split | join(" ") | sh }}
-      {% include "dropped-units.sh" %}
-    output: lines
+  installed: {command: '{% include "installed-units.sh" %}', output: lines}
 resources:
   - when: names
     risk: these accounts become those of applications, with another home and without a login
@@ -29,7 +27,7 @@ resources:
     service: "{{ key }}"
     running: no
     enabled: no
-  - each: facts.dropped
+  - each: dropped
     when: item contains " first"
     service: "{{ item | split | first }}"
     running: no
@@ -124,7 +122,7 @@ resources:
 
   # Nothing else starts before the release has passed its checks.
   - run_handlers: yes
-  - each: facts.dropped
+  - each: dropped
     resources:
       - service: "{{ item | split | first }}"
         running: no

@@ -2,7 +2,10 @@ description: Time synchronization with network time servers
 supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04, redhat/9, redhat/10, fedora]
 facts:
   container: {command: systemd-detect-virt --container}
-  kept: {command: "{{ takeover }}\nfound | lines json", output: json}
+  kept: {command: "servers= {{ reader }}", output: json}
+  # The same without the time sources, and with the lines of included files
+  rules: {command: "servers=yes {{ reader }}", output: json}
+  record: {path: "{{ main }}.kept"}
 vars:
   redhat: '{{ os.family == "redhat" }}'
   unit: '{{ redhat ? "chronyd" : "chrony" }}'
@@ -14,30 +17,37 @@ vars:
     main={{ main }} pool={{ pool }} servers={{ servers ? "yes" : "" }} declared={{ settings | keys | merge(drop) | join(" ") | sh }}
     {% include "suil/wrote.sh" %}
     {% include "kept.sh" %}
+  reader: |
+    main={{ main }} pool={{ pool }} declared=
+    {% include "suil/wrote.sh" %}
+    {% include "kept.sh" %}
+    found | lines json
+  replaced: '(?i)({{ settings | keys | merge(drop) | join(" ") | split | map("regex_escape") | join("|") }})( |$)'
+  kept: '{{ (servers ? facts.rules.lines : facts.kept.lines) | default([]) | reject("match", replaced) | list }}'
 resources:
   - risk: chrony.conf is replaced, and keeps these lines that are not in the data
     command: "{{ takeover }}\nis_taken_over || is_stock || found | lines text"
   - package: chrony
   - file: "{{ main }}"
     content: |
-      {% if facts.kept.lines %}
+      {% if kept %}
       # Kept from the host's own file
-      {{ facts.kept.lines | join("\n") }}
+      {{ kept | join("\n") }}
 
       {% endif %}
       {% if servers %}
       {{ servers | lines("server {value} iburst") }}
-      {% elseif not facts.kept.source %}
+      {% elseif not (kept | select("match", "(?i)(server|pool|peer|refclock|sourcedir|confdir|include)( |$)") | list) %}
       pool {{ pool }} iburst
       {% endif %}
       {{ settings | merge(drift) | lines("{key} {value}") }}
     validate: chronyd -p -f %s
     notify: "restart {{ unit }}"
   - file: "{{ main }}.kept"
-    when: facts.kept.record
+    when: kept or (facts.record and facts.kept)
     content: |
       # The lines that suil found in chrony.conf, and keeps there. chronyd does not read this file.
-      {{ facts.kept.lines | join("\n") }}
+      {{ kept | join("\n") }}
   - service: "{{ unit }}"
     enabled: yes
     # A container uses the clock of its host.

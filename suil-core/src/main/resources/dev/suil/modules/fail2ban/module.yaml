@@ -1,12 +1,16 @@
 description: Blocks addresses after several failed logins
 supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04], others: warning}
 facts:
-  # The names of the kept settings. Their values can be secret, and stay on the host.
+  # The names of the host's own settings, with the section if they are still in jail.local. Their values can be secret,
+  # and stay on the host.
   kept:
     command: |
-      {{ takeover }}
+      declared=
+      {% include "suil/wrote.sh" %}
+      {% include "kept.sh" %}
       [ -e $record ] || ! is_taken_over || exit 0
-      { kept; cat $record 2>/dev/null; } | sed -n 's/^\([A-Za-z][^ \t=:]*\).*/\1/p' | sort -u
+      kept | awk -F '[ \t=:]' '/^\[/ { section = $0; gsub(/^\[|\].*/, "", section) } /^[A-Za-z]/ { print $1, section }'
+      sed -n 's/^\([A-Za-z][^ \t=:]*\).*/\1/p' $record 2>/dev/null | sort -u
     output: lines
 vars:
   declared: >-
@@ -16,6 +20,16 @@ vars:
     declared={{ declared | sh }}
     {% include "suil/wrote.sh" %}
     {% include "kept.sh" %}
+  # kept.sh has the same rule, for the command that moves the settings.
+  kept: |
+    {% set names = declared | split %}
+    {% for line in facts.kept | default([]) %}
+    {% set name = line | lower | split | first %}
+    {% set section = line | regex_replace("^[^ ]* ?", "") %}
+    {% if (section ~ "/" ~ name) not in names and not ((section ~ "/enabled") in names and ("DEFAULT/" ~ name) in names) %}
+    {{ line | split | first }}
+    {% endif %}
+    {% endfor %}
 resources:
   - package: [fail2ban, python3-systemd, nftables]
   - risk: these settings of jail.local are not in the data, and move to /etc/fail2ban/jail.d/zz-kept.conf
@@ -30,7 +44,7 @@ resources:
         /^\[/ { jail = $2 }
         /^enabled *[=:] *(true|yes|on|1)/ && !index(kept, " " jail " ") { print jail }' /etc/fail2ban/jail.local
   - name: keep the host's own settings of fail2ban
-    when: facts.kept
+    when: kept | split
     command: |
       {{ takeover }}
       umask 077

@@ -2,14 +2,7 @@ description: Kernel settings, logins and files that make a host harder to attack
 supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04, redhat/9, redhat/10, fedora]
 facts:
   container: {command: systemd-detect-virt --container}
-  # A host that gets its IPv6 address from a router must keep listening to it. The list then has the word `router`.
-  kernel:
-    command: |
-      sysctl -e -N {{ sysctl | keys | sh }} |
-        if { ip -6 route; ip -6 address; } | grep -qE 'proto ra|mngtmpaddr'; then
-          grep -vE 'ipv6.*\.(accept_ra|autoconf|router_solicitations)'; echo router
-        else cat; fi
-    output: lines
+  sysctl: {command: '{% include "kernel-settings.sh" %}', output: json}
   # The next boot also needs those in /etc/fstab that are not mounted now.
   file_systems: {command: "awk '$1 !~ /^#/ { print $3 }' /proc/mounts /etc/fstab || :", output: lines}
   sizes: {command: [awk, '$1 !~ /^#/ && match($4, /size=[^,]*/) { print $2, substr($4, RSTART, RLENGTH) }', /etc/fstab], output: lines}
@@ -23,16 +16,21 @@ facts:
     command: |
       {% include "suil/wrote.sh" %}
       {% include "kept.sh" %}
-      kept /etc/security/pwquality.conf {{ pwquality | keys | merge(drop) | join(" ") | sh }}
+      kept /etc/security/pwquality.conf ''
     output: lines
   faillock:
     command: |
       {% include "suil/wrote.sh" %}
       {% include "kept.sh" %}
-      kept /etc/security/faillock.conf {{ faillock | keys | merge(drop) | join(" ") | sh }}
+      kept /etc/security/faillock.conf ''
     output: lines
 vars:
+  kernel: '{{ facts.sysctl.groups | default([]) | map("split") | list }}'
   interfaces: /etc/sysctl.d/99-hardening-interfaces.conf
+  replaced_pwquality: '({{ pwquality | keys | merge(drop) | join(" ") | split | map("regex_escape") | join("|") }})([\s=]|$)'
+  kept_pwquality: '{{ facts.pwquality | default([]) | reject("match", replaced_pwquality) | list }}'
+  replaced_faillock: '({{ faillock | keys | merge(drop) | join(" ") | split | map("regex_escape") | join("|") }})([\s=]|$)'
+  kept_faillock: '{{ facts.faillock | default([]) | reject("match", replaced_faillock) | list }}'
 resources:
   - risk: hardening can stop what this host uses
     command: |
@@ -71,15 +69,16 @@ resources:
     when: (facts.apport or facts.apport_script) and not core_dumps
     enabled: no
   - each: sysctl
-    when: key in facts.kernel
+    when: kernel | select("superset", key | splitext) | list
     sysctl: "{{ key }}"
     # The link-local address would be the only one.
-    value: "{{ 'router' in facts.kernel and key == 'net.ipv6.conf.default.max_addresses' and item == 1 ? 16 : item }}"
+    value: "{{ key == 'net.ipv6.conf.default.max_addresses' and item == 1 and facts.sysctl.router ? 16 : item }}"
   # `default` only reaches interfaces that appear later.
   - file: "{{ interfaces }}"
     content: |
       {% for setting in sysctl %}
-      {% if setting.key in facts.kernel and ".conf.default." in setting.key and ("_redirects" in setting.key or "_source_route" in setting.key) %}
+      {% if ".conf.default." in setting.key and ("_redirects" in setting.key or "_source_route" in setting.key)
+          and (kernel | select("superset", setting.key | splitext) | list) %}
       {{ setting.key | replace(".default.", ".*.") | replace(".", "/") }} = {{ setting.value }}
       {% endif %}
       {% endfor %}
@@ -151,17 +150,17 @@ resources:
   - package: '{{ os.family == "redhat" ? "libpwquality" : "libpam-pwquality" }}'
   - file: /etc/security/pwquality.conf
     content: |
-      {% if facts.pwquality %}
+      {% if kept_pwquality %}
       # Kept from the host's own file
-      {{ facts.pwquality | join("\n") }}
+      {{ kept_pwquality | join("\n") }}
 
       {% endif %}
       {{ pwquality | lines("{key} = {value}") }}
   - file: /etc/security/faillock.conf
     content: |
-      {% if facts.faillock %}
+      {% if kept_faillock %}
       # Kept from the host's own file
-      {{ facts.faillock | join("\n") }}
+      {{ kept_faillock | join("\n") }}
 
       {% endif %}
       {{ faillock | lines("{key} = {value}") }}

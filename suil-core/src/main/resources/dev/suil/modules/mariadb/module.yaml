@@ -5,7 +5,7 @@ facts:
     command: |
       {% include "local-login.sh" %}
       suil_local_mariadb 'mysql mariadb-client' mariadb --no-defaults \
-        -BNe "SELECT CONCAT(User, '@', Host) FROM mysql.user WHERE User IN ('{{ users | keys | join("', '") }}')"
+        -BNe "SELECT CONCAT(User, '@', Host) FROM mysql.user"
     output: lines
 vars:
   others: "{{ clients | without(['127.0.0.1', '::1']) }}"
@@ -65,7 +65,9 @@ resources:
     revoke: yes
     absent: "{{ item.absent }}"
   # Hosts that no longer ask for access lose it.
-  - mariadb_user: "{{ facts.accounts | default([]) | without(accounts | split) }}"
+  - each: facts.accounts
+    when: (item | regex_replace("@[^@]*$", "")) in (users | keys) and item not in (accounts | split)
+    mariadb_user: "{{ item }}"
     absent: yes
 
 handlers:

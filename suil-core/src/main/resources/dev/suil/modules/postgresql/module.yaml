@@ -1,13 +1,10 @@
 description: A PostgreSQL server with its databases and users
 supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04], needs: [version]}
 facts:
-  kept:
-    command: |
-      version={{ version }}
-      {% include "kept-cluster.sh" %}
+  cluster: {command: '{% include "kept-cluster.sh" %}', output: json}
 vars:
   # A cluster of another version would start without the data.
-  major: "{{ facts.kept ? facts.kept : version }}"
+  major: "{{ facts.cluster[version | string] | default(facts.cluster.other) | default(version) }}"
   cluster: "/etc/postgresql/{{ major }}/main"
   server: "postgresql@{{ major }}-main"
   others: "{{ clients | without(['127.0.0.1', '::1']) }}"
@@ -32,10 +29,10 @@ resources:
       version={{ major }} client={{ client | sh }} port={{ settings.port | default(5432) | sh }}
       addresses={{ others or settings.listen_addresses ? "other" : "localhost" }}
       {% include "moving-in.sh" %}
-  - when: facts.kept
+  - when: major != version
     assert: "the data is in PostgreSQL {{ version }}"
     optional: yes
-    that: not facts.kept
+    that: major == version
     message: >-
       suil keeps using the cluster {{ major }}/main. To stay with it, set postgresql.version to {{ major }}. To move the data,
       install postgresql-{{ version }}, drop its empty cluster with pg_dropcluster, and run pg_upgradecluster {{ major }} main

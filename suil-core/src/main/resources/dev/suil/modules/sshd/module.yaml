@@ -4,7 +4,15 @@ facts:
   # The user that suil's next run logs in with; nothing if it runs on this host itself
   login: {command: 'echo "${SUIL_LOGIN:-${SUDO_USER:-${SSH_CONNECTION:+$(id -un)}}}"'}
   selinux: {path: /sys/fs/selinux/enforce}
-  kept: {command: "{{ takeover }}\nfound | lines json", output: json}
+  kept:
+    command: |
+      declared= drop=
+      {% include "suil/wrote.sh" %}
+      {% include "os-login.sh" %}
+      {% include "kept.sh" %}
+      found | lines json
+    output: json
+  record: {path: /etc/ssh/sshd_config.kept}
   os_login:
     command: |
       {% include "os-login.sh" %}
@@ -43,6 +51,12 @@ vars:
     {% include "suil/wrote.sh" %}
     {% include "os-login.sh" %}
     {% include "kept.sh" %}
+  sorted: '{% include "kept-lines" %}'
+  kept:
+    before: '{{ sorted | regex_findall("(?m)^before:(.*)") }}'
+    after: '{{ sorted | regex_findall("(?m)^after:(.*)") }}'
+    blocks: '{{ sorted | regex_findall("(?m)^blocks:(.*)") }}'
+    record: '{{ sorted | regex_findall("(?m)^record:(.*)") }}'
   sshd_config: '{% include "sshd_config" %}'
   # A risk's command can hold no secret. So it gets only those values of the data that are switches, or have these names.
   public: >-
@@ -117,10 +131,11 @@ resources:
       {% endif %}
     notify: "reload {{ unit }}"
   - file: /etc/ssh/sshd_config.kept
-    when: facts.kept.record
+    # The record always has the Include line.
+    when: facts.kept.record and (facts.record or (kept.record | length) > 1)
     content: |
       # The lines that suil found in sshd_config, and keeps there. sshd does not read this file.
-      {{ facts.kept.record | join("\n") }}
+      {{ kept.record | join("\n") }}
     mode: "0600"
   - file: /etc/ssh/ssh_config.d/00-client.conf
     content: |

@@ -311,10 +311,10 @@ record YamlModule(
     /** The ready modules have this name for such a fact. */
     @Override
     public LoadedModule withoutHost() {
-        boolean onlyDropped = folder.ready()
+        boolean onlyInstalled = folder.ready()
                 && definitions.facts().size() == 1
-                && definitions.facts().get(0).name().equals("dropped");
-        return onlyDropped ? assuming(Map.of("dropped", List.of())) : this;
+                && definitions.facts().get(0).name().equals("installed");
+        return onlyInstalled ? assuming(Map.of("installed", List.of())) : this;
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.suil.internal.support.data.AllBut;
 import dev.suil.internal.support.data.Glob;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.workspace.ReadyModules;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -237,7 +239,10 @@ public final class Lookups {
                 clean &= one.refused().isEmpty() && problems(node, marker).isEmpty();
             }
         }
-        return new Gathered(found, List.copyOf(all), List.copyOf(sources), starts, List.copyOf(facts), clean);
+        // A ready module collects a set. Otherwise, a value that all nodes have would make each node grow with the fleet.
+        boolean set = marker.self() == Self.INCLUDE && marker.origin().file().startsWith(ReadyModules.PLACE);
+        List<Value> values = List.copyOf(set ? new LinkedHashSet<>(all) : all);
+        return new Gathered(found, values, List.copyOf(sources), starts, List.copyOf(facts), clean);
     }
 
     /** The saved facts that are read when the node {@code asking} looks up {@code marker}. */

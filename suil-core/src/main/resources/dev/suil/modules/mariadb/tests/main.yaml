@@ -7,7 +7,7 @@ the example, and a host that asks for access:
     settings: {innodb_buffer_pool_size: 1G}
     clients: !replace [192.0.2.10, 198.51.100.0/24, 127.0.0.1, 127.0.0.1, "::1"]
   facts:
-    accounts: [shop@localhost, shop@192.0.2.10, shop@192.0.2.11]
+    accounts: [root@localhost, shop2@localhost, "@localhost", shop@localhost, shop@192.0.2.10, shop@192.0.2.11]
 
 an applied host stays as it is:
   config: *example
