@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.suil.internal.secret.Age;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +19,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -143,6 +147,104 @@ final class ImportAnsibleTest {
                 .content()
                 .contains("# Secrets to add with 'suil edit': vars.token, deployment.sudo_password");
         assertNoPlainText(imported);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void firstImportWithAVaultWorks(boolean afterInit, boolean hasRecipient) throws IOException {
+        Age.NewKey key = Age.newKey();
+        if (afterInit) {
+            suil("init");
+        }
+        if (hasRecipient) {
+            write("data/recipients.txt", key.recipient() + "\n");
+        }
+        write(".env", "# mine");
+
+        SuilCommand.Result imported = importVault();
+
+        assertThat(imported.exit()).as(imported.all()).isZero();
+        assertThat(suil("validate").exit()).isZero();
+        String place = "data/groups/prod.yaml:vars.token";
+        assertThat(
+                        hasRecipient
+                                ? secret(key, place)
+                                : suil("decrypt", place).out().strip())
+                .isEqualTo("prod-t0ken");
+        assertThat(Files.exists(workspace.resolve("key.txt"))).isEqualTo(!hasRecipient);
+        assertThat(workspace.resolve(".env")).content().startsWith("# mine");
+        assertNoPlainText(imported);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"key.txt", "data/common.yaml"})
+    void noKeyIsMadeOverAnotherOrWhereGitWouldSeeIt(String file) throws IOException {
+        write(file, "{}\n");
+
+        assertThat(importVault().err()).contains("no public key");
+        assertThat(workspace.resolve(file)).hasContent("{}");
+        assertThat(workspace.resolve(".env")).doesNotExist();
+    }
+
+    @Test
+    void importAfterInitOnlyAddsLinesToCommon() throws IOException {
+        suil("init");
+        Path common = workspace.resolve("data/common.yaml");
+        Files.writeString(common, Files.readString(common).replace("#  ssh_user", "  ssh_user"));
+        List<String> before = Files.readAllLines(common);
+        write("inventories/prod/hosts", "[web]\nweb-1\n[all:vars]\na=1\n");
+        write("inventories/staging/hosts", "[web]\nweb-2\n[all:vars]\na=2\n");
+
+        assertThat(suil("import", "ansible", "inventories").all()).doesNotContain("environment_label");
+
+        assertThat(Files.readAllLines(common)).containsSubsequence(before).contains("environment_label: env");
+        assertThat(suil("config", "--node", "web-2", "vars.a").out()).contains("2");
+    }
+
+    @Test
+    void editedHierarchyStays() throws IOException {
+        suil("init");
+        String edited = Files.readString(workspace.resolve("data/common.yaml")) + "  - last.yaml\n";
+        write("data/common.yaml", edited);
+
+        assertThat(importVault().err()).contains("does not have the layers");
+        assertThat(workspace.resolve("data/common.yaml")).hasContent(edited);
+        assertThat(workspace.resolve("key.txt")).doesNotExist();
+    }
+
+    @Test
+    @Tag(Tier.CI)
+    @Tag(Subject.MODULES)
+    @Needs(programs = "ansible-inventory")
+    void duplicateKeysHaveAnsiblesValuesAndAreListed() throws IOException {
+        write("hosts.yml", "web:\n  hosts:\n    a: {x: 1, y: 1}\n    a: {x: 2}\n");
+        write("host_vars/a.json", "{\"j\": 1, \"j\": 2}");
+        write("group_vars/web.yml", """
+                port: 1
+                deep: {list: [{k: 1, k: 2}]}
+                port: {now: 2}
+                both:
+                  <<: {a: 1, b: 1}
+                  own: 1
+                  <<: {b: 2, own: 2}
+                """);
+        ProcessBuilder ansible = new ProcessBuilder("ansible-inventory", "-i", "hosts.yml", "--host", "a");
+        ansible.directory(workspace.toFile()).environment().put("LC_ALL", "C.UTF-8");
+
+        assertThat(suil("import", "ansible", "hosts.yml").out())
+                .contains("the last value counts", "hosts.yml:4:5", "web.yml:2:22", "web.yml:3:1", "web.yml:7:3");
+        assertThat(JSON.readTree(suil("config", "--all", "--json").out()).at("/nodes/0/config/vars"))
+                .isEqualTo(JSON.readTree(ansible.start().getInputStream()));
+    }
+
+    private SuilCommand.Result importVault() {
+        Path project = INVENTORIES.resolve("nested");
+        return suil("import", "ansible", project + "/hosts", "--vault-password-file", project + "/password.txt");
+    }
+
+    private void write(String path, String text) throws IOException {
+        Files.createDirectories(workspace.resolve(path).getParent());
+        Files.writeString(workspace.resolve(path), text);
     }
 
     private void assertNoPlainText(SuilCommand.Result imported) throws IOException {

@@ -15,13 +15,17 @@ import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.TextFiles;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** {@code suil import ansible}: turns an inventory into layers, roles and labels. */
 final class ImportAnsible {
@@ -31,6 +35,7 @@ final class ImportAnsible {
     private static final String LABEL = "--label";
     private static final String PLAYBOOKS = "--playbook-dir";
     private static final String PASSWORD = "--vault-password-file";
+    private static final String KEY = "key.txt";
 
     static final List<Option> OPTIONS = List.of(
             Option.values(LABEL, "NAME=GROUP,...", Messages.text("ImportAnsible.labelOption")),
@@ -65,7 +70,7 @@ final class ImportAnsible {
         }
         ImportedInventory result;
         try {
-            result = withVault(source).into(invocation.workspace());
+            result = importing(source);
         } catch (IOException e) {
             throw FileArguments.unwritten(e);
         }
@@ -89,7 +94,7 @@ final class ImportAnsible {
         }
     }
 
-    private InventoryImport withVault(InventoryImport source) {
+    private ImportedInventory importing(InventoryImport source) throws IOException {
         List<String> passwords = new ArrayList<>();
         for (String name : invocation.options(PASSWORD)) {
             try {
@@ -99,9 +104,55 @@ final class ImportAnsible {
                 throw FileArguments.unreadable(name, e);
             }
         }
+        if (!passwords.isEmpty() && needsFirstKey()) {
+            return withFirstKey(source.withVaultPasswords(passwords));
+        }
         WorkspaceSecrets secrets =
                 passwords.isEmpty() ? AgeSettings.secrets(invocation) : AgeSettings.encrypting(invocation);
-        return source.withVaultPasswords(passwords).withRecipients(secrets.recipients());
+        return source.withVaultPasswords(passwords)
+                .withRecipients(secrets.recipients())
+                .into(invocation.workspace());
+    }
+
+    /** Whether there is no sign of an age key, and Git will ignore a new one. */
+    private boolean needsFirstKey() throws IOException {
+        Path folder = invocation.workspace();
+        Path ignore = folder.resolve(".gitignore");
+        WorkspaceSecrets secrets = AgeSettings.secrets(invocation);
+        return secrets.recipients().isEmpty()
+                && invocation.settings().ageKeys().isEmpty()
+                && !Files.exists(folder.resolve(KEY))
+                && (Stream.of("data/common.yaml", "data/common.yml")
+                                .map(folder::resolve)
+                                .noneMatch(Files::exists)
+                        || Files.exists(ignore)
+                                && TextFiles.read(ignore).lines().anyMatch(("/" + KEY)::equals)
+                                && secrets.list().secrets().isEmpty());
+    }
+
+    private ImportedInventory withFirstKey(InventoryImport source) throws IOException {
+        Path folder = invocation.workspace();
+        WorkspaceSecrets.Key key = WorkspaceSecrets.keygen();
+        ImportedInventory result =
+                source.withRecipients(List.of(key.recipient())).into(folder);
+        if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Files.createFile(
+                    folder.resolve(KEY),
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        }
+        List<String> written = new ArrayList<>(result.written());
+        written.add(append(KEY, key.identity()));
+        written.add(append(WorkspaceSecrets.RECIPIENTS_FILE, key.recipient()));
+        written.add(append(".env", "SUIL_AGE_KEY_FILE=" + KEY));
+        invocation.err().println(Messages.text("ImportAnsible.newKey", KEY));
+        return new ImportedInventory(written, result.roles(), result.labels(), result.notes());
+    }
+
+    private String append(String name, String line) throws IOException {
+        Path file = invocation.workspace().resolve(name);
+        String gap = Files.exists(file) && Files.size(file) > 0 ? "\n" : "";
+        Files.writeString(file, gap + line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        return name;
     }
 
     private static void write(List<String> files, List<Note> notes, JsonGenerator json) throws IOException {

@@ -3,6 +3,7 @@ package dev.suil.internal.importing;
 import dev.suil.ImportedInventory;
 import dev.suil.SuilException;
 import dev.suil.internal.importing.ansible.AnsibleImport;
+import dev.suil.internal.importing.ansible.Note;
 import dev.suil.internal.importing.ansible.Vault;
 import dev.suil.internal.importing.draft.HostDraft;
 import dev.suil.internal.importing.draft.ModuleDraft;
@@ -10,8 +11,10 @@ import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.problem.Rejections;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.support.text.TextFiles;
 import dev.suil.internal.support.text.YamlFiles;
 import dev.suil.internal.workspace.CommonFile;
+import dev.suil.internal.workspace.Hierarchy;
 import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.internal.workspace.Names;
 import dev.suil.internal.workspace.NewFiles;
@@ -20,17 +23,21 @@ import dev.suil.internal.workspace.WorkspaceFiles;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.FactException;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Runs an import and writes its files: all of them or none. Never replaces a file. */
+/** Runs an import and writes its files: all of them or none. Replaces no file, but can extend {@code common.yaml}. */
 public final class Importer {
 
     private final Path workspace;
@@ -88,9 +95,6 @@ public final class Importer {
             Path inventory, Optional<Path> playbooks, Map<String, List<String>> labels, List<String> vaultPasswords)
             throws IOException {
         boolean fresh = !YamlFiles.exists(workspace, CommonFile.FILE);
-        if (fresh) {
-            NewWorkspace.refuseWorkspace(workspace);
-        }
         Path name = inventory.startsWith(workspace) && !inventory.equals(workspace)
                 ? workspace.relativize(inventory)
                 : inventory;
@@ -105,29 +109,53 @@ public final class Importer {
         if (result.roles().isEmpty()) {
             throw Rejections.failed(Messages.text("Importer.noHosts", name), Messages.text("Importer.inventoryHint"));
         }
+        String file = YamlFiles.stored(workspace, CommonFile.FILE);
+        String before = fresh ? NewWorkspace.common(result.connection()) : TextFiles.read(workspace.resolve(file));
+        String common = NewWorkspace.withLayers(before, result.patterns());
+        if (!fresh && (common.equals(before) || !hierarchy.equals(Hierarchy.DEFAULT))) {
+            requirePatterns(result.patterns());
+            common = before;
+        }
+        // Nodes that are already there would lack the label.
+        boolean divides =
+                result.divided() && !before.contains("environment_label") && (fresh || isBeforeFirstNode(before));
+        if (divides) {
+            common += "\n# " + Messages.text("CommonSchema.environmentLabel") + "\nenvironment_label: env\n";
+        }
         List<ImportedInventory.Note> notes = result.notes().stream()
+                .filter(note -> !divides || note.kind() != Note.Kind.ENVIRONMENTS)
                 .map(note -> new ImportedInventory.Note(
                         note.kind().message(), note.kind().hint(), note.place(), note.path(), note.file()))
                 .toList();
-        return new ImportedInventory(write(result, fresh), result.roles(), result.labels(), notes);
+        Map<String, String> files = new TreeMap<>(result.files());
+        if (fresh) {
+            files.put(file, common);
+        } else if (!common.equals(before) && !Files.isWritable(workspace.resolve(file))) {
+            throw new AccessDeniedException(file);
+        }
+        List<String> written = new ArrayList<>(write(files));
+        if (fresh) {
+            NewWorkspace.complete(workspace);
+            written.add(NewWorkspace.IGNORE);
+        } else if (!common.equals(before)) {
+            Files.writeString(workspace.resolve(file), common);
+            written.add(file);
+        }
+        return new ImportedInventory(written, result.roles(), result.labels(), notes);
+    }
+
+    /** Whether the workspace has no nodes, and {@code common} ends as {@code init} wrote it. */
+    private boolean isBeforeFirstNode(String common) throws IOException {
+        try (Stream<Path> files = Files.walk(workspace.resolve("data"), 2, FileVisitOption.FOLLOW_LINKS)) {
+            return common.endsWith("\n  - nodes/{node}.yaml\n")
+                    && files.noneMatch(file -> workspace.resolve("data/nodes").equals(file.getParent()));
+        }
     }
 
     /** Writes the new files. Returns their paths. */
-    private List<String> write(AnsibleImport.Result result, boolean fresh) throws IOException {
-        Map<String, String> files = new TreeMap<>(result.files());
-        if (fresh) {
-            files.put(
-                    CommonFile.FILE,
-                    NewWorkspace.common(result.connection(), result.patterns())
-                            + (result.divided()
-                                    ? "\n# " + Messages.text("CommonSchema.environmentLabel")
-                                            + "\nenvironment_label: env\n"
-                                    : ""));
-        } else {
-            requirePatterns(result.patterns());
-            // Keep an existing module with this name instead of creating an empty one.
-            files.keySet().removeIf(file -> file.startsWith("modules/") && YamlFiles.exists(workspace, file));
-        }
+    private Set<String> write(Map<String, String> files) throws IOException {
+        // Keep an existing module with this name instead of creating an empty one.
+        files.keySet().removeIf(file -> file.startsWith("modules/") && YamlFiles.exists(workspace, file));
         List<String> existing = NewFiles.existing(
                 workspace,
                 files.keySet().stream()
@@ -139,11 +167,7 @@ public final class Importer {
                     Messages.text("Importer.filesExistHint"));
         }
         NewFiles.write(workspace, files);
-        if (fresh) {
-            NewWorkspace.complete(workspace);
-        }
-        return Stream.concat(files.keySet().stream(), fresh ? Stream.of(NewWorkspace.IGNORE) : Stream.empty())
-                .toList();
+        return files.keySet();
     }
 
     /** The patterns in the workspace's hierarchy. */
@@ -159,7 +183,7 @@ public final class Importer {
                 .toList();
     }
 
-    /** Checks that the workspace's hierarchy lists the new layers in the right order. The import does not change it. */
+    /** Checks that the workspace's hierarchy lists the new layers in the right order. */
     private void requirePatterns(List<String> patterns) {
         int at = 0;
         for (String pattern : hierarchy()) {

@@ -12,7 +12,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** The files and folders that a workspace starts with. */
 public final class NewWorkspace {
@@ -54,7 +53,7 @@ public final class NewWorkspace {
     }
 
     /** Throws an error if {@code folder} already contains part of a workspace. */
-    public static void refuseWorkspace(Path folder) {
+    private static void refuseWorkspace(Path folder) {
         for (String name : List.of("data", "modules", "modules.yaml", "modules.yml")) {
             if (Files.exists(folder.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
                 throw Rejections.failed(
@@ -76,19 +75,25 @@ public final class NewWorkspace {
      * The text of {@code data/common.yaml} for known hosts.
      *
      * @param deployment how to connect to all of them, as YAML; empty to keep the examples
-     * @param patterns the layers that they need, lowest first
      */
-    public static String common(String deployment, List<String> patterns) {
+    public static String common(String deployment) {
         String template = template();
         int end = template.indexOf("\n\n");
         int start = template.indexOf("deployment:");
-        String common = deployment.isEmpty()
+        return deployment.isEmpty()
                 ? template
                 : template.substring(0, start) + deployment.stripTrailing() + template.substring(end);
+    }
+
+    /** Adds layers, lowest first, to the hierarchy in {@code common}, if that is written as in a new workspace. */
+    public static String withLayers(String common, List<String> patterns) {
         Set<String> all = new LinkedHashSet<>(Hierarchy.DEFAULT.subList(0, 2));
         all.addAll(patterns);
-        return common.substring(0, common.indexOf("  - "))
-                + all.stream().map(pattern -> "  - " + pattern + "\n").collect(Collectors.joining());
+        return common.replace(hierarchy(Hierarchy.DEFAULT), hierarchy(List.copyOf(all)));
+    }
+
+    private static String hierarchy(List<String> patterns) {
+        return "\nhierarchy:\n  - " + String.join("\n  - ", patterns) + "\n";
     }
 
     /** Adds the lines to the file, unless it already has all of them. */

@@ -42,11 +42,13 @@ final class MappingBuilder {
         this.findings = findings;
     }
 
-    /** Adds an entry. If the key already exists, reports this with the location of the first one. */
+    /** Adds an entry. A repeated key is reported, and its last value wins, as in Ansible. */
     void add(String key, Origin origin, Written value) {
+        plain &= value instanceof Value;
         int first = find(key);
         if (first >= 0) {
             reportDuplicate(key, origin, origins.get(first));
+            values.set(first, value);
             return;
         }
         if (index != null) {
@@ -55,7 +57,6 @@ final class MappingBuilder {
         keys.add(key);
         origins.add(origin);
         values.add(value);
-        plain &= value instanceof Value;
         if (index == null && keys.size() == INDEXED_FROM) {
             index = new HashMap<>();
             for (int i = 0; i < keys.size(); i++) {
@@ -68,15 +69,15 @@ final class MappingBuilder {
     void merge(Origin origin, Written value) {
         if (mergeKey != null) {
             reportDuplicate(MERGE_KEY, origin, mergeKey);
-            return;
         }
         mergeKey = origin;
         mergedAt = keys.size();
-        merged = new ArrayList<>(2);
+        merged = new ArrayList<>(merged);
+        int at = 0;
         for (Written source : Contents.items(value)) {
             Entries<? extends Written> entries = Contents.entries(source);
             if (entries != null) {
-                merged.add(entries);
+                merged.add(at++, entries);
             } else {
                 findings.addAt(
                         MERGE_KEY,

@@ -317,6 +317,12 @@ public final class AnsibleImport {
         variables.unused().forEach(place -> note(Note.Kind.UNUSED, place));
         variables.skipped().forEach(place -> note(Note.Kind.SKIPPED, place));
         files.invalidPlaybooks().forEach(place -> note(Note.Kind.PLAYBOOK, place));
+        files.duplicates()
+                .forEach(key -> data.note(
+                        Note.Kind.DUPLICATE,
+                        Objects.requireNonNull(key.place()),
+                        Objects.requireNonNull(key.path()),
+                        ""));
         files.locked().forEach(place -> note(Note.Kind.VAULT, place));
         files.hiddenTemplates().forEach(place -> note(Note.Kind.EXPRESSION, place));
         variables

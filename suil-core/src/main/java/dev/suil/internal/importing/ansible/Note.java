@@ -33,6 +33,7 @@ public record Note(Kind kind, Origin place, KeyPath path, String file) {
         TYPE(Messages.text("Note.types"), Messages.text("Note.typesHint")),
         NUMBER(Messages.text("Note.numbers"), Messages.text("Note.numbersHint")),
         STRING(Messages.text("Note.strings"), Messages.text("Note.stringsHint")),
+        DUPLICATE(Messages.text("Note.duplicates"), Messages.text("Note.duplicatesHint")),
         NAME(Messages.text("Note.renamed"), Messages.text("Note.renamedHint")),
         PARTIAL_ROLE(Messages.text("Note.partialRoles"), Messages.text("Note.partialRolesHint")),
         SHARED(Messages.text("Note.shared"), Messages.text("Note.sharedHint")),

@@ -13,6 +13,7 @@ import dev.suil.internal.support.text.TextFiles;
 import dev.suil.internal.yaml.ReadFile;
 import dev.suil.internal.yaml.YamlReader;
 import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -46,6 +47,7 @@ final class SourceFiles {
     private final Problems problems = new Problems();
     private final List<Origin> locked = new ArrayList<>();
     private final List<Origin> hiddenTemplates = new ArrayList<>();
+    private final List<Problem> duplicates = new ArrayList<>();
     private final Set<Origin> unsafe = new HashSet<>();
     private final Set<Origin> typed = new HashSet<>();
     private final Set<Origin> invalidPlaybooks = new HashSet<>();
@@ -68,6 +70,11 @@ final class SourceFiles {
     /** The templates in encrypted files. They become secrets, with their braces. */
     List<Origin> hiddenTemplates() {
         return hiddenTemplates;
+    }
+
+    /** The keys that a mapping has twice. */
+    List<Problem> duplicates() {
+        return duplicates;
     }
 
     /** The files that look like playbooks, but cannot be parsed. */
@@ -140,16 +147,18 @@ final class SourceFiles {
             text = new String(plain.get(), StandardCharsets.UTF_8);
         }
         ReadFile read = YamlReader.readAnsible(text.getBytes(StandardCharsets.UTF_8), shown);
-        if (read.problems().isEmpty() && read.root() instanceof Mapping mapping) {
+        List<Problem> errors = new ArrayList<>();
+        read.problems().forEach(one -> (one.code() == ProblemCode.YAML_DUPLICATE_KEY ? duplicates : errors).add(one));
+        if (errors.isEmpty() && read.root() instanceof Mapping mapping) {
             findMarks(mapping, text.lines().toList(), false);
             return (Mapping) secrets(mapping, encrypted);
-        } else if (encrypted && !read.problems().isEmpty()) {
+        } else if (encrypted && !errors.isEmpty()) {
             // The original problems are not reported, because they may quote the decrypted file.
             problems.add(IniSource.bad(Origin.file(shown), Messages.text("SourceFiles.invalidDecryptedYaml")));
-        } else if (read.problems().isEmpty() && !(read.root() instanceof Scalar empty && empty.isNull())) {
+        } else if (errors.isEmpty() && !(read.root() instanceof Scalar empty && empty.isNull())) {
             problems.add(IniSource.bad(Origin.file(shown), Messages.text("SourceFiles.expectedMapping")));
         }
-        problems.addAll(encrypted ? List.<Problem>of() : read.problems());
+        problems.addAll(encrypted ? List.<Problem>of() : errors);
         return nothing;
     }
 
