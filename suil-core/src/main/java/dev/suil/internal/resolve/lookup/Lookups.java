@@ -239,7 +239,8 @@ public final class Lookups {
                 clean &= one.refused().isEmpty() && problems(node, marker).isEmpty();
             }
         }
-        // A ready module collects a set. Otherwise, a value that all nodes have would make each node grow with the fleet.
+        // A ready module collects a set. Otherwise, a value that all nodes have would make each node grow with the
+        // fleet.
         boolean set = marker.self() == Self.INCLUDE && marker.origin().file().startsWith(ReadyModules.PLACE);
         List<Value> values = List.copyOf(set ? new LinkedHashSet<>(all) : all);
         return new Gathered(found, values, List.copyOf(sources), starts, List.copyOf(facts), clean);

@@ -30,7 +30,7 @@ final class ReadyRows {
     private static final int MANY = 8;
 
     /** A line of a diff that only stands for what a template does with facts that are not saved. */
-    private static final Pattern LOGIC = Pattern.compile("(?m)^[-+ ](<(each|end|[^<>\n]*facts\\.[^<>\n]*)>)+\n");
+    private static final Pattern LOGIC = Pattern.compile("(?m)^[-+ ](<(each|else|end|[^<>\n]*facts\\.[^<>\n]*)>)+\n");
 
     private ReadyRows() {}
 
