@@ -65,6 +65,8 @@
     <suil.tags>verify &amp; !(ci | subject | long)</suil.tags>
     <!-- Lists the tests that ran, and those that were skipped. -->
     <suil.record>${maven.multiModuleProjectDirectory}/target/tests</suil.record>
+    <!-- The phase that builds the jars with sources and Javadoc, in the profiles that have them. -->
+    <suil.documents>package</suil.documents>
     <suil.forks>2</suil.forks>
     <!-- How a test without tags starts a process: see the profile no-process. -->
     <suil.launch>POSIX_SPAWN</suil.launch>
@@ -276,6 +278,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
+            <useModulePath>false</useModulePath>
             <forkCount>${suil.forks}</forkCount>
             <!-- A test that -Dtest names is in one module only. suil-core checks that some module has it. -->
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
@@ -291,6 +294,7 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.14.1</version>
           <configuration>
+            <useModulePath>false</useModulePath>
             <showWarnings>true</showWarnings>
             <parameters>true</parameters>
             <compilerArgs>
@@ -298,6 +302,45 @@
               <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
           </configuration>
+        </plugin>
+        <plugin>
+          <artifactId>maven-source-plugin</artifactId>
+          <version>3.3.1</version>
+          <executions>
+            <execution>
+              <phase>${suil.documents}</phase>
+              <goals>
+                <goal>jar-no-fork</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
+          <artifactId>maven-javadoc-plugin</artifactId>
+          <!-- 3.11.3 gives Javadoc no source path in legacy mode, so it cannot find the internal classes. -->
+          <version>3.11.2</version>
+          <configuration>
+            <quiet>true</quiet>
+            <!-- The sources are compiled on the class path. -->
+            <legacyMode>true</legacyMode>
+            <detectOfflineLinks>false</detectOfflineLinks>
+            <doclint>all,-missing</doclint>
+            <additionalJOptions>
+              <option>-J-XX:TieredStopAtLevel=1</option>
+              <option>-J-XX:+UseSerialGC</option>
+            </additionalJOptions>
+            <sourceFileExcludes>
+              <exclude>**/internal/**</exclude>
+            </sourceFileExcludes>
+          </configuration>
+          <executions>
+            <execution>
+              <phase>${suil.documents}</phase>
+              <goals>
+                <goal>jar</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -361,6 +404,63 @@
 
   <profiles>
     <profile>
+      <!-- The descriptor is compiled last, and into META-INF/versions. So everything else builds on the class path,
+           which the two jars of Apache MINA SSHD need. -->
+      <id>module-info</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/main/module</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>module-info</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>compile</goal>
+                </goals>
+                <configuration>
+                  <compileSourceRoots>${project.basedir}/src/main/module</compileSourceRoots>
+                  <multiReleaseOutput>true</multiReleaseOutput>
+                  <proc>none</proc>
+                  <compilerArgs>
+                    <arg>-Xlint:-requires-transitive-automatic,-module</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- 'mvn install -Dmaven.test.skip=true' is for programs that embed suil, and adds sources and Javadoc. The
+           launcher's build ends before this phase. -->
+      <id>documents</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+        </property>
+      </activation>
+      <properties>
+        <suil.documents>post-integration-test</suil.documents>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-source-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <artifactId>maven-javadoc-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- -Prelease: adds sources, Javadoc and signatures. 'deploy' publishes them to suil.repository. -->
       <id>release</id>
       <properties>
@@ -371,40 +471,9 @@
         <plugins>
           <plugin>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.3.1</version>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>jar-no-fork</goal>
-                </goals>
-              </execution>
-            </executions>
           </plugin>
           <plugin>
             <artifactId>maven-javadoc-plugin</artifactId>
-            <!-- 3.11.3 gives Javadoc no source path in legacy mode, so it cannot find the internal classes. -->
-            <version>3.11.2</version>
-            <configuration>
-              <quiet>true</quiet>
-              <!-- The jars are only automatic modules. As a module, Javadoc would see nothing but java.base. -->
-              <legacyMode>true</legacyMode>
-              <detectOfflineLinks>false</detectOfflineLinks>
-              <doclint>all,-missing</doclint>
-              <additionalJOptions>
-                <option>-J-XX:TieredStopAtLevel=1</option>
-                <option>-J-XX:+UseSerialGC</option>
-              </additionalJOptions>
-              <sourceFileExcludes>
-                <exclude>**/internal/**</exclude>
-              </sourceFileExcludes>
-            </configuration>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>jar</goal>
-                </goals>
-              </execution>
-            </executions>
           </plugin>
           <plugin>
             <artifactId>maven-gpg-plugin</artifactId>

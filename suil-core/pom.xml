@@ -89,6 +89,7 @@
           <archive>
             <manifestEntries>
               <Automatic-Module-Name>dev.suil.core</Automatic-Module-Name>
+              <Multi-Release>true</Multi-Release>
             </manifestEntries>
           </archive>
         </configuration>

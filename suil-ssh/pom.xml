@@ -39,6 +39,7 @@
           <archive>
             <manifestEntries>
               <Automatic-Module-Name>dev.suil.ssh</Automatic-Module-Name>
+              <Multi-Release>true</Multi-Release>
             </manifestEntries>
           </archive>
         </configuration>

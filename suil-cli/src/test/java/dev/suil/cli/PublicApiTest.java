@@ -13,8 +13,10 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import dev.suil.testing.Expected;
 import java.io.IOException;
+import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -69,6 +71,46 @@ final class PublicApiTest {
         assertThat(now)
                 .as("the public API; if the change is meant, write %s with -Dtest=PublicApiTest -Dsuil.rewrite", DUMP)
                 .isEqualTo(Files.readString(DUMP));
+    }
+
+    /** A new component breaks record patterns, even if the old constructor stays. 0.4.0 was the last to add some. */
+    @ArchTest
+    static void releasedRecordsKeepTheirComponents(JavaClasses classes) throws IOException {
+        List<String> released = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(Path.of("src/test/releases"), 2)) {
+            for (Path file : files.filter(one -> one.endsWith("public-api.txt")).toList()) {
+                if (!file.toString().matches(".*(325a8d5d|93f00bfb|fa5a5e6c).*")) {
+                    released.addAll(List.of(Files.readString(file).split("\n\n")));
+                }
+            }
+        }
+        assertThat(released).isNotEmpty();
+        assertThat(api(classes).filter(JavaClass::isRecord)).allSatisfy(type -> {
+            RecordComponent[] components = type.reflect().getRecordComponents();
+            List<String> needed = new ArrayList<>();
+            needed.add(describe(type.getConstructor(
+                    Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new))));
+            Stream.of(components).forEach(one -> needed.add(describe(type.getMethod(one.getName()))));
+            released.stream()
+                    .filter(old -> old.startsWith(type.getName() + " (record)"))
+                    .forEach(old -> assertThat(old.lines().map(String::strip))
+                            .as("the released record %s must not gain a component", type.getName())
+                            .containsAll(needed));
+        });
+    }
+
+    @ArchTest
+    static void modulesExportExactlyTheApi(JavaClasses classes) throws IOException {
+        String descriptors = Files.readString(Path.of("../suil-core/src/main/module/module-info.java"))
+                + Files.readString(Path.of("../suil-ssh/src/main/module/module-info.java"));
+        assertThat(Pattern.compile("exports (.*);")
+                        .matcher(descriptors)
+                        .results()
+                        .map(found -> found.group(1)))
+                .hasSameElementsAs(api(classes)
+                        .map(JavaClass::getPackageName)
+                        .filter(name -> !name.startsWith("dev.suil.testkit"))
+                        .toList());
     }
 
     private static Stream<JavaClass> api(JavaClasses classes) {

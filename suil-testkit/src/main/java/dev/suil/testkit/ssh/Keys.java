@@ -1,6 +1,6 @@
 package dev.suil.testkit.ssh;
 
-import dev.suil.ssh.internal.transport.mina.JdkKeys;
+import dev.suil.ssh.internal.transport.mina.SshClasses;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +20,7 @@ final class Keys {
     private Keys() {}
 
     static KeyPair generate() {
-        JdkKeys.register();
+        SshClasses.load();
         try {
             return KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
         } catch (GeneralSecurityException e) {

@@ -18,7 +18,9 @@ public final class SshClasses {
     }
 
     /** Call this before any other use of MINA. Two threads that initialize its classes at once could block each other. */
-    static synchronized void load() {
+    public static synchronized void load() {
+        // Build tools put MINA on the class path, also if suil is on the module path.
+        SshClasses.class.getModule().addReads(ClassLoader.getSystemClassLoader().getUnnamedModule());
         JdkKeys.register();
     }
 }
