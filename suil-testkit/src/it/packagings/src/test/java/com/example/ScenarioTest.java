@@ -68,8 +68,8 @@ class ScenarioTest {
     @Test
     void moduleThatRequiresOnlyCoreBindsItsRecordAndChecks() throws Exception {
         Path workspace = TestWorkspace.empty()
-                .file("modules.yaml", "modules: {sshd: {builtin: true}}")
-                .role("web", "modules: [sshd]")
+                .file("modules.yaml", "modules: {sshd: {builtin: true}, firewall: {builtin: true}}")
+                .role("web", "modules: [sshd, firewall]")
                 .node("web-01", "role: web")
                 .writeTo(scratch.resolve("workspace"));
         assertEquals("", compile("requires dev.suil.core; opens com.example to dev.suil.core;", main("""
@@ -135,7 +135,8 @@ class ScenarioTest {
     /** Compiles the module {@code example}, and returns the errors. */
     private String compile(String directives, String... sources) throws IOException {
         Path descriptor = Files.writeString(scratch.resolve("module-info.java"), "module example {" + directives + "}");
-        Stream<String> options = Stream.of("-XDrawDiagnostics", "-p", modulePath(), "-d", classes(), descriptor.toString());
+        Stream<String> options =
+                Stream.of("-XDrawDiagnostics", "-cp", "", "-p", modulePath(), "-d", classes(), descriptor.toString());
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
         ToolProvider.getSystemJavaCompiler()
                 .run(null, errors, errors, Stream.concat(options, Stream.of(sources)).toArray(String[]::new));
