@@ -16,6 +16,7 @@ import dev.suil.ssh.internal.transport.SameHost;
 import dev.suil.ssh.internal.transport.Transport;
 import dev.suil.ssh.internal.transport.local.LocalConnector;
 import dev.suil.ssh.internal.transport.mina.MinaConnector;
+import dev.suil.ssh.internal.transport.mina.SshClasses;
 import dev.suil.ssh.internal.transport.openssh.OpenSshConnector;
 import dev.suil.ssh.internal.transport.openssh.OpenSshFallback;
 import java.util.Optional;
@@ -39,6 +40,7 @@ final class Connectors implements Transport {
     private boolean closed;
 
     private Connectors(RunSettings settings, RunListener listener) {
+        SshClasses.readClassPath();
         this.own = settings.connector();
         this.credentials = settings.ssh();
         this.fallback = settings.openSshFallback()

@@ -19,8 +19,12 @@ public final class SshClasses {
 
     /** Call this before any other use of MINA. Two threads that initialize its classes at once could block each other. */
     public static synchronized void load() {
-        // Build tools put MINA on the class path, also if suil is on the module path.
-        SshClasses.class.getModule().addReads(ClassLoader.getSystemClassLoader().getUnnamedModule());
+        readClassPath();
         JdkKeys.register();
+    }
+
+    /** Lets suil on the module path use MINA on the class path, where build tools put it. */
+    public static void readClassPath() {
+        SshClasses.class.getModule().addReads(ClassLoader.getSystemClassLoader().getUnnamedModule());
     }
 }
