@@ -18,7 +18,13 @@ public final class SshClasses {
     }
 
     /** Call this before any other use of MINA. Two threads that initialize its classes at once could block each other. */
-    static synchronized void load() {
+    public static synchronized void load() {
+        readClassPath();
         JdkKeys.register();
+    }
+
+    /** Lets suil on the module path use MINA on the class path, where build tools put it. */
+    public static void readClassPath() {
+        SshClasses.class.getModule().addReads(ClassLoader.getSystemClassLoader().getUnnamedModule());
     }
 }
