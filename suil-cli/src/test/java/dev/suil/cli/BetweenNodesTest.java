@@ -207,8 +207,8 @@ final class BetweenNodesTest {
         assertThat(suil(0, "config --node db")).contains("lookup.unknown", "<c.key of p>");
         assertThat(suil(0, "config --node db --json")).contains("\"<c.key of p>\"");
         Node db = Suil.preview(open(), Run.node("db")).nodes().get(0);
-assertThatThrownBy(() -> db.list("m.v", String.class)).hasMessageContaining("lookup.unknown");
-assertThat(suil(0, "explain --node db m.v")).contains("unknown until 'suil facts' finds it: p");
+        assertThatThrownBy(() -> db.list("m.v", String.class)).hasMessageContaining("lookup.unknown");
+        assertThat(suil(0, "explain --node db m.v")).contains("unknown until 'suil facts' finds it: p");
         assertThat(suil(0, "validate")).contains("facts").doesNotContain("warning");
         write("facts/p/facts.yaml", "c: {key: null}");
         assertThat(value(3)).contains("lookup.empty", "suil apply --node p");

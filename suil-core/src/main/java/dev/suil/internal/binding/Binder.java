@@ -1,6 +1,5 @@
 package dev.suil.internal.binding;
 
-import dev.suil.internal.support.data.UnknownFact;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -14,6 +13,7 @@ import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.support.data.Kinds;
+import dev.suil.internal.support.data.UnknownFact;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
@@ -141,9 +141,10 @@ public final class Binder {
                     ? value
                     : wrong(value, path, raw, "a " + raw.getSimpleName().toLowerCase(Locale.ROOT));
         } else if (forProgram && (raw == Object.class ? UnknownFact.isIn(value) : UnknownFact.is(value))) {
-problems.add(Problem.of(ProblemCode.LOOKUP_UNKNOWN, value.origin(), Messages.text("Rendered.lookupUnknown")).withPath(path));
-return null;
-} else if (raw == Object.class) {
+            problems.add(Problem.of(ProblemCode.LOOKUP_UNKNOWN, value.origin(), Messages.text("Rendered.lookupUnknown"))
+                    .withPath(path));
+            return null;
+        } else if (raw == Object.class) {
             return PlainValues.of(value, reveal);
         } else if (raw.isRecord() && !scalars.takes(raw)) {
             return value instanceof Mapping mapping

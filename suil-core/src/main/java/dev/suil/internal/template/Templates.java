@@ -310,8 +310,11 @@ public final class Templates {
         public Object truth(Variables variables) {
             @Nullable Object here = first(variables.open(), variables);
             for (String key : rest()) {
-                here = variables.isUnknown(here) || OpenLists.is(here) ? Unknown.child(here, key) : DataAttributes.child(here, key); }
-here = OpenLists.tested(here);
+                here = variables.isUnknown(here) || OpenLists.is(here)
+                        ? Unknown.child(here, key)
+                        : DataAttributes.child(here, key);
+            }
+            here = OpenLists.tested(here);
             return variables.isUnknown(here) ? String.valueOf(here) : (Object) Truth.ofObject(here);
         }
 
