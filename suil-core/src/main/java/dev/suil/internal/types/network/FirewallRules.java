@@ -130,7 +130,7 @@ public record FirewallRules(String name, @Nullable Bytes rules, boolean limited,
         return others.and(this).withClosing(plan, List.of(before), facts);
     }
 
-    /** The rules of an item for a report, with each unknown sender or port in the place of a real one. */
+    /** The rules of an item for a report, also with unknown senders. An unknown port is named after the item. */
     public static String shown(DeclaredResource item) {
         Map<String, Object> fields = item.fields();
         if (!(fields.get("from") instanceof UnknownField || fields.get("ports") instanceof UnknownField)) {
@@ -138,7 +138,7 @@ public record FirewallRules(String name, @Nullable Bytes rules, boolean limited,
                     ? new String(known.rules.toArray(), StandardCharsets.UTF_8)
                     : "";
         }
-        String ports = String.join(", ", values(fields.get("ports"), ""));
+        String ports = String.join(", ", values(fields.get("ports"), "").stream().map(port -> port.contains("<") ? "<" + item.resource().id().name() + ">" : port).toList());
         StringBuilder lines = new StringBuilder();
         for (String sender : new LinkedHashSet<>(values(fields.get("from"), ""))) {
             for (String protocol : values(fields.get("protocol"), "tcp")) {

@@ -30,7 +30,7 @@ record Access(RowMark mark, Way way, String who, String what) {
     private static final Pattern NO_SHELL = Pattern.compile(".*/(nologin|false)");
     private static final Set<String> DATABASE_USERS = Set.of("postgresql_user", "mariadb_user");
     private static final Set<String> NO_RIGHTS =
-            Set.of("password", "plugin", "port", "cluster", "role", "user", "state");
+            Set.of("password", "plugin", "port", "cluster", "role", "user", "state", "when");
 
     enum Way {
         ACCOUNT,
