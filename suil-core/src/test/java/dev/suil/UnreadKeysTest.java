@@ -145,4 +145,15 @@ class UnreadKeysTest {
                 .filter(warning -> warning.code() == ProblemCode.WORKSPACE_UNUSED_KEY)
                 .toList();
     }
+
+    @Test
+    void lookupOfAModuleThatNoNodeHasDoesNotUseItsSettings() {
+        workspace("", "{}")
+                .file("data/roles/web.yaml", "modules: [m]\nunbound: {address: a}")
+                .file("modules/unbound/data/main.yaml", "unbound: {peers: !LOOKUP {field: unbound.address}}");
+
+        assertThat(Suil.open(folder).check().warnings())
+                .extracting(Problem::message)
+                .anyMatch(text -> text.endsWith("uses the key 'unbound'"));
+    }
 }

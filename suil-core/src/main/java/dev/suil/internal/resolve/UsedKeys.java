@@ -32,7 +32,7 @@ public final class UsedKeys {
     private boolean facts;
 
     /** @param layers the layers to search for lookups and references */
-    UsedKeys(CommonFile common, Collection<Layer> layers) {
+    public UsedKeys(CommonFile common, Collection<Layer> layers) {
         for (Layer layer : layers) {
             for (int i = 0; i < layer.data().size(); i++) {
                 addLookedUp(layer.data().key(i), layer.data().value(i));

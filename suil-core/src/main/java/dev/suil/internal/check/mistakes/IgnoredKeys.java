@@ -22,6 +22,7 @@ import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -54,7 +55,7 @@ final class IgnoredKeys {
 
     private final Lazy<List<OwnFile>> shared;
     private final Lazy<UsedKeys> readByShared;
-    private final Lazy<UsedKeys> readByAll;
+    private final Lazy<UsedKeys> readByNodes = new Lazy<>(this::readByNodes);
 
     /** The modules that any node of a role has or may have, by role. */
     private final Lazy<Map<String, Set<String>>> modules = new Lazy<>(this::readModules);
@@ -95,9 +96,6 @@ final class IgnoredKeys {
                         .toList());
         this.readByShared =
                 new Lazy<>(() -> readers.used(this.shared.get().stream().map(OwnFile::layer)));
-        this.readByAll = new Lazy<>(() -> complete.get()
-                ? readers.used()
-                : readers.used(nodes.stream().flatMap(node -> data.nodeLayers().found(node.files()).stream())));
         // Nodes with the same modules and OS share their list.
         IdentityHashMap<List<NodeModule>, Map<String, Consumer<LoadedNode>>> checks = new IdentityHashMap<>();
         for (LoadedNode node : nodes) {
@@ -124,31 +122,27 @@ final class IgnoredKeys {
 
     /** What to do for each node that has {@code key} and the modules {@code own}. */
     private Consumer<LoadedNode> check(String key, Set<String> own) {
-        if (own.contains(key)
-                || Names.RESERVED.contains(key)
-                || (!data.modules().has(key) && isRead(key))) {
+        if (own.contains(key) || Names.RESERVED.contains(key)) {
+            return node -> {};
+        } else if (everything && !nix.get() && !allModules().contains(key)) {
+            // Here, a lookup in a layer that no node has does not count.
+            return readByNodes.get().has(key) ? node -> {} : node -> unknown(node, key);
+        } else if (!data.modules().has(key) && isRead(key)) {
             return node -> {};
         }
         Optional<String> meant = isListed(key) ? Optional.empty() : meant(key, own);
         if (meant.isPresent()) {
-            return node -> misspelt(node, key, meant);
-        } else if (!everything && data.modules().has(key)) {
+            return node -> place(node.data(), key)
+                    .ifPresent(place -> misspelt.add(unused(key, place, meant).withNode(node.name())));
+        } else if (data.modules().has(key)) {
             return node -> lacking(node, key);
-        } else if (nix.get() || isRead(key)) {
+        } else if (nix.get()) {
             return node -> {};
         } else if (allModules().contains(key)) {
             return node -> lacking(node, key);
         }
         // A run does not take the module of a role without nodes for a typo.
-        return everything || meant(key, own).isEmpty() ? node -> unknown(node, key) : node -> {};
-    }
-
-    private void misspelt(LoadedNode node, String key, Optional<String> meant) {
-        place(node.data(), key)
-                .ifPresent(place -> misspelt.add(unused(key, place, meant).withNode(node.name())));
-        if (everything && !nix.get() && !allModules().contains(key)) {
-            unknown(node, key); // it may be in several layers
-        }
+        return meant(key, own).isEmpty() ? node -> unknown(node, key) : node -> {};
     }
 
     /** Other layers than those of the node and its role may have settings for every node that has the module. */
@@ -218,7 +212,15 @@ final class IgnoredKeys {
 
     private boolean isRead(String key) {
         return read.computeIfAbsent(
-                key, unknown -> readByShared.get().has(key) || readByAll.get().has(key));
+                key,
+                unknown -> readByShared.get().has(key)
+                        || (complete.get() ? data.otherReaders().used() : readByNodes.get()).has(key));
+    }
+
+    private UsedKeys readByNodes() {
+        Set<Layer> layers = Collections.newSetFromMap(new IdentityHashMap<>());
+        nodes.forEach(node -> layers.addAll(data.nodeLayers().found(node.files())));
+        return new UsedKeys(data.common(), layers);
     }
 
     private boolean isListed(String module) {

@@ -12,7 +12,6 @@ import dev.suil.problem.ProblemCode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Finds comparisons of the OS, the role or a label that never match, such as {@code os.family == "Debian"}. */
@@ -21,25 +20,16 @@ final class ImpossibleValues {
 
     static List<Problem> of(LoadedModule module, WorkspaceData data) {
         return module.uses().stream()
-                .flatMap(use -> of(use, module.isJinja(), path -> valuesOf(path, data)))
+                .flatMap(use -> of(use, module.isJinja(), data))
                 .distinct()
                 .toList();
     }
 
-    /** The values that the workspace has for a variable of templates; empty if they are not known. */
-    private static List<String> valuesOf(String path, WorkspaceData data) {
-        String labels = "node.labels.";
-        if (path.startsWith(labels)) {
-            return data.labelValues(path.substring(labels.length()));
-        }
-        return path.equals("node.role") ? data.roles() : List.of();
-    }
-
     /** A list that has the right value too gets no warning. */
-    private static Stream<Problem> of(PathUse use, boolean jinja, Function<String, List<String>> values) {
+    private static Stream<Problem> of(PathUse use, boolean jinja, WorkspaceData data) {
         String path = String.join(".", use.keys());
         return use.literals().stream()
-                .flatMap(literal -> meant(path, literal, jinja, values)
+                .flatMap(literal -> meant(use, literal, jinja, data)
                         .filter(meant -> !use.literals().contains(meant))
                         .map(meant -> Problem.of(
                                         ProblemCode.MODULE_TEMPLATE,
@@ -52,8 +42,8 @@ final class ImpossibleValues {
     }
 
     /** A value that resembles nothing is right: the module may also serve other systems and workspaces. */
-    private static Optional<String> meant(
-            String path, Object literal, boolean jinja, Function<String, List<String>> values) {
+    private static Optional<String> meant(PathUse use, Object literal, boolean jinja, WorkspaceData data) {
+        String path = String.join(".", use.keys());
         if (!(literal instanceof String text)) {
             return Optional.of(literal.toString())
                     .filter(number -> jinja && literal instanceof Number && path.equals("os.release"));
@@ -63,7 +53,9 @@ final class ImpossibleValues {
             case "os.family" -> OsRelease.family(text).or(() -> Suggest.nearest(lower, OsRelease.knownFamilies()));
             case "os.distribution", "os.codename" -> Optional.of(lower);
             default -> {
-                List<String> known = values.apply(path);
+                List<String> known = path.equals("node.role")
+                        ? data.roles()
+                        : use.label().map(data::labelValues).orElse(List.of());
                 yield known.contains(text)
                         ? Optional.empty()
                         : known.stream()

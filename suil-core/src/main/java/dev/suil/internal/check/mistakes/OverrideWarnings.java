@@ -90,11 +90,7 @@ final class OverrideWarnings {
 
     private static Set<String> keys(List<Entries<? extends Written>> mappings) {
         Set<String> keys = new TreeSet<>();
-        for (Entries<? extends Written> mapping : mappings) {
-            for (int i = 0; i < mapping.size(); i++) {
-                keys.add(mapping.key(i));
-            }
-        }
+        mappings.forEach(mapping -> keys.addAll(mapping.keys()));
         return keys;
     }
 }

@@ -21,7 +21,6 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -57,16 +56,7 @@ final class Surprises {
                 && schema.tree().findValues("default").stream()
                         .anyMatch(value -> BareWords.truth(value.textValue()) != null);
         yaml.vars().forEach(one -> own.add(one.value()));
-        yaml.items().forEach(this::addWritten);
-    }
-
-    private void addWritten(YamlItem item) {
-        Optional.ofNullable(item.common().each())
-                .map(YamlItem.Each::written)
-                .ifPresent(written -> own.add(written.value()));
-        if (item instanceof YamlItem.Group group) {
-            group.items().forEach(this::addWritten);
-        }
+        YamlItem.written(yaml.items()).forEach(own::add);
     }
 
     /** The names of Ansible that are not {@code known} as keys or variables either. */

@@ -2,6 +2,7 @@ package dev.suil.internal.module.yaml;
 
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
+import dev.suil.data.Value;
 import dev.suil.internal.module.ModuleScope;
 import dev.suil.internal.module.Texts;
 import dev.suil.internal.module.config.TypeRecord;
@@ -16,12 +17,28 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An item under {@code resources} of a {@code module.yaml}. */
 sealed interface YamlItem {
 
     Common common();
+
+    /** The items, each followed by those inside it. */
+    static Stream<YamlItem> all(List<YamlItem> items) {
+        return items.stream()
+                .flatMap(item ->
+                        Stream.concat(Stream.of(item), all(item instanceof Group group ? group.items() : List.of())));
+    }
+
+    /** The lists and mappings that are written out after an {@code each}. */
+    static Stream<Value> written(List<YamlItem> items) {
+        return all(items)
+                .flatMap(item -> Stream.ofNullable(item.common().each()))
+                .flatMap(each -> Stream.ofNullable(each.written()))
+                .map(ModuleVariable::value);
+    }
 
     /**
      * The keys that every item can have. In a group they apply to every item of the group.

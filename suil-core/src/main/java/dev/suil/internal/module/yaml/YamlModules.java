@@ -40,20 +40,8 @@ public record YamlModules(ModuleFolder folder, String digest, ModuleScope scope,
     private static List<Secrets.Use> secrets(ModuleYaml yaml) {
         List<Secrets.Use> found = new ArrayList<>();
         yaml.vars().forEach(one -> found.addAll(Secrets.find(null, one.value(), one.path())));
-        addSecrets(yaml.items(), found);
+        YamlItem.written(yaml.items())
+                .forEach(value -> found.addAll(Secrets.find(null, value, ItemReader.RESOURCES.child("each"))));
         return List.copyOf(found);
-    }
-
-    private static void addSecrets(List<YamlItem> items, List<Secrets.Use> found) {
-        for (YamlItem item : items) {
-            YamlItem.Each each = item.common().each();
-            ModuleVariable written = each == null ? null : each.written();
-            if (written != null) {
-                found.addAll(Secrets.find(null, written.value(), ItemReader.RESOURCES.child("each")));
-            }
-            if (item instanceof YamlItem.Group group) {
-                addSecrets(group.items(), found);
-            }
-        }
     }
 }
