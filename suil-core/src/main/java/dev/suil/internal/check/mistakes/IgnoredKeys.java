@@ -100,10 +100,20 @@ final class IgnoredKeys {
         IdentityHashMap<List<NodeModule>, Map<String, Consumer<LoadedNode>>> checks = new IdentityHashMap<>();
         for (LoadedNode node : nodes) {
             Map<String, Consumer<LoadedNode>> known = checks.computeIfAbsent(node.modules(), list -> new HashMap<>());
-            for (String key : node.data().keys()) {
+            for (String key : keys(node)) {
                 known.computeIfAbsent(key, unknown -> check(key, mayHave(node))).accept(node);
             }
         }
+    }
+
+    /** For the whole workspace, also those that a layer deletes. */
+    private Collection<String> keys(LoadedNode node) {
+        return everything
+                ? data.nodeLayers().found(node.files()).stream()
+                        .flatMap(layer -> layer.data().keys().stream())
+                        .distinct()
+                        .toList()
+                : node.data().keys();
     }
 
     /** The keys that have almost the name of one of their node's modules, or of a special key. */
@@ -149,7 +159,7 @@ final class IgnoredKeys {
     private void lacking(LoadedNode node, String module) {
         Optional<Origin> inNode = place(data.nodeFile(node.name()), module);
         Optional<Origin> inRole = place(data.roleFile(node.role()), module);
-        if ((inNode.isEmpty() && inRole.isEmpty()) || nix.get() || isRead(module)) {
+        if (!node.data().has(module) || (inNode.isEmpty() && inRole.isEmpty()) || nix.get() || isRead(module)) {
             return;
         }
         boolean useless = inRole.isPresent()
@@ -163,8 +173,9 @@ final class IgnoredKeys {
     }
 
     private void unknown(LoadedNode node, String key) {
-        if (!judged.computeIfAbsent(node.data().get(key), value -> new HashSet<>())
-                .add(List.of(key, node.role(), node.labels()))) {
+        if (node.data().has(key)
+                && !judged.computeIfAbsent(node.data().get(key), value -> new HashSet<>())
+                        .add(List.of(key, node.role(), node.labels()))) {
             return;
         } else if (data.modules().has(key)) {
             lacking(node, key);
