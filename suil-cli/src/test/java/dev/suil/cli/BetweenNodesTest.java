@@ -251,6 +251,7 @@ final class BetweenNodesTest {
             value = {
                 "{file: /v, content: '{% for a in v %}{{ a }}{{ site.prot }}{% endfor %}'} ¦ prot",
                 "{file: /v, content: '{{ v | first }}', mode: rwx} ¦ mode",
+                "{each: v, file: '/v/{{ item }}', content: '{{ site.prot }}'} ¦ prot",
                 "{firewall: v, ports: 80, from: [192.0.2.999, '{{ v }}']} ¦ 192.0.2.999"
             })
     void mistakeBesideAnUnknownValueIsFound(String item, String word) throws IOException {
@@ -275,17 +276,39 @@ final class BetweenNodesTest {
     }
 
     @Test
-void unknownConditionIsNoRightOfADatabaseUser() throws IOException {
-write("data/roles/db.yaml", "modules: [mariadb]");
-Path old = Files.move(folder.resolve("workspace"), folder.resolve("old"));
-layOut();
-write("data/roles/db.yaml", "{modules: [mariadb, firewall], mariadb: {users: {blog: {password: x}}}}");
+    void unknownConditionIsNoRightOfADatabaseUser() throws IOException {
+        write("data/roles/db.yaml", "modules: [mariadb]");
+        Path old = Files.move(folder.resolve("workspace"), folder.resolve("old"));
+        layOut();
+        write("data/roles/db.yaml", "{modules: [mariadb, firewall], mariadb: {users: {blog: {password: x}}}}");
 
-assertThat(Report.of(WorkspaceDiff.of(Suil.open(old), open(), Run.node("db"), null), "").text())
-.contains("account mariadb_user blog@localhost", "port <ssh> opens").doesNotContain(": when ");
-}
+        assertThat(Report.of(WorkspaceDiff.of(Suil.open(old), open(), Run.node("db"), null), "")
+                        .text())
+                .contains("account mariadb_user blog@localhost", "port <ssh> opens")
+                .doesNotContain(": when ");
+    }
 
-@Test
+    @Test
+    void oneValueFromSeveralUnreadHostsIsAWarning() throws IOException {
+        lookup("fact: host.hostname, one: yes");
+        assertThat(suil(0, "validate")).contains("only one of these nodes has a value: db, p");
+        lookup("fact: host.hostname, one: yes, role: web");
+        assertThat(suil(0, "validate")).doesNotContain("warning");
+    }
+
+    @Test
+    void hintsForALookupOverAStringWork() throws IOException {
+        write("data/modules/m.yaml", "m: {v: default}");
+        assertThat(value(3)).contains("!replace [!LOOKUP");
+        write("data/roles/db.yaml", "{modules: [m], m: {v: !replace [!LOOKUP {field: c.name}]}}");
+        assertThat(value(0)).contains("p");
+        lookup("field: c.name, one: yes");
+        assertThat(value(3)).contains("!REF");
+        write("data/roles/db.yaml", "{modules: [m], other: !LOOKUP {field: c.name, one: yes}, m: {v: !REF '{other}'}}");
+        assertThat(value(0)).contains("p");
+    }
+
+    @Test
     void accessNamesUnknownSendersAndKeys() throws IOException {
         String module = "resources: [{firewall: v, ports: %d, from: '{{ v }}'}, {authorized_key: ann, key: '{{ v }}'}]";
         lookup("fact: c.key");

@@ -96,13 +96,14 @@ final class DiffJudge {
     OpenWorkspace open(Map<String, String> files, Predicate<String> saved) throws IOException {
         Map<String, String> all = new HashMap<>(files);
         all.putIfAbsent("data/common.yaml", "");
-        if (!all.containsKey("data/nodes/web-01.yaml")) {
-            NODES.forEach(node -> all.putIfAbsent("data/nodes/" + node + ".yaml", "role: web"));
-        }
-        for (String node : all.keySet().stream()
-                .filter(path -> path.startsWith("data/nodes/"))
-                .map(path -> path.replaceAll(".*/|\\.yaml", ""))
-                .toList()) {
+        List<String> nodes = !all.containsKey("data/nodes/web-01.yaml")
+                ? NODES
+                : all.keySet().stream()
+                        .filter(path -> path.startsWith("data/nodes/"))
+                        .map(path -> path.replaceAll(".*/|\\.yaml", ""))
+                        .toList();
+        for (String node : nodes) {
+            all.putIfAbsent("data/nodes/" + node + ".yaml", "role: web");
             all.put(
                     "facts/" + node + "/suil.yaml",
                     "{family: debian, release: '12', distribution: debian, codename: bookworm}");

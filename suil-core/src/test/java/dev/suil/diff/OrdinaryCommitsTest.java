@@ -117,6 +117,20 @@ class OrdinaryCommitsTest {
     }
 
     @Test
+    void anotherCommandOfALookedUpFactMayChangeItsReaders() throws IOException {
+        DiffJudge judge = new DiffJudge(scratch);
+        Map<String, String> now = read("shop.txt");
+        now.compute("modules/backup-client/module.yaml", (path, text) -> text.replace("backup-key", "other-key"));
+
+        for (boolean saved : List.of(true, false)) {
+            assertThat(judge.check(read("shop.txt"), now, saved, Run.all()).differences())
+                    .singleElement()
+                    .asString()
+                    .contains("backup-01", "other-key", "read in another way", "modules/backup-client/module.yaml:2");
+        }
+    }
+
+    @Test
     void renamedNodeEndsNoAccess() throws IOException {
         WorkspaceDiff diff = new DiffJudge(scratch)
                 .check(

@@ -201,6 +201,28 @@ class UnknownValuesTest {
     }
 
     @Test
+    void aPolicySeesWhatASavedFactSwitchesOffAndAJob() throws IOException {
+        files.put("modules/m/module.yaml", """
+    facts: {kind: {command: cat /kind}, names: {command: ls, output: lines}}
+    resources:
+      - {file: "/{{ facts.kind }}", content: x}
+      - {file: /rare, content: x, when: "facts.kind == 'rare'"}
+      - {file: "/{{ item }}", content: x, each: facts.names}
+    """);
+        files.put("modules/j/module.yaml", "resources: [{command: date}]");
+
+        assertThat(PossibleResources.of(judge.open(files, true), Run.node("a").job("j"), null)
+                        .get(0)
+                        .items())
+                .map(item -> item.id() + " " + item.certain())
+                .containsExactlyInAnyOrder(
+                        "file /usual true",
+                        "file /rare false",
+                        "file /<item of facts.names> false",
+                        "command date true");
+    }
+
+    @Test
     void aNamedSystemGivesNoArchitecture() throws IOException {
         files.put("data/nodes/new.yaml", "role: web");
         template("{% if os.arch == 'aarch64' %}old{% endif %}");

@@ -259,6 +259,7 @@ public final class ResolvedRun implements Directory {
         for (Node node : nodes) {
             for (NodeLookup lookup : ResolvedNode.of(node).lookups()) {
                 all.addAll(lookup.unknown(node.name()));
+                all.addAll(lookup.ambiguous(node.name()));
             }
         }
         return all.list().isEmpty()

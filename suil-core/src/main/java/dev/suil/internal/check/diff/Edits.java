@@ -46,6 +46,7 @@ final class Edits {
 
     private final Map<String, LayerEdits> layers = new ConcurrentHashMap<>();
     private final Map<String, Set<String>> layersOfNodes = new ConcurrentHashMap<>();
+    private final Map<List<ModuleCode>, List<Edit>> code = new ConcurrentHashMap<>();
     private final List<Side> sides;
     private final Lazy<Map<String, List<Edit>>> moved = new Lazy<>(this::movedNodes);
     private @Nullable List<Edit> anywhere;
@@ -251,6 +252,10 @@ final class Edits {
 
     /** The files of a module's code that differ. In its YAML files, comments and layout do not count. */
     List<Edit> ofCode(ModuleCode old, ModuleCode now) {
+        return code.computeIfAbsent(List.of(old, now), both -> compareCode(old, now));
+    }
+
+    private List<Edit> compareCode(ModuleCode old, ModuleCode now) {
         ModuleFolder from = old.folder();
         ModuleFolder to = now.folder();
         if (from == null || to == null || from.ready() && to.ready()) {

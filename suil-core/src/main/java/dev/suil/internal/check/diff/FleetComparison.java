@@ -45,6 +45,7 @@ public final class FleetComparison {
     private final Edits edits;
     private final NodeSettings settings;
     private final ModuleComparison modules;
+    private final ReaskedLookups reasked;
     private final ProblemCollector problems = new ProblemCollector();
     private final ProblemCollector oldProblems = new ProblemCollector();
     private final Map<Difference, Joined> joined = new LinkedHashMap<>();
@@ -58,6 +59,7 @@ public final class FleetComparison {
         this.edits = new Edits(before, after);
         this.settings = new NodeSettings(before, after, edits);
         this.modules = new ModuleComparison(edits, unseen);
+        this.reasked = new ReaskedLookups(before, after, edits);
     }
 
     public static WorkspaceDiff of(
@@ -174,6 +176,7 @@ public final class FleetComparison {
         List<Difference> found = new ArrayList<>();
         names.forEach(module -> found.addAll(modules.of(
                 module, was.get(module), is.get(module), facts, after.assumedPath(now.name()), this::isFleetChanged)));
+        was.keySet().forEach(module -> found.addAll(reasked.of(now, module)));
         if (found.stream().noneMatch(Removals::isUndeclared)) {
             return found;
         }
@@ -186,7 +189,7 @@ public final class FleetComparison {
                         Side.context(now));
     }
 
-    private static Map<String, ModuleComparison.Input> inputs(Side side, Node node) {
+    static Map<String, ModuleComparison.Input> inputs(Side side, Node node) {
         Map<String, ModuleComparison.Input> inputs = new LinkedHashMap<>();
         side.modules(node)
                 .forEach((name, code) ->

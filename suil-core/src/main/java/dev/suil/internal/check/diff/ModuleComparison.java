@@ -40,7 +40,7 @@ final class ModuleComparison {
 
     private final Edits edits;
     private final UnseenInput unseen;
-    private final Map<List<ModuleCode>, List<Edits.Edit>> code = new ConcurrentHashMap<>();
+
     private final Map<List<Object>, Shared<Outcome>> outcomes = new ConcurrentHashMap<>();
     private final Map<List<Object>, Shared<Rendered>> renderings = new ConcurrentHashMap<>();
     private final Map<String, List<Problem>> problems = new ConcurrentSkipListMap<>();
@@ -110,8 +110,7 @@ final class ModuleComparison {
             general.addAll(edits.ofModule(any.node(), module));
         } else {
             values = ValueEdit.between(KeyPath.of(module), before.configuration(), after.configuration());
-            general.addAll(code.computeIfAbsent(
-                    List.of(before.code(), after.code()), both -> edits.ofCode(both.get(0), both.get(1))));
+            general.addAll(edits.ofCode(before.code(), after.code()));
             if (before.code().edition() != after.code().edition()) {
                 general.addAll(edits.ofEdition());
             }

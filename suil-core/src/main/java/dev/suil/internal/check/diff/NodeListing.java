@@ -2,6 +2,7 @@ package dev.suil.internal.check.diff;
 
 import dev.suil.Node;
 import dev.suil.SuilException;
+import dev.suil.data.Origin;
 import dev.suil.diff.NodeResources;
 import dev.suil.diff.PossibleResources;
 import dev.suil.internal.check.Rendered;
@@ -9,6 +10,8 @@ import dev.suil.internal.check.SavedFacts;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.resource.DeclaredResource;
+import dev.suil.resource.ResourceId;
+import dev.suil.resource.UnknownField;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -16,8 +19,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists what the nodes of a workspace declare without their hosts. Each method throws if the data or a module is invalid. */
@@ -43,11 +49,17 @@ public record NodeListing(Side side) {
         return each((node, modules) -> {
             List<PossibleResources.Item> items = new ArrayList<>();
             Map<String, String> unseen = new LinkedHashMap<>();
+            SavedFacts saved = side.facts(node.name());
             side.modules(node).forEach((name, code) -> {
                 Rendered rendered = Objects.requireNonNull(modules.get(name));
                 Set<DeclaredResource> certain = Collections.newSetFromMap(new IdentityHashMap<>());
                 certain.addAll(rendered.certain());
-                rendered.possible()
+                // An apply changes the answers to a module's own facts, so the saved ones must hide no item.
+
+                Rendered unasked = saved.named().containsKey(name)
+                        ? code.render(Side.configuration(node, name), node, new SavedFacts(saved.host(), Map.of()))
+                        : rendered;
+                withOthers(rendered.possible(), unasked.possible())
                         .forEach(one -> items.add(new PossibleResources.Item(
                                 name, one.resource().id(), one.fields(), one.place(), certain.contains(one))));
                 if (code.isBuilt()) {
@@ -61,6 +73,21 @@ public record NodeListing(Side side) {
                     .forEach(name -> unseen.putIfAbsent(name, Messages.text("Side.osUnknown")));
             return new PossibleResources(node.name(), items, unseen);
         });
+    }
+
+    /** Adds those of {@code others} that {@code listed} lacks. An unknown name counts only if its item has declared nothing. */
+    private static List<DeclaredResource> withOthers(List<DeclaredResource> listed, List<DeclaredResource> others) {
+        Map<Optional<Origin>, Set<ResourceId>> ids = listed.stream()
+                .collect(Collectors.groupingBy(
+                        one -> Optional.ofNullable(one.place()),
+                        Collectors.mapping(one -> one.resource().id(), Collectors.toSet())));
+        return Stream.concat(listed.stream(), others.stream().filter(one -> {
+                    ResourceId id = one.resource().id();
+                    Set<ResourceId> ofItem = ids.get(Optional.ofNullable(one.place()));
+                    return ofItem == null
+                            || !(ofItem.contains(id) || one.fields().get(id.type()) instanceof UnknownField);
+                }))
+                .toList();
     }
 
     /** @param rendered null if the module is not made for the node's OS */

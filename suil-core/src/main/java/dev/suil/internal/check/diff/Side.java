@@ -79,7 +79,9 @@ public final class Side {
         if (modules.keySet().containsAll(codes)) {
             return List.of();
         }
-        ModuleLoader.Loaded loaded = new ModuleLoader(workspace).load(codes, true);
+        ModuleLoader.Loaded loaded = new ModuleLoader(workspace)
+                .forJob(directory.run().job() != null)
+                .load(codes, true);
         codes.forEach(
                 code -> modules.computeIfAbsent(code, any -> ModuleCode.of(workspace.moduleHomes(), loaded, code)));
         return loaded.problems();

@@ -40,15 +40,16 @@ final class LookupTypos {
             List<Problem> typos = lookup.marker().labels().isEmpty()
                     ? List.of()
                     : misnamed.computeIfAbsent(lookup.marker(), labels::in);
-            warnings.addAll(typos);
-            if (typos.isEmpty()
-                    && lookup.marker().optional()
-                    && lookup.nodes().isEmpty()
-                    && lookup.facts().isEmpty()) {
-                known.computeIfAbsent(lookup.marker(), marker -> find(marker, data))
-                        .ifPresent(warning ->
-                                warnings.add(warning.withNode(node.name()).withPath(lookup.path())));
-            }
+            Optional<Problem> nowhere = lookup.marker().optional()
+                            && lookup.nodes().isEmpty()
+                            && lookup.facts().isEmpty()
+                    ? known.computeIfAbsent(lookup.marker(), marker -> find(marker, data))
+                    : Optional.empty();
+            typos.forEach(
+                    typo -> warnings.add(typo.withMessage(nowhere.orElse(typo).message())));
+            nowhere.filter(warning -> typos.isEmpty())
+                    .ifPresent(warning ->
+                            warnings.add(warning.withPath(lookup.path()).withNode(node.name())));
         }
         return warnings;
     }

@@ -39,16 +39,18 @@ record Rounds(Mapping configuration, Definitions definitions, Problems problems)
      * @param guard the unknown conditions and loops that it depends on; empty for none
      * @param reads what was read to get here, if reads are recorded
      * @param place the path of {@code item} among such reads; null if it has none
+     * @param skippable whether the guard has more than the gaps of lookups, so that an error may never happen
      */
     record Round(
             Variables variables,
             Map<String, Variables.Found> entry,
             String guard,
             Set<String> reads,
-            @Nullable String place) {
+            @Nullable String place,
+            boolean skippable) {
         /** What is around the items of a module. */
         static Round outermost(Variables variables) {
-            return new Round(variables, Map.of(), "", Set.of(), null);
+            return new Round(variables, Map.of(), "", Set.of(), null, false);
         }
 
         @Nullable
@@ -63,15 +65,18 @@ record Rounds(Mapping configuration, Definitions definitions, Problems problems)
         }
 
         private Round inner() {
-            return variables.reads() == null ? this : new Round(variables, entry, guard, new HashSet<>(reads), place);
+            return variables.reads() == null
+                    ? this
+                    : new Round(variables, entry, guard, new HashSet<>(reads), place, skippable);
         }
 
         private Round knowing(List<String> names) {
-            return new Round(variables.knowing(names), entry, guard, reads, place);
+            return new Round(variables.knowing(names), entry, guard, reads, place, skippable);
         }
 
-        private Round guarded(String by) {
-            return new Round(variables, entry, guard.isEmpty() ? by : guard + " and " + by, reads, place);
+        private Round guarded(String by, boolean maySkip) {
+            return new Round(
+                    variables, entry, guard.isEmpty() ? by : guard + " and " + by, reads, place, skippable || maySkip);
         }
     }
 
@@ -91,7 +96,7 @@ record Rounds(Mapping configuration, Definitions definitions, Problems problems)
             RecordedReads reads = whole.variables().reads();
             if (!own.isEmpty() && isFalseForAll(common, whole)) {
                 return List.of();
-            } else if (reads != null && !whole.guard().isEmpty() && !own.isEmpty()) {
+            } else if (reads != null && whole.skippable() && !own.isEmpty()) {
                 reads.giveUp();
             } else {
                 problems.addAll(own.list());
@@ -144,13 +149,15 @@ record Rounds(Mapping configuration, Definitions definitions, Problems problems)
                                 one,
                                 whole.guard(),
                                 whole.reads(),
-                                place)
+                                place,
+                                whole.skippable())
                         .inner();
                 if (place != null) {
                     round.reads().add(place + RecordedReads.EXISTS);
                 }
                 if (unknown || (open != null && OpenLists.isGap(item.open()))) {
-                    round = round.guarded(Unknown.of("each of " + (unknown ? source : Unknown.written(item.open()))));
+                    round = round.guarded(
+                            Unknown.of("each of " + (unknown ? source : Unknown.written(item.open()))), unknown);
                 }
                 Round kept = common.asksOfEach() ? wanted(common, round) : round;
                 if (kept != null) {
@@ -174,7 +181,9 @@ record Rounds(Mapping configuration, Definitions definitions, Problems problems)
     private static @Nullable Round wanted(YamlItem.Common common, Round round) {
         Expression when = common.when();
         Object truth = when == null ? true : round.recording(() -> when.truth(round.variables()));
-        return truth instanceof String unknown ? round.guarded(unknown) : Boolean.TRUE.equals(truth) ? round : null;
+        return truth instanceof String unknown
+                ? round.guarded(unknown, true)
+                : Boolean.TRUE.equals(truth) ? round : null;
     }
 
     /** The variables {@code item} and {@code key} for each repetition. */

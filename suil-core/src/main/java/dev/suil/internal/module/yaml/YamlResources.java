@@ -141,7 +141,7 @@ record YamlResources(
                         .declareRound(item, round, entry.isEmpty() ? inherited : inherited.about(entry), resources);
                 return own.list();
             });
-            if (!round.guard().isEmpty() && node.host() instanceof OfflineHost offline) {
+            if (round.skippable() && node.host() instanceof OfflineHost offline) {
                 found = new OfflineItems(offline).certain(found, item);
             }
             found.forEach(problem ->

@@ -60,6 +60,22 @@ public record NodeLookup(KeyPath path, LookupMarker marker, List<String> nodes, 
         return problems;
     }
 
+    /** A warning if it takes one value from several hosts whose facts are unknown. Nearly every host has those of {@code host}. */
+    public List<Problem> ambiguous(String asking) {
+        return !marker.one()
+                        || nodes.size() < 2
+                        || !marker.fact()
+                        || !marker.field().segments().get(0).equals(FactFiles.HOST)
+                ? List.of()
+                : List.of(Problem.of(
+                                ProblemCode.LOOKUP_BAD_VALUE,
+                                marker.origin(),
+                                Messages.text("NodeLookup.ambiguous", names(nodes)))
+                        .withNode(asking)
+                        .withPath(path)
+                        .withHint(Messages.text("Lookups.narrowHint")));
+    }
+
     /** Names a few nodes, and counts the others. */
     public static String names(Collection<String> nodes) {
         List<String> first = nodes.stream().limit(NAMED).toList();

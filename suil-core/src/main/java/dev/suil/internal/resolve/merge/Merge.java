@@ -107,7 +107,12 @@ public final class Merge {
                         Messages.text("Merge.typeMismatch", Kinds.one(above), Kinds.of(below)))
                 .withPath(here())
                 .withOther(below.origin())
-                .withHint(Messages.text("Merge.replaceKindHint", Kinds.of(below))));
+                .withHint(
+                        above instanceof LookupMarker lookup
+                                ? lookup.one()
+                                        ? Messages.text("Merge.replaceWithOneHint")
+                                        : Messages.text("Merge.replaceWithLookupHint")
+                                : Messages.text("Merge.replaceKindHint", Kinds.of(below))));
         return below;
     }
 
