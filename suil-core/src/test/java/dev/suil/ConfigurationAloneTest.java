@@ -59,11 +59,31 @@ final class ConfigurationAloneTest {
         assertThat(Suil.resolve(folder, Run.all()).warnings()).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"data/module/app.yaml", "data/portal/prod/app.yaml", "data/modules/ap.yaml"})
+    void layerThatNothingReadsWarns(String path) {
+        layers.put("data/modules/app.yaml", "app: {port: 1}");
+        layers.put(path, "app: {port: 2}");
+        OpenWorkspace opened = open("modules: [app]");
+
+        assertThat(List.of(
+                        opened.resolve(Run.node("a")).warnings(), opened.check().warnings()))
+                .allSatisfy(warnings ->
+                        assertThat(warnings).singleElement().asString().contains(path, "unused-file"));
+    }
+
     @Test
-    void misspeltModuleKeyStillWarns() {
-        assertThat(open("{modules: [server], sevrer: {port: 1}}")
-                        .resolve(Run.all())
-                        .warnings())
+    void suppliedSecretSaysWhyNoKeyDecryptsIt() {
+        WorkspaceOptions options = WorkspaceOptions.defaults().withSecret("app.password", "hunter22");
+        Secret secret = node(Suil.openLayers(LayerSource.of(layers), options)).get("app.password", Secret.class);
+
+        assertThatThrownBy(() -> secret.decrypt(null)).hasMessageContaining("passed to withSecret");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{modules: [server], sevrer: {port: 1}}", "{modules: [app], app.a: 5}", "app.a: 5"})
+    void misspeltOrDottedKeyStillWarns(String role) {
+        assertThat(open(role).resolve(Run.all()).warnings())
                 .extracting(Problem::code)
                 .containsExactly(ProblemCode.WORKSPACE_UNUSED_KEY);
     }

@@ -22,7 +22,7 @@ final class InventoryImportTest {
 
     @Test
     void inventoryBecomesAWorkspace() throws IOException {
-        ImportedInventory result = of("[web]\na port=81\nb\n[prod]\na\n")
+        ImportedInventory result = of("[web]\na port=81\nb\n[prod]\na\n[all:vars]\nansible_user=ops\n")
                 .withLabel("env", List.of("prod"))
                 .into(folder);
 
@@ -30,6 +30,7 @@ final class InventoryImportTest {
         assertThat(result.roles()).isEqualTo(Map.of("web", 2));
         assertThat(node.labels()).containsEntry("env", "prod");
         assertThat(node.get("vars.port", int.class)).isEqualTo(81);
+        assertThat(folder.resolve("data/common.yaml")).content().contains("\n  workspace: ", "\n  ssh_user: ops\n");
     }
 
     @Test

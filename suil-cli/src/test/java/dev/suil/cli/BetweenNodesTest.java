@@ -275,17 +275,19 @@ final class BetweenNodesTest {
     }
 
     @Test
-void unknownConditionIsNoRightOfADatabaseUser() throws IOException {
-write("data/roles/db.yaml", "modules: [mariadb]");
-Path old = Files.move(folder.resolve("workspace"), folder.resolve("old"));
-layOut();
-write("data/roles/db.yaml", "{modules: [mariadb, firewall], mariadb: {users: {blog: {password: x}}}}");
+    void unknownConditionIsNoRightOfADatabaseUser() throws IOException {
+        write("data/roles/db.yaml", "modules: [mariadb]");
+        Path old = Files.move(folder.resolve("workspace"), folder.resolve("old"));
+        layOut();
+        write("data/roles/db.yaml", "{modules: [mariadb, firewall], mariadb: {users: {blog: {password: x}}}}");
 
-assertThat(Report.of(WorkspaceDiff.of(Suil.open(old), open(), Run.node("db"), null), "").text())
-.contains("account mariadb_user blog@localhost", "port <ssh> opens").doesNotContain(": when ");
-}
+        assertThat(Report.of(WorkspaceDiff.of(Suil.open(old), open(), Run.node("db"), null), "")
+                        .text())
+                .contains("account mariadb_user blog@localhost", "port <ssh> opens")
+                .doesNotContain(": when ");
+    }
 
-@Test
+    @Test
     void accessNamesUnknownSendersAndKeys() throws IOException {
         String module = "resources: [{firewall: v, ports: %d, from: '{{ v }}'}, {authorized_key: ann, key: '{{ v }}'}]";
         lookup("fact: c.key");

@@ -4,6 +4,8 @@ import dev.suil.SuilException;
 import dev.suil.internal.secret.Identities;
 import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.secret.SecretException;
+import dev.suil.internal.secret.SuppliedSecret;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.nio.charset.StandardCharsets;
@@ -37,6 +39,10 @@ public record Secret(List<Part> parts, Origin origin) implements Value {
      * @since 0.5.0
      */
     public String decrypt(@Nullable String ageKeys) {
+        if (SuppliedSecret.isIn(this)) {
+            throw new SuilException(
+                    List.of(Problem.of(ProblemCode.SECRET_NO_KEY, origin, Messages.text("Secret.supplied"))));
+        }
         try {
             return new Revealer(Identities.parse(ageKeys == null ? "" : ageKeys)).apply(this);
         } catch (SecretException e) {

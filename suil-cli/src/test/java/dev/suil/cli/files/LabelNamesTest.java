@@ -46,6 +46,9 @@ final class LabelNamesTest {
             lookup     | cluster     |                   | cluster: prod          |
             comparison | enviroment  |                   | environment: test      | environment
             comparison | site        |                   | size: large            |
+            get        | backup      |                   | bakup: yes             | bakup
+            in         | backup      |                   | bakup: yes             | bakup
+            in         | site        |                   | size: large            |
             truth      | backup      |                   | bakup: yes             | bakup
             truth      | db          |                   | lb: yes                |
             truth      | site        |                   | size: large            |
@@ -102,6 +105,8 @@ final class LabelNamesTest {
                                 "m: {ip: x, peers: !LOOKUP {field: m.ip, optional: yes, labels: {" + label
                                         + ": prod}}}\n");
             case "comparison" -> site.with("modules/m/module.yaml", module + comparison);
+            case "get" -> site.with("modules/m/module.yaml", module + "node.labels.get('" + label + "')");
+            case "in" -> site.with("modules/m/module.yaml", module + "('" + label + "' in node.labels)");
             default -> site.with("modules/m/module.yaml", module + "node.labels." + label);
         };
     }

@@ -110,7 +110,8 @@ public final class Importer {
             throw Rejections.failed(Messages.text("Importer.noHosts", name), Messages.text("Importer.inventoryHint"));
         }
         String file = YamlFiles.stored(workspace, CommonFile.FILE);
-        String before = fresh ? NewWorkspace.common(result.connection()) : TextFiles.read(workspace.resolve(file));
+        String before =
+                fresh ? NewWorkspace.common(workspace, result.connection()) : TextFiles.read(workspace.resolve(file));
         String common = NewWorkspace.withLayers(before, result.patterns());
         if (!fresh && (common.equals(before) || !hierarchy.equals(Hierarchy.DEFAULT))) {
             requirePatterns(result.patterns());

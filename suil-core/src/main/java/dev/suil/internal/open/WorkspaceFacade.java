@@ -84,7 +84,7 @@ public final class WorkspaceFacade implements OpenWorkspace {
                 : ResolvedRun.of(directory).withWarnings(forProgram(directory.warnings(), directory));
     }
 
-    /** If no module has code, the program reads the data itself. So no key is unused, unless it misspells a module. */
+    /** If no module has code, the program reads the data itself. So no key is unused, unless it has a dot or misspells a module. */
     private List<Problem> forProgram(List<Problem> warnings, Directory directory) {
         ModuleHomes homes = layered.moduleHomes();
         Set<String> modules = new HashSet<>();
@@ -100,6 +100,7 @@ public final class WorkspaceFacade implements OpenWorkspace {
                 .filter(warning -> warning.code() != ProblemCode.WORKSPACE_UNUSED_KEY
                         || warning.path() == null
                         || warning.path().segments().size() != 1
+                        || warning.path().segments().get(0).contains(".")
                         || Suggest.nearest(warning.path().toString(), modules).isPresent())
                 .toList();
     }

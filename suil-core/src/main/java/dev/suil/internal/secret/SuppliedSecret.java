@@ -12,6 +12,8 @@ import java.util.List;
  */
 public final class SuppliedSecret {
 
+    private static final String PREFIX = "supplied\n";
+
     private final KeyPath path;
     private final Secret.Ciphertext handle;
     private final String value;
@@ -20,7 +22,14 @@ public final class SuppliedSecret {
     public SuppliedSecret(KeyPath path, String value, String version) {
         this.path = path;
         this.value = value;
-        this.handle = new Secret.Ciphertext(("supplied\n" + path + "\n" + version).getBytes(StandardCharsets.UTF_8));
+        this.handle = new Secret.Ciphertext((PREFIX + path + "\n" + version).getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Whether a part of {@code secret} is a handle, which no key decrypts. */
+    public static boolean isIn(Secret secret) {
+        return secret.parts().stream()
+                .anyMatch(part -> part instanceof Secret.Ciphertext text
+                        && new String(text.bytes(), StandardCharsets.UTF_8).startsWith(PREFIX));
     }
 
     public KeyPath path() {

@@ -307,6 +307,13 @@ final class TemplateReads {
         if ((kind == Term.Kind.METHOD || kind == Term.Kind.FUNCTION) && !marks.contains(Mark.MACRO)) {
             call(term);
         }
+        if (kind == Term.Kind.METHOD
+                && term.name().equals("get")
+                && term.parts().size() > 1) {
+            label(term, 0);
+        } else if (kind == Term.Kind.COMPARISON && List.of("in", "not in").contains(term.name())) {
+            label(term, 1);
+        }
         List<String> step = kind == Term.Kind.ATTRIBUTE
                 ? List.of(Objects.requireNonNullElse(Term.text(term.parts().get(1)), PathUse.ANY))
                 : List.of();
@@ -325,6 +332,21 @@ final class TemplateReads {
             }
         }
         return value;
+    }
+
+    /** Notes the label that {@code term} asks for, if its operand at {@code index} is {@code node.labels}. */
+    private void label(Term term, int index) {
+        List<String> keys = Nodes.keys(term.parts().get(index));
+        String name = Term.text(term.parts().get(1 - index));
+        if (name != null && keys.equals(List.of("node", "labels")) && !own.containsKey("node")) {
+            uses.add(new PathUse(
+                    null,
+                    List.of(),
+                    Nodes.longer(keys, List.of(name)),
+                    Set.of(Mark.UNCHECKED),
+                    List.of(),
+                    word -> places.apply(term.line(), word)));
+        }
     }
 
     /** The marks of the operand at {@code index}. */

@@ -33,8 +33,7 @@ public final class NewWorkspace {
     public static List<String> create(Path workspace) throws IOException {
         refuseWorkspace(workspace);
         complete(workspace);
-        String deployment = Messages.text("NewWorkspace.deployment", name(workspace));
-        Files.writeString(workspace.resolve(CommonFile.FILE), template().replace("deployment: {}", deployment));
+        Files.writeString(workspace.resolve(CommonFile.FILE), common(workspace, ""));
         add(
                 workspace.resolve(ATTRIBUTES),
                 Messages.text("NewWorkspace.attributesHeader"),
@@ -72,17 +71,17 @@ public final class NewWorkspace {
     }
 
     /**
-     * The text of {@code data/common.yaml} for known hosts.
+     * The text of {@code data/common.yaml}, with a new name for the workspace.
      *
-     * @param deployment how to connect to all of them, as YAML; empty to keep the examples
+     * @param deployment how to connect to all hosts, as a YAML block; empty to keep the examples
      */
-    public static String common(String deployment) {
+    public static String common(Path workspace, String deployment) {
+        String named = Messages.text("NewWorkspace.deployment", name(workspace));
         String template = template();
-        int end = template.indexOf("\n\n");
         int start = template.indexOf("deployment:");
-        return deployment.isEmpty()
-                ? template
-                : template.substring(0, start) + deployment.stripTrailing() + template.substring(end);
+        int end = deployment.contains("deployment:\n") ? template.indexOf("\n\n") + 1 : start;
+        return (template.substring(0, start) + deployment + template.substring(end))
+                .replaceFirst("(?m)^deployment:.*", named);
     }
 
     /** Adds layers, lowest first, to the hierarchy in {@code common}, if that is written as in a new workspace. */

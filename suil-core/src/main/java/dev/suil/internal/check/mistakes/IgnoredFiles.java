@@ -1,5 +1,6 @@
 package dev.suil.internal.check.mistakes;
 
+import dev.suil.LayerSource;
 import dev.suil.Run;
 import dev.suil.data.Entries;
 import dev.suil.data.Origin;
@@ -14,6 +15,7 @@ import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.DataFiles;
 import dev.suil.internal.workspace.Hierarchy;
 import dev.suil.internal.workspace.LayerPattern;
+import dev.suil.internal.workspace.MemoryLayers;
 import dev.suil.internal.workspace.NearNames;
 import dev.suil.internal.workspace.WorkspaceFiles;
 import dev.suil.internal.yaml.ReadFile;
@@ -27,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -115,7 +118,9 @@ final class IgnoredFiles {
         if (ofOtherNodes && inside.size() == 1 && isNodes(inside.get(0))) {
             return;
         }
-        for (String name : files.names(folder)) {
+        Set<String> names = inMemory(folder);
+        names.addAll(files.names(folder));
+        for (String name : names) {
             String path = folder + "/" + name;
             if (name.startsWith(".")
                     || ofOtherNodes
@@ -125,12 +130,24 @@ final class IgnoredFiles {
                     || isUsualNodeFile(folder, name)) {
                 continue;
             }
-            if (NearNames.isLayer(name) || !files.isFolder(path)) {
+            if (NearNames.isLayer(name)
+                    || (!files.isFolder(path) && inMemory(path).isEmpty())) {
                 check(path, name);
             } else if (depth < DEEPEST) {
                 walk(path, depth + 1);
             }
         }
+    }
+
+    /** Other sources are not listed: they may be slow, or know only the folders of nodes and roles. */
+    private Set<String> inMemory(String folder) {
+        Set<String> names = new TreeSet<>();
+        for (LayerSource source : data.surroundings().sources()) {
+            if (source instanceof MemoryLayers memory) {
+                names.addAll(memory.names(folder));
+            }
+        }
+        return names;
     }
 
     private boolean isNodes(LayerPattern pattern) {

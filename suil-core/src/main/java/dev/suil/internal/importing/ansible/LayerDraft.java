@@ -156,8 +156,10 @@ final class LayerDraft {
             }
         });
         String line = entries.stream().map(String::strip).collect(Collectors.joining(", ", key + ": {", "}\n"));
-        boolean fits =
-                line.length() <= WIDTH && entries.stream().map(String::strip).allMatch(SHORT.asMatchPredicate());
+        // The common file gets more settings in the same block.
+        boolean fits = !(key.equals(VariableData.DEPLOYMENT) && !connectionFile.equals(file))
+                && line.length() <= WIDTH
+                && entries.stream().map(String::strip).allMatch(SHORT.asMatchPredicate());
         return entries.isEmpty() ? "" : fits ? line : key + ":\n" + String.join("", entries);
     }
 

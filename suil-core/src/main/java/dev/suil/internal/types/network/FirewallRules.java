@@ -138,7 +138,12 @@ public record FirewallRules(String name, @Nullable Bytes rules, boolean limited,
                     ? new String(known.rules.toArray(), StandardCharsets.UTF_8)
                     : "";
         }
-        String ports = String.join(", ", values(fields.get("ports"), "").stream().map(port -> port.contains("<") ? "<" + item.resource().id().name() + ">" : port).toList());
+        String ports = String.join(
+                ", ",
+                values(fields.get("ports"), "").stream()
+                        .map(port ->
+                                port.contains("<") ? "<" + item.resource().id().name() + ">" : port)
+                        .toList());
         StringBuilder lines = new StringBuilder();
         for (String sender : new LinkedHashSet<>(values(fields.get("from"), ""))) {
             for (String protocol : values(fields.get("protocol"), "tcp")) {

@@ -6,6 +6,8 @@ import dev.suil.OpenWorkspace;
 import dev.suil.Run;
 import dev.suil.Suil;
 import dev.suil.WorkspaceOptions;
+import dev.suil.data.Origin;
+import dev.suil.problem.Problem;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SavedPlan;
@@ -34,6 +36,11 @@ public record Portal(Path folder, Map<String, String> stored, RunSettings settin
         Map<String, String> draft = new HashMap<>(stored);
         draft.put(LAYER, layer);
         OpenWorkspace workspace = open(draft);
+        for (Problem warning : workspace.resolveProvisionally(Run.role("web")).warnings()) {
+            if (Origin.file(LAYER).equals(warning.place())) { // such as a hierarchy without its pattern
+                return "cannot plan: " + warning;
+            }
+        }
         SavedPlan plan = SuilRun.of(workspace, Run.role("web"), settings).plan();
         if (!plan.ok()) {
             return "cannot plan: " + plan.failures();

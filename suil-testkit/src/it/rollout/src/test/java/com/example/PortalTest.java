@@ -70,6 +70,17 @@ class PortalTest {
         }
     }
 
+    @Test
+    void aFormThatNothingReadsIsRefused() throws IOException {
+        try (EmbeddedNode one = EmbeddedNode.confined()) {
+            TestWorkspace.empty().role("web", "modules: []").node("web-01", node(one)).writeTo(folder);
+
+            String answer = submit(TEXT, Optional.of("ann"));
+            assertTrue(answer.contains("no pattern in the hierarchy"), answer);
+            assertEquals(Map.of(), stored);
+        }
+    }
+
     private String submit(String text, Optional<String> approver) {
         return portal(approver).submit(text, List.of("a"), "OPS-7");
     }
