@@ -81,7 +81,7 @@ record Calls(boolean jinja, String file) implements Builtin.Library {
     /** A filter or test whose name is a value, which messages must not show. */
     private Builtin byName(String written, Term.Kind kind) {
         String name = shortName(written);
-        if (!names(kind).contains(name)) {
+        if (!exists(kind, name)) {
             throw new IllegalArgumentException(Messages.text("Calls.unknownByName"));
         }
         return new Builtin(
@@ -108,6 +108,11 @@ record Calls(boolean jinja, String file) implements Builtin.Library {
 
     private static String shortName(String name) {
         return name.startsWith("ansible.builtin.") ? name.substring(name.lastIndexOf('.') + 1) : name;
+    }
+
+    private static boolean exists(Term.Kind kind, String name) {
+        return (kind == Term.Kind.FILTER ? Filters.all() : Tests.all()).containsKey(name)
+                || (kind == Term.Kind.FILTER ? Builtins.FILTERS : Builtins.TESTS).containsKey(name);
     }
 
     private static Set<String> names(Term.Kind kind) {

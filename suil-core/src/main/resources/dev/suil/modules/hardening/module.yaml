@@ -25,7 +25,6 @@ facts:
       kept /etc/security/faillock.conf ''
     output: lines
 vars:
-  kernel: '{{ facts.sysctl.groups | default([]) | map("split") | list }}'
   interfaces: /etc/sysctl.d/99-hardening-interfaces.conf
   replaced_pwquality: '({{ pwquality | keys | merge(drop) | join(" ") | split | map("regex_escape") | join("|") }})([\s=]|$)'
   kept_pwquality: '{{ facts.pwquality | default([]) | reject("match", replaced_pwquality) | list }}'
@@ -69,7 +68,7 @@ resources:
     when: (facts.apport or facts.apport_script) and not core_dumps
     enabled: no
   - each: sysctl
-    when: kernel | select("superset", key | splitext) | list
+    when: ((key | splitext | last) ~ " ") in facts.sysctl.files[facts.sysctl.folders[key | splitext | first]]
     sysctl: "{{ key }}"
     # The link-local address would be the only one.
     value: "{{ key == 'net.ipv6.conf.default.max_addresses' and item == 1 and facts.sysctl.router ? 16 : item }}"
@@ -78,7 +77,7 @@ resources:
     content: |
       {% for setting in sysctl %}
       {% if ".conf.default." in setting.key and ("_redirects" in setting.key or "_source_route" in setting.key)
-          and (kernel | select("superset", setting.key | splitext) | list) %}
+          and ((setting.key | splitext | last) ~ " ") in facts.sysctl.files[facts.sysctl.folders[setting.key | splitext | first]] %}
       {{ setting.key | replace(".default.", ".*.") | replace(".", "/") }} = {{ setting.value }}
       {% endif %}
       {% endfor %}

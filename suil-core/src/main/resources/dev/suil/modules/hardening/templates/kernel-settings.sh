@@ -1,5 +1,5 @@
-# Prints the names of the kernel's settings in groups, such as "net.ipv4.conf.eth0 net.ipv4.conf.lo .forwarding .rp_filter".
-# Folders with the same files share a group, because a host can have thousands of interfaces.
+# Prints the names of the kernel's settings as {"folders":{"net.ipv4.conf.lo":0},"files":[".forwarding .rp_filter "]}.
+# Folders with the same files share an entry, because a host can have thousands of interfaces.
 # shellcheck shell=sh
 cd /proc/sys || exit
 router=false
@@ -14,15 +14,17 @@ router=false
   {
     folder = substr($0, 3, length($0) - length($NF) - 3)
     if (!(folder in files)) folders[++count] = folder
-    files[folder] = files[folder] " ." $NF
+    files[folder] = files[folder] "." $NF " "
   }
   END {
+    size = 0
+    printf "{\"router\":%s,\"folders\":{", router
     for (i = 1; i <= count; i++) {
       names = files[folders[i]]
-      if (!(names in shared)) groups[++size] = names
-      shared[names] = shared[names] " " folders[i]
+      if (!(names in entry)) { entry[names] = size; lists[size++] = names }
+      print (i > 1 ? "," : "") "\"" folders[i] "\":" entry[names]
     }
-    printf "{\"router\":%s,\"groups\":[", router
-    for (i = 1; i <= size; i++) print (i > 1 ? "," : "") "\"" substr(shared[groups[i]], 2) groups[i] "\""
+    print "},\"files\":["
+    for (i = 0; i < size; i++) print (i ? "," : "") "\"" lists[i] "\""
     print "]}"
   }'

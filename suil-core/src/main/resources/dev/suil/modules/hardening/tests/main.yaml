@@ -5,7 +5,7 @@ a virtual machine:
     login_defs: !replace {UMASK: "027"}
     faillock: {deny: 10}
   facts: &machine
-    sysctl: {groups: [net.ipv4 .ip_forward]}
+    sysctl: {folders: {net.ipv4: 0}, files: [".ip_forward "]}
     file_systems: [ext4, udf]
     efi: {type: directory}
     sizes: [/dev/shm size=8G, /tmp size=1G]
