@@ -155,6 +155,10 @@ public record Probe(
         return machine.host();
     }
 
+    public String hostname() {
+        return String.valueOf(host().get("hostname"));
+    }
+
     /** The handlers that earlier applies left pending. */
     public Set<HandlerRef> pending() {
         return machine.pending();

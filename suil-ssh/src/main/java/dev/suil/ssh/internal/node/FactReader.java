@@ -79,6 +79,13 @@ public final class FactReader {
         return Probe.parse(answers);
     }
 
+    /** Takes over what {@code early} has read from the same node. */
+    public void adopt(FactReader early) {
+        unread.putAll(early.unread);
+        known.putAll(early.known);
+        snapshot = null;
+    }
+
     private <K, V> void keep(FactBatch<K, V> batch, Answer answer) {
         unread.put(batch.source(), new Unread<>(batch, answer));
     }

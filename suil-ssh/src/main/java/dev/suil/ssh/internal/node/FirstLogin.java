@@ -7,7 +7,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a run that only reads start with one node, so that a wrong password cannot lock an account. The others follow as
+ * Lets a run start with one node, so that a wrong password cannot lock an account. The others follow as
  * soon as its login and sudo have worked. Nodes with a password go on one by one until a password has worked. Thread-safe.
  */
 final class FirstLogin {

@@ -40,11 +40,22 @@ public final class NodeLink implements AutoCloseable {
     private final Transport transport;
     private final Interruption interruption;
     private final Revealer revealer;
-    private final @Nullable String sudoPassword;
     private final @Nullable SavedPlan plan;
     private final FirstLogin first;
+    private final ProvenCredentials credentials;
     private @Nullable Deployment deployment;
-    private @Nullable Connection connection;
+    private volatile @Nullable Connection connection;
+
+    /** Whether the node's turn is still to come. Until then, only the ordinary login and accepted passwords are tried. */
+    private volatile boolean early;
+
+    /** Whether the host was locked, which comes before every write. */
+    private boolean locked;
+
+    private boolean rejected;
+
+    /** Whether the last login was asked for its password. */
+    private volatile boolean byPassword;
 
     /** Null unless the connection is that of the bootstrap login. */
     private @Nullable Bootstrap bootstrap;
@@ -67,22 +78,51 @@ public final class NodeLink implements AutoCloseable {
      * @param revealer decrypts credentials, and remembers them so that they can be removed from output
      */
     NodeLink(
-            Transport transport, Interruption interruption, Revealer revealer, RunSettings settings, FirstLogin first) {
+            Transport transport,
+            Interruption interruption,
+            Revealer revealer,
+            RunSettings settings,
+            FirstLogin first,
+            ProvenCredentials credentials) {
         this.plan = settings.plan();
         this.first = first;
         this.transport = transport;
         this.interruption = interruption;
         this.revealer = revealer;
-        this.sudoPassword = settings.sudoPassword();
+        this.credentials = credentials;
+    }
+
+    public void setEarly(boolean early) {
+        this.early = early;
+    }
+
+    void setLocked() {
+        locked = true;
+    }
+
+    public boolean wasLocked() {
+        return locked;
+    }
+
+    public boolean isOpen() {
+        @Nullable Connection current = connection;
+        return current != null && current.isOpen();
+    }
+
+    /** Whether the last login has failed for a password that it has sent, and there is no other login to try. */
+    public boolean hasRejectedPassword() {
+        return rejected;
     }
 
     /** Connects, unless the connection is still open. */
     public void open(Deployment to) throws TransportException {
         deployment = to;
-        if (connection != null && connection.isOpen()) {
+        if (isOpen()) {
             return;
         }
         close();
+        byPassword = false;
+        rejected = false;
         bootstrap = null;
         refuseOtherMachine(to);
         // A fresh host is expected to reject the ordinary login.
@@ -92,13 +132,24 @@ public final class NodeLink implements AutoCloseable {
             first.check(login, Kind.AUTHENTICATION);
         }
         try {
-            connection = interruption.open(paced(to, () -> transport.connect(to, this::reveal)));
+            connection = interruption.open(paced(to, () -> transport.connect(to, asked -> answer(to, asked))));
         } catch (TransportException e) {
             if (login != null && e.kind() == Kind.AUTHENTICATION) {
                 first.reject(to.node(), login);
+                rejected = byPassword;
             }
             bootstrap(to, e);
         }
+    }
+
+    private String answer(Deployment to, Credential asked) {
+        if (asked.equals(to.password())) {
+            if (early && !credentials.isAccepted(asked)) {
+                throw new IllegalStateException("the password waits for the node's turn");
+            }
+            byPassword = true;
+        }
+        return reveal(asked);
     }
 
     /** This comes before the login, because passwords and the reads of some facts send secrets too. */
@@ -128,6 +179,7 @@ public final class NodeLink implements AutoCloseable {
         boolean otherKeys = refusal.kind() == Kind.KEY && to.key() == null && to.secretKey() == null;
         if (fresh == null
                 || proven
+                || early
                 || !(NOT_IN.contains(refusal.kind()) || otherKeys)
                 || Banner.isBooting(refusal)
                 || interruption.asked()) {
@@ -155,25 +207,37 @@ public final class NodeLink implements AutoCloseable {
         Deployment to = Objects.requireNonNull(deployment, "never connected");
         Elevation elevation = elevation();
         String password = elevation.password();
+        boolean withheld = first.isRejected(password) || early && !credentials.isAccepted(credentials.forSudo(to));
         try {
             List<Answer> answers = Reading.read(
                     connection(),
-                    first.isRejected(password) ? elevation.withoutPassword() : elevation,
+                    withheld ? elevation.withoutPassword() : elevation,
                     sections,
                     limit,
-                    () -> first.worked(to.node()));
+                    bySudoPassword -> worked(to, bySudoPassword));
             proven |= bootstrap == null;
             return answers;
         } catch (TransportException e) {
             if (password != null && to.bootstrap() == null && RootShell.lacksPassword(e)) {
                 first.check(password, Kind.SUDO);
-                first.reject(to.node(), password);
+                rejected = !withheld;
+                if (rejected) {
+                    first.reject(to.node(), password);
+                }
             }
             if (e.kind() != Kind.SUDO || bootstrap != null) {
                 throw e;
             }
             bootstrap(to, e);
             return read(sections, limit);
+        }
+    }
+
+    private void worked(Deployment to, boolean bySudoPassword) {
+        first.worked(to.node());
+        // Questions for other nodes would delay the login that confirms an apply.
+        if (bootstrap == null && !(connection instanceof Transport.Attended login && login.askedUser())) {
+            credentials.add(to, byPassword, bySudoPassword);
         }
     }
 
@@ -261,10 +325,11 @@ public final class NodeLink implements AutoCloseable {
     }
 
     public Connection connection() {
-        if (connection == null) {
+        @Nullable Connection current = connection;
+        if (current == null) {
             throw new IllegalStateException("not connected");
         }
-        return connection;
+        return current;
     }
 
     public Elevation elevation() {
@@ -278,9 +343,9 @@ public final class NodeLink implements AutoCloseable {
     }
 
     private Elevation elevation(Deployment to, Connection on) {
-        Credential own = to.sudoPassword();
+        Credential password = credentials.forSudo(to);
         boolean sudo = Elevation.of(to, on.user(), null).sudo();
-        return Elevation.of(to, on.user(), !sudo ? null : own == null ? sudoPassword : reveal(own));
+        return Elevation.of(to, on.user(), !sudo || password == null ? null : reveal(password));
     }
 
     private String reveal(Credential credential) {
@@ -291,12 +356,14 @@ public final class NodeLink implements AutoCloseable {
         return plain == null ? "" : plain;
     }
 
+    /** Any thread may call this. */
     @Override
     public void close() {
-        if (connection != null) {
-            interruption.closed(connection);
-            connection.close();
-            connection = null;
+        @Nullable Connection current = connection;
+        connection = null;
+        if (current != null) {
+            interruption.closed(current);
+            current.close();
         }
     }
 }

@@ -17,6 +17,7 @@ public final class NodeLinks {
     private final RunSettings settings;
     private final Function<Node, Deployment> deployments;
     private final FirstLogin first = new FirstLogin();
+    private final ProvenCredentials proven;
 
     public NodeLinks(
             Transport transport,
@@ -29,6 +30,7 @@ public final class NodeLinks {
         this.identities = identities;
         this.settings = settings;
         this.deployments = deployments;
+        this.proven = new ProvenCredentials(settings.sudoPassword());
     }
 
     /** Returns the connection settings for {@code node}. */
@@ -42,7 +44,11 @@ public final class NodeLinks {
     }
 
     public NodeLink create(Revealer revealer) {
-        return new NodeLink(transport, interruption, revealer, settings, first);
+        return new NodeLink(transport, interruption, revealer, settings, first, proven);
+    }
+
+    public ProvenCredentials proven() {
+        return proven;
     }
 
     public Revealer revealer() {

@@ -27,6 +27,7 @@ public record NodeSession(
 
     /** Takes the host's lock. */
     public ApplyChannel lock() throws NodeFailure, TransportException {
+        link.setLocked();
         return HostLock.take(
                 link, context.source().operator(), context.interruption(), text -> notice(NoticeCode.WAITING, text));
     }

@@ -16,4 +16,9 @@ public record NodeStart(
         PreparedBuild build,
         @Nullable NodeLink link,
         @Nullable NodeFailure failure,
-        boolean anyFailed) {}
+        boolean anyFailed) {
+
+    public NodeStart withFailure(@Nullable NodeFailure cause) {
+        return new NodeStart(host, build, link, cause, anyFailed);
+    }
+}

@@ -52,7 +52,7 @@ public record RunContext(
 
     /** Waits until a node may start. {@link NodeLinks#ended} must follow. */
     public void admit(String node) {
-        if (onlyReads()) {
+        if (onlyReads() || settings.parallel() != 1) {
             directory.node(node).ifPresent(links::admit);
         }
     }

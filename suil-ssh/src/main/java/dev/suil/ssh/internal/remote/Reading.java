@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Reads from a node without changing it. All sections are sent as one script through one exec. */
 public final class Reading {
@@ -28,16 +29,20 @@ public final class Reading {
      */
     public static List<Answer> read(Connection connection, Elevation elevation, List<Section> sections, Duration limit)
             throws TransportException {
-        return read(connection, elevation, sections, limit, () -> {});
+        return read(connection, elevation, sections, limit, byPassword -> {});
     }
 
-    /** @param elevated called as soon as the shell has its privileges */
+    /** @param elevated called as soon as the shell has its privileges, with whether that took the password */
     public static List<Answer> read(
-            Connection connection, Elevation elevation, List<Section> sections, Duration limit, Runnable elevated)
+            Connection connection,
+            Elevation elevation,
+            List<Section> sections,
+            Duration limit,
+            Consumer<Boolean> elevated)
             throws TransportException {
         Mark mark = Mark.random();
         try (RootShell shell = RootShell.open(connection, elevation, RootShell.Input.WHOLE)) {
-            elevated.run();
+            elevated.accept(shell.neededPassword());
             shell.send(Sections.script(mark.text(), sections));
             shell.endInput();
             return answers(shell, new Frames(shell.out(), mark), sections, limit);

@@ -137,6 +137,11 @@ public final class RootShell implements AutoCloseable {
         }
     }
 
+    /** Whether sudo has asked for the password, and so has accepted it. */
+    boolean neededPassword() {
+        return errors.gavePassword();
+    }
+
     /** The shell's standard output, starting after the mark. */
     public InputStream out() {
         return out;

@@ -29,7 +29,7 @@ final class StderrReader implements Runnable {
     private volatile boolean wrongPassword;
     private volatile boolean endless;
     private final CountDownLatch end = new CountDownLatch(1);
-    private int prompts;
+    private volatile boolean answered;
     private volatile Frames.@Nullable Sink diverted;
     private volatile Runnable ended = () -> {};
 
@@ -82,11 +82,12 @@ final class StderrReader implements Runnable {
         int read = 0;
         while (asked.find()) {
             read = asked.end();
-            if (++prompts > 1) {
+            if (answered) {
                 wrongPassword = true;
                 giveUp.run();
                 return;
             }
+            answered = true;
             stdin.write((password + "\n").getBytes(StandardCharsets.UTF_8));
             stdin.flush();
         }
@@ -109,6 +110,10 @@ final class StderrReader implements Runnable {
     /** Whether the shell was terminated for exceeding the output limit. */
     boolean isEndless() {
         return endless;
+    }
+
+    boolean gavePassword() {
+        return answered;
     }
 
     boolean wrongPassword() {

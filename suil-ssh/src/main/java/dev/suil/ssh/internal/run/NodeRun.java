@@ -23,6 +23,7 @@ import dev.suil.ssh.internal.node.apply.AroundChange;
 import dev.suil.ssh.internal.node.apply.CommandHosts;
 import dev.suil.ssh.internal.node.apply.NodeApply;
 import dev.suil.ssh.internal.node.apply.OperationRunner;
+import dev.suil.ssh.internal.node.inspect.EarlyReading;
 import dev.suil.ssh.internal.node.inspect.Inspection;
 import dev.suil.ssh.internal.node.inspect.Inspector;
 import dev.suil.ssh.internal.node.journal.Journal;
@@ -51,15 +52,20 @@ final class NodeRun {
     private final NodeSession session;
     private final Journal journal = new Journal();
     private final NodeRecorder record;
+    private final @Nullable EarlyReading early;
     private boolean complete;
 
-    NodeRun(RunContext run, NodeStart prepared, CommandHosts commandHosts, NodeSteps steps, Node node) {
+    /** Whether the node has got to its changes. */
+    private boolean changing;
+
+    NodeRun(RunContext run, ReadAhead.Turn turn, CommandHosts commandHosts, NodeSteps steps, Node node) {
         this.node = node;
-        this.prepared = prepared;
+        this.prepared = turn.prepared();
+        this.early = turn.early();
         this.commandHosts = commandHosts;
         this.steps = steps;
         this.revealer = run.links().revealer();
-        @Nullable NodeLink open = prepared.link();
+        @Nullable NodeLink open = early != null ? early.link() : prepared.link();
         NodeLink link = open != null ? open : run.links().create(revealer);
         SafeText safe = new SafeText(
                 open == null ? List.of(revealer) : List.of(revealer, open.revealer()),
@@ -76,7 +82,7 @@ final class NodeRun {
     }
 
     private NodeResult stages() throws NodeFailure, TransportException, ApplyRefusedException {
-        Inspection found = record.note(new Inspector(session, prepared, revealer).inspect(node));
+        Inspection found = record.note(new Inspector(session, prepared, revealer).inspect(node, early));
         if (context.factsOnly()) {
             return record.withoutPlan(found);
         }
@@ -102,6 +108,7 @@ final class NodeRun {
     /** Makes the changes between the phase's {@code before} and {@code after} commands. */
     private NodeResult onLockedHost(CheckedPlan plan, Changes changes)
             throws NodeFailure, TransportException, ApplyRefusedException {
+        changing = true;
         try (OperationRunner runner = new OperationRunner(session, plan.found(), journal)) {
             AroundChange around = new AroundChange(context, commandHosts, plan, journal);
             AroundChange.Remembering host = pending -> record.onHost().afterPending(pending, runner.channel());
@@ -140,6 +147,10 @@ final class NodeRun {
             // Even an Error fails only this host, for example if its responses exhaust the heap.
             failure = NodeFailure.of(e);
             result = session.isInterrupted() ? NodeResult.INTERRUPTED : NodeResult.FAILED;
+        } finally {
+            if (early != null) {
+                early.cancel(); // it still runs if the node has failed before it was needed
+            }
         }
         Optional<NodeFailure> unrecorded =
                 context.settings().dryRun() ? Optional.empty() : write(folder, result, failure);
@@ -154,6 +165,15 @@ final class NodeRun {
         session.report(NodeFailure.ended(
                 node.name(), result, record.changes(), session.timeline().took(), failure));
         return result;
+    }
+
+    /** Tells the early reading of another node what this one has written. */
+    void outdate(EarlyReading other) {
+        if (changing) {
+            other.outdate();
+        } else if (session.link().wasLocked()) {
+            record.hostname().ifPresent(other::outdate);
+        }
     }
 
     boolean hasChanges() {

@@ -6,6 +6,7 @@ import dev.suil.OsFacts;
 import dev.suil.internal.state.memory.Probe;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.RunEvent.Step;
+import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.FactReader;
 import dev.suil.ssh.internal.node.NodeFailure;
@@ -44,6 +45,8 @@ public record Preparation(
     /** How many connections are kept open until their nodes run. */
     private static final int KEPT = 64;
 
+    private static final Set<FailureCode> DOWN = Set.of(FailureCode.UNREACHABLE, FailureCode.CONNECTION_LOST);
+
     static Preparation nothing() {
         return new Preparation(
                 new ConcurrentHashMap<>(),
@@ -60,12 +63,29 @@ public record Preparation(
 
     /** Reads the OS of {@code nodes}. */
     void probe(RunContext context, List<Node> nodes) {
-        each(context, nodes, Step.PROBE, (node, link) -> {
+        each(context, nodes, Step.PROBE, probing(context));
+    }
+
+    /**
+     * At the turn of a node whose host was down before the first phase, tries again to read its OS. Returns whether
+     * that has worked. It stays among the {@link #failures}, because the lookups of the others have missed it.
+     */
+    boolean probeAgain(RunContext context, Node node) {
+        @Nullable NodeFailure early = failures.get(node.name());
+        if (early == null || !node.provisional() || !DOWN.contains(early.code())) {
+            return false;
+        }
+        one(context, node, Step.PROBE, probing(context), true);
+        return os.containsKey(node.name());
+    }
+
+    private Work probing(RunContext context) {
+        return (node, link) -> {
             Probe probe = new FactReader(link, context.settings().timeout()).probe(FactReader.Prefetch.of(Set.of()));
             context.cache(node, probe);
             os.put(node, probe.os());
             hosts.put(node, probe.host());
-        });
+        };
     }
 
     /** Copies the {@link #builds} of these nodes to their hosts. */
@@ -84,19 +104,26 @@ public record Preparation(
     }
 
     private void each(RunContext context, List<Node> nodes, Step step, Work work) {
-        Fleet.admitted(nodes, AT_ONCE, node -> context.admit(node.name()), node -> {
-            try {
-                if (!context.interruption().asked() && !failures.containsKey(node.name())) {
-                    one(context, node, step, work);
-                }
-            } finally {
-                context.links().ended(node.name());
-            }
-            return true;
-        });
+        // Such an apply has few connections open. It reads ahead, so a second login costs it no time.
+        boolean few = context.applies() && context.settings().parallel() == 0;
+        boolean keeps = !few || context.directory().nodes().size() <= ReadAhead.AT_ONCE;
+        Fleet.admitted(
+                nodes,
+                few && step == Step.PROBE ? ReadAhead.AT_ONCE : AT_ONCE,
+                node -> context.admit(node.name()),
+                node -> {
+                    try {
+                        if (!context.interruption().asked() && !failures.containsKey(node.name())) {
+                            one(context, node, step, work, keeps);
+                        }
+                    } finally {
+                        context.links().ended(node.name());
+                    }
+                    return true;
+                });
     }
 
-    private void one(RunContext context, Node node, Step step, Work work) {
+    private void one(RunContext context, Node node, Step step, Work work, boolean keeps) {
         Timeline timeline = new Timeline(node.name(), context.listener());
         @Nullable NodeLink open = links.remove(node.name());
         NodeLink link = open != null ? open : context.links().create();
@@ -111,7 +138,7 @@ public record Preparation(
                 work.on(node.name(), link);
                 return link;
             });
-            keep = links.size() < KEPT;
+            keep = keeps && links.size() < KEPT;
         } catch (NodeFailure | TransportException | RuntimeException | Error e) {
             SafeText safe =
                     new SafeText(List.of(link.revealer()), context.settings().sudoPassword());

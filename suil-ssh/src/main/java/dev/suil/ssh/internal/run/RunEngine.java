@@ -14,7 +14,6 @@ import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent;
-import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
@@ -38,19 +37,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a workspace's nodes, starting with all checks that need no connection. Use each instance only once. */
 public final class RunEngine {
-
-    /** How many nodes are read at once if neither the settings nor the phase have a number. */
-    private static final int READ_AT_ONCE = 8;
 
     private final Path state;
     private final RunInputs inputs;
@@ -64,6 +59,7 @@ public final class RunEngine {
     private final long start = System.nanoTime();
 
     private final GitCheckout checkout;
+    private LongSupplier clock = System::nanoTime;
 
     public RunEngine(
             RunInputs inputs,
@@ -80,6 +76,12 @@ public final class RunEngine {
         this.listener = new Reports(listener, interruption);
         this.interruption = interruption;
         this.factsOnly = factsOnly;
+    }
+
+    /** Replaces the clock that tells the age of an early reading. */
+    RunEngine with(LongSupplier nanoseconds) {
+        clock = nanoseconds;
+        return this;
     }
 
     /**
@@ -189,7 +191,7 @@ public final class RunEngine {
             } catch (CancelledException e) {
                 // No node starts, but the run is recorded.
             }
-            phases(context, log, prepared, new OnceBoard(new WorkspaceRoles(inputs, run, data), run.shard() != null));
+            phases(context, data, log, prepared);
         }
     }
 
@@ -201,14 +203,17 @@ public final class RunEngine {
         prepared.probe(context, unknown);
     }
 
-    private void phases(RunContext context, RunLog log, Preparation prepared, OnceBoard once) {
+    private void phases(RunContext context, CheckedData data, RunLog log, Preparation prepared) {
         Directory directory = context.directory();
+        OnceBoard once = new OnceBoard(new WorkspaceRoles(inputs, run, data), run.shard() != null);
         Stream.concat(checkout.gaps().warnings().stream(), directory.warnings().stream())
                 .forEach(warning -> listener.on(new RunEvent.Notice(null, warning.toString(), NoticeCode.WORKSPACE)));
         try (@Nullable RunFolder folder = context.applies() ? folder() : null) {
             begin(log, folder);
             try (CommandHosts commandHosts = new CommandHosts(context)) {
-                toRun(context, prepared).forEach(phase -> phase(phase, context, log, prepared, commandHosts, once));
+                PhaseRun.Shared shared = new PhaseRun.Shared(
+                        log, prepared, commandHosts, once, () -> complete(() -> data.with(prepared, directory)));
+                toRun(context, prepared).forEach(phase -> new PhaseRun(context, shared, phase).run(clock));
             } finally {
                 end(log);
             }
@@ -230,53 +235,6 @@ public final class RunEngine {
                                 new Directory.Phase(phase.name(), 1, Integer.MAX_VALUE, prepared.notCopied(phase)))
                         .toList()
                 : all;
-    }
-
-    /** Runs the nodes of a phase. After too many failures, an apply starts no more nodes. A read-only run continues. */
-    private void phase(
-            Directory.Phase phase,
-            RunContext context,
-            RunLog log,
-            Preparation prepared,
-            CommandHosts commandHosts,
-            OnceBoard once) {
-        if (phase.nodes().isEmpty() || context.isStopped()) {
-            return;
-        }
-        listener.on(new RunEvent.PhaseStarted(phase.name(), phase.nodes()));
-        boolean limited = context.applies() && !settings.keepGoing();
-        AtomicInteger failures = new AtomicInteger();
-        boolean stated =
-                settings.parallel() > 0 || ResolvedRun.of(context.directory()).setsParallel(phase);
-        int parallel = context.onlyReads() && !stated ? READ_AT_ONCE : phase.parallel();
-        RunOrder order = new RunOrder(phase.nodes(), context.listener());
-        Fleet.admitted(phase.nodes(), parallel, context::admit, name -> {
-            RunContext own = context.onlyReads() ? context.with(order.of(name)) : context;
-            NodeResult result;
-            Optional<NodeRun> started;
-            try {
-                if (context.isStopped()) {
-                    return false;
-                }
-                started = context.directory()
-                        .node(name)
-                        .map(node -> new NodeRun(own, prepared.take(name), commandHosts, once.of(name), node));
-                result = started.map(node -> node.run(log.folder())).orElse(NodeResult.FAILED);
-            } finally {
-                once.ended(name);
-                context.links().ended(name);
-                order.ended(name);
-            }
-            log.ended(name, result, started.filter(NodeRun::hasChanges).isPresent());
-            if (result == NodeResult.FAILED
-                    && started.filter(NodeRun::isComplete).isEmpty()
-                    && failures.incrementAndGet() > phase.maxFailures()
-                    && limited) {
-                context.stop();
-            }
-            return true;
-        });
-        listener.on(new RunEvent.PhaseEnded(phase.name()));
     }
 
     private void end(RunLog log) {

@@ -45,6 +45,11 @@ public interface Transport extends AutoCloseable {
         return deployment.host();
     }
 
+    /** A connection whose login may have asked the user a question, such as for a passphrase or a code. */
+    interface Attended {
+        boolean askedUser();
+    }
+
     /** A user on a port, after the user's ssh configuration was applied. */
     record SshLogin(String user, int port) {}
 

@@ -4,23 +4,18 @@ import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.SuilException;
 import dev.suil.internal.check.mistakes.LikelyMistakes;
-import dev.suil.internal.declared.Desired;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleSupport;
 import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.plan.node.DeclaredNode;
 import dev.suil.internal.plan.node.Narrowed;
-import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.plan.node.PlanScope;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.state.memory.Probe;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.HostFacts;
 import dev.suil.internal.workspace.Deployment;
-import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
-import dev.suil.resource.NodeContext;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.PlannedNode;
@@ -33,11 +28,8 @@ import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.node.NodeStart;
 import dev.suil.ssh.internal.node.RunContext;
 import dev.suil.ssh.internal.node.Timeline;
-import dev.suil.ssh.internal.record.LeftoverCache;
 import dev.suil.ssh.internal.released.RecordedMemory;
-import dev.suil.ssh.internal.released.ReleasedPlan;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -49,6 +41,7 @@ public final class Inspector {
     private final NodeSession session;
     private final RunContext context;
     private final NodeStart prepared;
+    private final ExpectedFacts expected;
     private final Declarer declarer;
     private final NodeModules modules;
 
@@ -56,28 +49,26 @@ public final class Inspector {
         this.session = session;
         this.context = session.context();
         this.prepared = prepared;
-        Declarer built = context.declarer().with(prepared.build()::built);
-        // Such a plan was reviewed with the values at the start.
-        this.declarer = ReleasedPlan.isBefore040(context.settings().plan()) ? built : built.withLateFacts(Facts.none());
+        this.expected = new ExpectedFacts(context, prepared);
+        this.declarer = expected.declarer();
         this.modules = new NodeModules(session, declarer, revealer);
     }
 
-    /** @param listed the node as the run has resolved it, with the OS that it had last */
-    public Inspection inspect(Node listed) throws NodeFailure, TransportException {
+    /**
+     * @param listed the node as the run has resolved it, with the OS that it had last
+     * @param early null if the node was not read before its turn
+     */
+    public Inspection inspect(Node listed, @Nullable EarlyReading early) throws NodeFailure, TransportException {
         @Nullable NodeFailure before = prepared.failure();
         if (before != null) {
             throw before;
         }
         Deployment deployment = context.links().deployment(listed);
-        CompletableFuture<FactReader.Prefetch> expected = expecting(listed);
+        CompletableFuture<FactReader.Prefetch> expecting = early == null ? expected.prefetch(listed) : early.prefetch();
         Timeline timeline = session.timeline();
-        timeline.step(Step.CONNECT, () -> {
-            session.link().open(deployment);
-            return deployment;
-        });
-        FactReader.Prefetch prefetch = expected.join();
-        Probe probe = accepted(
-                listed, timeline.step(Step.PROBE, () -> session.reader().probe(prefetch)));
+        Start start = timeline.step(Step.CONNECT, () -> connect(deployment, early));
+        FactReader.Prefetch prefetch = expecting.join();
+        Probe probe = accepted(listed, timeline.step(Step.PROBE, () -> probe(start, deployment, prefetch)));
         DeclaredNode declared = timeline.step(Step.CONFIGS, () -> modules.declare(resolved(listed, probe.os()), probe));
         List<LoadedModule> touched = declarer.touched(declared.node());
         if (!probe.os().equals(listed.os())) { // the run began with the warnings for the stored OS
@@ -85,55 +76,41 @@ public final class Inspector {
                     .warnings()
                     .forEach(warning -> session.notice(NoticeCode.WORKSPACE, warning.toString()));
         }
-        Facts facts = timeline.step(Step.FACTS, () -> session.reader().facts(asked(declared.desired())));
+        Facts facts = timeline.step(Step.FACTS, () -> session.reader().facts(expected.asked(declared.desired())));
         if (session.link().elevation().sudo()) { // with 'connector: local', sudo may only have started suil itself
             SudoLog.warning(facts).ifPresent(text -> session.notice(NoticeCode.SESSION_RECORDED, text));
         }
         return new Inspection(declared, deployment, prepared.build(), modules, scope(), changedCode(touched, probe));
     }
 
-    /** Starts to find the {@link #expected} facts, so that this happens during the login. */
-    private CompletableFuture<FactReader.Prefetch> expecting(Node node) {
-        return CompletableFuture.supplyAsync(() -> FactReader.Prefetch.of(expected(node)), task -> {
-                    Thread thread = new Thread(task, "suil-expect");
-                    thread.setDaemon(true);
-                    thread.start();
-                })
-                .exceptionally(surfacesAgainLater -> FactReader.Prefetch.of(Set.of()));
+    /**
+     * @param probe null unless an early reading still holds
+     * @param waited whether the connection is older than the node's turn, so that it can have died unnoticed
+     */
+    private record Start(@Nullable Probe probe, boolean waited) {}
+
+    private Start connect(Deployment deployment, @Nullable EarlyReading early) throws TransportException {
+        @Nullable Probe probe = early == null ? null : early.take(session.reader());
+        boolean waited = session.link().isOpen();
+        session.link().open(deployment);
+        return new Start(probe, waited);
     }
 
-    /** The facts that the run will need if the host has not changed since the last one. They travel with the probe. */
-    private Set<Fact<?, ?>> expected(Node node) {
-        @Nullable OsFacts os = node.os();
-        if (os == null) {
-            return Set.of();
+    private Probe probe(Start start, Deployment deployment, FactReader.Prefetch prefetch) throws TransportException {
+        @Nullable Probe early = start.probe();
+        if (early != null) {
+            return early;
         }
-        String name = node.name();
-        @Nullable Map<String, Object> read = prepared.host();
-        NodeContext host = new NodeContext(
-                        name,
-                        node.role(),
-                        os,
-                        HostFacts.orStandIn(
-                                name, os, read != null ? read : context.facts().host(name)))
-                .labelled(node.labels());
-        Set<Fact<?, ?>> expected = asked(declarer.assuming(context.facts().named(name))
-                .declare(node, host, null, context.settings().force()));
-        expected.addAll(declarer.probes(node, host));
-        expected.addAll(new LeftoverCache(context.source().state(), name).read().reads(host));
-        return expected;
-    }
-
-    private Set<Fact<?, ?>> asked(List<Desired> desired) {
-        if (context.factsOnly()) {
-            return Desired.reads(desired);
+        try {
+            return session.reader().probe(prefetch);
+        } catch (TransportException e) {
+            if (!start.waited() || e.kind() != TransportException.Kind.LOST) {
+                throw e;
+            }
+            session.link().close();
+            session.link().open(deployment);
+            return session.reader().probe(prefetch);
         }
-        Set<Fact<?, ?>> asked = NodePlanner.reads(desired);
-        if (!context.applies() && !asked.isEmpty()) {
-            asked.addAll(HostObstacles.STATE.reads());
-        }
-        asked.addAll(SudoLog.reads(desired));
-        return asked;
     }
 
     /** Reports what the user must know of the probe, and fills in a missing state from the local records. */

@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -101,6 +102,11 @@ public final class NodeRecorder {
     /** @see Consent#withWaitingRemovals */
     public NodeResult withWaitingRemovals(NodeResult result) throws NodeFailure {
         return plan == null ? result : new Consent(session, plan.found(), plan.planned()).withWaitingRemovals(result);
+    }
+
+    /** What the machine calls itself; empty if it was not read. */
+    public Optional<String> hostname() {
+        return Optional.ofNullable(found).map(read -> read.probe().hostname());
     }
 
     /** How many resources were changed, or would be. */

@@ -84,7 +84,8 @@ final class MasterLogin implements AutoCloseable {
                         folder.resolve("output").toFile()));
         builder.environment().putAll(environment);
         ChildEnvironment.clean(builder.environment());
-        try (Prompts prompts = new Prompts(node, folder, user, reveal)) {
+        Prompts prompts = new Prompts(node, folder, user, reveal);
+        try (prompts) {
             boolean asks = prompts.install(builder.environment());
             if (!asks && hasCredential()) {
                 throw new IOException(Messages.text("MasterLogin.cannotRunFrom", folder.getParent()));
@@ -97,7 +98,7 @@ final class MasterLogin implements AutoCloseable {
         int last = route.size() - 1;
         SshLog log = log(last);
         keySufficed = log.keySufficed();
-        MuxConnection connection = MuxConnection.own(node, folder.resolve("s"), log.hostKey());
+        MuxConnection connection = MuxConnection.own(node, folder.resolve("s"), log.hostKey(), prompts.askedUser());
         try {
             trusts.get(last).checkBothLogins(log.hostKey());
             trusts.get(last).accepted();

@@ -6,6 +6,7 @@ import dev.suil.ssh.Exec;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.transport.HostKey;
+import dev.suil.ssh.internal.transport.Transport;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** A connection to a node that an {@code ssh} master holds: one that suil started, or one that the user shares. */
-final class MuxConnection implements Connection, HostKey.Shown {
+final class MuxConnection implements Connection, HostKey.Shown, Transport.Attended {
 
     private static final Duration OPEN = Duration.ofSeconds(60);
     /** How long to retry a command that the host refuses. Finished sessions count against its limit for a moment. */
@@ -44,6 +45,7 @@ final class MuxConnection implements Connection, HostKey.Shown {
     private final AtomicInteger unanswered = new AtomicInteger();
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile boolean open = true;
+    private volatile boolean askedUser;
 
     private MuxConnection(Hop node, Path path, @Nullable ControlSocket owner, @Nullable HostKey hostKey)
             throws IOException {
@@ -55,10 +57,11 @@ final class MuxConnection implements Connection, HostKey.Shown {
     }
 
     /** Takes over a master that suil has just started. */
-    static MuxConnection own(Hop node, Path path, @Nullable HostKey hostKey) throws IOException {
+    static MuxConnection own(Hop node, Path path, @Nullable HostKey hostKey, boolean askedUser) throws IOException {
         ControlSocket owner = new ControlSocket(path);
         try {
             MuxConnection connection = new MuxConnection(node, path, owner, hostKey);
+            connection.askedUser = askedUser;
             start(connection::read);
             owner.stopListening();
             return connection;
@@ -98,6 +101,11 @@ final class MuxConnection implements Connection, HostKey.Shown {
     @Override
     public @Nullable HostKey hostKey() {
         return hostKey;
+    }
+
+    @Override
+    public boolean askedUser() {
+        return askedUser;
     }
 
     @Override

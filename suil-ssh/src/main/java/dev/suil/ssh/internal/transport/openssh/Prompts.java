@@ -44,6 +44,7 @@ final class Prompts implements AutoCloseable {
     private final Set<String> locked = new HashSet<>();
 
     private boolean gavePassword;
+    private boolean askedUser;
     private @Nullable String unanswered;
     private @Nullable String stuck;
 
@@ -93,6 +94,7 @@ final class Prompts implements AutoCloseable {
                 return true;
             }
             withUser = pipe;
+            askedUser = true;
             answer = user.program() == null ? "terminal" : "program";
         }
         Files.delete(file);
@@ -155,6 +157,10 @@ final class Prompts implements AutoCloseable {
     @Nullable
     String unanswered() {
         return unanswered;
+    }
+
+    boolean askedUser() {
+        return askedUser;
     }
 
     boolean gavePassword() {
