@@ -1,5 +1,6 @@
 package dev.suil.internal.plan.shortcut;
 
+import dev.suil.internal.types.base.FolderScripts;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.Effect;
 import dev.suil.internal.types.base.GroupReports;
@@ -46,7 +47,7 @@ final class JoinedAccounts implements Shortcut {
             script.add(Bytes.of("suil_finished " + ++finished + "\n"));
         }
         return Operation.of(
-                        summary, GroupReports.FUNCTIONS + Bundled.script(JoinedAccounts.class, "joined-accounts.sh"))
+                        summary, GroupReports.FUNCTIONS + FolderScripts.STAGE + Bundled.script(JoinedAccounts.class, "joined-accounts.sh"))
                 .withInput(Bytes.joining(script));
     }
 }

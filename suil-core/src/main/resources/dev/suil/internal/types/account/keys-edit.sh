@@ -2,7 +2,9 @@
 # later line starts with a sign that selects the action.
 # shellcheck shell=sh
 # shellcheck disable=SC2154 # set earlier: $in, $old, $tmp
-awk '
+if [ "$in $old" = '- /dev/null' ]; then
+  while IFS= read -r line; do case $line in +*) printf '%s\n' "${line#+}" ;; esac; done >"$tmp"
+else awk '
   FNR == NR && NR == 1 { exact = /exact/; next }
   FNR == NR && /^-/ { removed[substr($0, 2)]; next }
   FNR == NR { line[++n] = substr($0, 2); added[line[n]]; next }
@@ -10,4 +12,4 @@ awk '
   exact && !/^[ \t\r]*(#|$)/ && !($0 in added) { next }
   { print; there[$0] }
   END { for (i = 1; i <= n; i++) if (!(line[i] in there)) print line[i] }
-' "$in" "$old" >"$tmp"
+' "$in" "$old" >"$tmp"; fi

@@ -26,7 +26,7 @@ suil_add() {
   had_group=$gid
   [ ! -e "$home" ] || make_home=
   if [ -n "$make_home" ]; then
-    suil_alone "$home" 'set create_home: false, and declare the home as a directory'
+    [ "${home%/*}/" = "${suil_safe_homes:-}" ] || suil_alone "$home" 'set create_home: false, and declare the home as a directory'
     set -- -m "$@"
   else
     set -- -M "$@"
