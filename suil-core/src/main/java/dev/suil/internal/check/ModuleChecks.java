@@ -74,7 +74,7 @@ public final class ModuleChecks {
     private final Set<String> withoutFacts = new ConcurrentSkipListSet<>();
 
     /** The last result of each module. Nodes with equal input share it. */
-    private final Map<String, Result> last = new ConcurrentHashMap<>();
+    private final Map<List<String>, Result> last = new ConcurrentHashMap<>();
 
     private volatile List<Desired> lastCorrect = List.of();
 
@@ -85,8 +85,10 @@ public final class ModuleChecks {
             Mapping configuration,
             OsFacts os,
             NodeReads reads,
-            String values,
+            Node node,
+            SavedFacts facts,
             @Nullable Desired desired,
+            List<Problem> warnings,
             Set<String> asked) {}
 
     private ModuleChecks(LayeredWorkspace workspace, ModuleLoader.Loaded loaded) {
@@ -162,7 +164,8 @@ public final class ModuleChecks {
         return all;
     }
 
-    private void checkItems(Desired module, String node) {
+    private static List<Problem> itemWarnings(Desired module) {
+        List<Problem> warnings = new ArrayList<>();
         for (Desired.Item item : module.resources()) {
             List<String> texts =
                     new ArrayList<>(ItemFields.warnings(item.declared().fields()));
@@ -170,10 +173,10 @@ public final class ModuleChecks {
                     && file.wanted() instanceof GivenContent given) {
                 given.scriptWarning().ifPresent(texts::add);
             }
-            texts.forEach(text -> warn(
-                    node,
+            texts.forEach(text -> warnings.add(
                     Problem.of(ProblemCode.MODULE_RESOURCE, item.declared().place(), item.id() + ": " + text)));
         }
+        return warnings;
     }
 
     private void warn(String node, Problem warning) {
@@ -197,7 +200,8 @@ public final class ModuleChecks {
 
     /** Like {@link #check(Directory)}, but with the saved facts. It also declares the modules that ask their host. */
     Directory checkWithSavedFacts(Directory directory) {
-        return check(directory, node -> SavedFacts.read(workspace.withFactsOf(node.name()), node.name()));
+        SavedFacts.Reader facts = new SavedFacts.Reader(workspace);
+        return check(directory, node -> facts.read(node.name()));
     }
 
     private Directory check(Directory directory, Function<Node, @Nullable SavedFacts> facts) {
@@ -205,11 +209,16 @@ public final class ModuleChecks {
         all.addAll(directory.problems());
         all.addAll(problems);
         List<Node> correct = new ArrayList<>();
-        List<List<Problem>> found =
-                workspace.surroundings().workers().map(directory.nodes(), node -> problems(node, facts.apply(node)));
+        List<List<Problem>> found = new ArrayList<>();
+        // The first node goes alone. Otherwise each thread would declare what all nodes share.
+        List<Node> nodes = directory.nodes();
+        int first = Math.min(1, nodes.size());
+        for (List<Node> part : List.of(nodes.subList(0, first), nodes.subList(first, nodes.size()))) {
+            found.addAll(workspace.surroundings().workers().map(part, node -> problems(node, facts.apply(node))));
+        }
         for (int i = 0; i < found.size(); i++) {
             all.addAll(found.get(i));
-            Node node = directory.nodes().get(i);
+            Node node = nodes.get(i);
             if (found.get(i).isEmpty() && Collections.disjoint(code(node), broken)) {
                 correct.add(node);
             }
@@ -322,12 +331,12 @@ public final class ModuleChecks {
                 return module.check(configuration);
             }
             SavedFacts facts = Objects.requireNonNullElse(saved, SavedFacts.NONE);
-            String key = module.name() + module.digest() + os.family();
+            List<String> key = List.of(module.name(), module.digest(), os.family());
             Result result = last.get(key);
             if (result == null
                     || !result.os().equals(os)
                     || !LastResults.same(result.configuration(), configuration)
-                    || !result.values().equals(result.reads().values(node, module.name(), facts))) {
+                    || !result.reads().areSame(module.name(), result.node(), result.facts(), node, facts)) {
                 result = declare(module, configuration, node, os, facts);
                 last.put(key, result);
             }
@@ -337,7 +346,7 @@ public final class ModuleChecks {
                 skipped.add(module.name());
             }
             if (result.desired() != null) {
-                checkItems(result.desired(), node.name());
+                result.warnings().forEach(warning -> warn(node.name(), warning));
                 desired.add(result.desired());
             }
             return List.of();
@@ -366,13 +375,16 @@ public final class ModuleChecks {
         Rendered other =
                 secrets.get() ? Rendered.of(module, configuration, context, facts, ModuleChecks::anotherDigest) : shown;
         Declarations closed = secrets.get() ? built(other) : open;
-        NodeReads reads = NodeReads.of(shown, other);
+        Desired desired =
+                open == null || closed == null ? null : Desired.of(module.name(), open, closed, module.isReady());
         return new Result(
                 configuration,
                 os,
-                reads,
-                reads.values(node, module.name(), facts),
-                open == null || closed == null ? null : Desired.of(module.name(), open, closed, module.isReady()),
+                NodeReads.of(shown, other),
+                node,
+                facts,
+                desired,
+                desired == null ? List.of() : itemWarnings(desired),
                 shown.reads().questions().keySet());
     }
 

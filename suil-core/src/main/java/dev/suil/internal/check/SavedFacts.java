@@ -1,5 +1,9 @@
 package dev.suil.internal.check;
 
+import java.util.Arrays;
+import dev.suil.internal.yaml.SharedTexts;
+import dev.suil.internal.resolve.LayeredWorkspace;
+import dev.suil.internal.resolve.lookup.FactFiles;
 import dev.suil.data.Mapping;
 import dev.suil.data.Secret;
 import dev.suil.internal.module.LoadedModule;
@@ -24,34 +28,62 @@ public record SavedFacts(Map<String, Object> host, Map<String, Map<String, @Null
 
     public static final SavedFacts NONE = new SavedFacts(Map.of(), Map.of());
 
-    public static SavedFacts read(Path workspace, String node) {
-        Path folder = workspace.resolve("facts");
-        Map<String, Map<String, @Nullable Object>> named = new LinkedHashMap<>();
-        file(folder, node + "/facts.yaml").forEach((module, facts) -> {
-            if (facts instanceof Map<?, ?> values) {
-                Map<String, @Nullable Object> own = new LinkedHashMap<>();
-                values.forEach((name, value) -> own.put(String.valueOf(name), value));
-                named.put(module, own);
-            }
-        });
-        Map<String, Object> host = new LinkedHashMap<>();
-        file(folder, node + "/host.yaml").forEach((name, value) -> {
-            if (value != null) {
-                host.put(name, value);
-            }
-        });
-        return new SavedFacts(host, named);
-    }
+    /** Reads the facts of many nodes. Equal hosts give equal answers to their modules, which are parsed once. Thread-safe. */
+    public static final class Reader {
+        private final LayeredWorkspace workspace;
+        private final SharedTexts texts = new SharedTexts();
+        /** A few recent files, placed by their length. */
+        private final @Nullable Answers[] recent = new Answers[64];
 
-    private static Map<String, @Nullable Object> file(Path folder, String name) {
-        try {
-            Path file = folder.resolve(YamlFiles.stored(folder, name));
-            ReadFile read = YamlReader.readPlain(Files.readAllBytes(file), name);
+        @SuppressWarnings("ArrayRecordComponent") // never compared or changed
+        private record Answers(byte[] file, Map<String, Map<String, @Nullable Object>> named) {}
+
+        public Reader(LayeredWorkspace workspace) {
+            this.workspace = workspace;
+        }
+
+        public SavedFacts read(String node) {
+            Path folder = workspace.withFactsOf(node).resolve("facts").resolve(node);
+            Map<String, Object> host = new LinkedHashMap<>();
+            parse(content(folder, FactFiles.OF_HOST)).forEach((name, value) -> {
+                if (value != null) {
+                    host.put(name, value);
+                }
+            });
+            byte[] file = content(folder, FactFiles.OF_MODULES);
+            Answers answers = recent[file.length % recent.length];
+            if (answers == null || !Arrays.equals(answers.file(), file)) {
+                answers = new Answers(file, named(file));
+                recent[file.length % recent.length] = answers;
+            }
+            return new SavedFacts(host, answers.named());
+        }
+
+        private Map<String, Map<String, @Nullable Object>> named(byte[] file) {
+            Map<String, Map<String, @Nullable Object>> named = new LinkedHashMap<>();
+            parse(file).forEach((module, facts) -> {
+                if (facts instanceof Map<?, ?> values) {
+                    Map<String, @Nullable Object> own = new LinkedHashMap<>();
+                    values.forEach((name, value) -> own.put(String.valueOf(name), value));
+                    named.put(module, own);
+                }
+            });
+            return named;
+        }
+
+        private Map<String, @Nullable Object> parse(byte[] file) {
+            ReadFile read = YamlReader.readPlain(file, "", texts);
             return read.problems().isEmpty() && read.root() instanceof Mapping mapping
                     ? PlainValues.of(mapping, Secret::digest)
                     : Map.of();
-        } catch (IOException e) {
-            return Map.of();
+        }
+
+        private static byte[] content(Path folder, String name) {
+            try {
+                return Files.readAllBytes(folder.resolve(YamlFiles.stored(folder, name)));
+            } catch (IOException e) {
+                return new byte[0];
+            }
         }
     }
 

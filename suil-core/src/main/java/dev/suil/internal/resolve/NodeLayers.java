@@ -48,6 +48,7 @@ public final class NodeLayers {
 
     private final SharedMerges merges = new SharedMerges();
     private final Map<List<String>, NearKeys> nearKeys = new ConcurrentHashMap<>();
+    private final Map<Kind, List<Layer>> sharedLayers = new ConcurrentHashMap<>();
     private final Map<Kind, Merged> merged = new ConcurrentHashMap<>();
 
     /** The properties of a node that decide which shared layers it has. */
@@ -263,15 +264,7 @@ public final class NodeLayers {
      * @param overrides the layers above all others
      */
     public Merged merge(NodeFiles node, List<Layer> overrides) {
-        Kind kind = new Kind(
-                node.role(),
-                node.os(),
-                node.modules(),
-                labels.isEmpty()
-                        ? List.of()
-                        : labels.stream()
-                                .map(label -> LabelMap.values(node.labels(), label))
-                                .toList());
+        Kind kind = kind(node);
         Merged known = merged.get(kind);
         Merged sofar = known != null ? known : merged.computeIfAbsent(kind, k -> mergeShared(node));
         for (Layer layer : existing(visitor -> visitOwn(node, visitor))) {
@@ -283,13 +276,29 @@ public final class NodeLayers {
         return sofar;
     }
 
+    private Kind kind(NodeFiles node) {
+        return new Kind(
+                node.role(),
+                node.os(),
+                node.modules(),
+                labels.isEmpty()
+                        ? List.of()
+                        : labels.stream()
+                                .map(label -> LabelMap.values(node.labels(), label))
+                                .toList());
+    }
+
+    private List<Layer> shared(NodeFiles node) {
+        return sharedLayers.computeIfAbsent(kind(node), kind -> existing(visitor -> visitShared(node, visitor)));
+    }
+
     Map<List<String>, NearKeys> nearKeys() {
         return nearKeys;
     }
 
     private Merged mergeShared(NodeFiles node) {
         Merged sofar = merges.nothing();
-        for (Layer layer : existing(visitor -> visitShared(node, visitor))) {
+        for (Layer layer : shared(node)) {
             sofar = merges.over(sofar, layer);
         }
         return sofar;
@@ -297,10 +306,9 @@ public final class NodeLayers {
 
     /** The layers that {@code node} has, lowest first. */
     public List<Layer> found(NodeFiles node) {
-        return existing(visitor -> {
-            visitShared(node, visitor);
-            visitOwn(node, visitor);
-        });
+        List<Layer> found = new ArrayList<>(shared(node));
+        found.addAll(existing(visitor -> visitOwn(node, visitor)));
+        return found;
     }
 
     private static List<Layer> existing(Consumer<Visitor> walk) {

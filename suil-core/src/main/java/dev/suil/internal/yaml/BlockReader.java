@@ -168,6 +168,10 @@ final class BlockReader {
             return quoted(first);
         } else if (first == '[') {
             return flowList();
+        } else if (first == '{' && at + 1 < text.length && text[at + 1] == '}') {
+            Origin origin = here();
+            at += 2;
+            return new MappingBuilder(findings).build(origin);
         } else if (first == '!' && references) {
             return reference();
         } else if (isWordy(first) || (first == '-' || first == '+') && at + 1 < text.length && isWordy(text[at + 1])) {

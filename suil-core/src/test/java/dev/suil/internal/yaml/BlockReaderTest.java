@@ -105,6 +105,7 @@ class BlockReaderTest {
             empty:
             modules: [nginx, motd]
             nothing: []
+            none: {}   # a comment
             phone: +1-555-0100
             offset: +1
             nginx:

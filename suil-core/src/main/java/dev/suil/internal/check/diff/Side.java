@@ -36,6 +36,7 @@ public final class Side {
     private static final Mapping EMPTY = new Mapping(Entries.empty(), Origin.file(""));
 
     private final LayeredWorkspace workspace;
+    private final SavedFacts.Reader facts;
     private final Directory directory;
     private final List<String> read;
     private final Set<String> assumed = new HashSet<>();
@@ -54,6 +55,7 @@ public final class Side {
      */
     public Side(LayeredWorkspace workspace, Run run, @Nullable OsFacts os, Map<String, OsFacts> others) {
         this.workspace = workspace;
+        this.facts = new SavedFacts.Reader(workspace);
         for (String node : workspace.nodeNames()) {
             OsFacts known = others.containsKey(node)
                     ? others.get(node)
@@ -154,7 +156,7 @@ public final class Side {
     }
 
     SavedFacts facts(String node) {
-        return SavedFacts.read(workspace.withFactsOf(node), node);
+        return facts.read(node);
     }
 
     static Mapping configuration(Node node, String module) {

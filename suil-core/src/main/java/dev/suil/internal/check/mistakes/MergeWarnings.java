@@ -44,12 +44,8 @@ final class MergeWarnings {
     private final Map<Origin, Problem> deletions = new LinkedHashMap<>();
     private final Set<Origin> useful = new HashSet<>();
     private final Map<Pair, Problem> equalItems = new LinkedHashMap<>();
-    private final Set<Visit> visited = new HashSet<>();
 
     private record Pair(Origin above, Origin below) {}
-
-    /** A layer and the merged layers below it; both are compared by identity. */
-    private record Visit(Merged below, Layer above, boolean certain) {}
 
     MergeWarnings(DataFiles data, CommonFile common, LayerFiles files) {
         this.files = files;
@@ -60,12 +56,14 @@ final class MergeWarnings {
 
     List<Problem> of(List<LoadedNode> nodes, NodeLayers layers) {
         SharedMerges merges = new SharedMerges();
+        // A layer and the merged layers below it are compared by identity.
+        Set<List<Object>> visited = new HashSet<>();
         nodes.forEach(node -> {
             boolean certain = !node.provisional() || !hasOsLayers(node);
             Search search = new Search(node.name(), certain);
             Merged below = merges.nothing();
             for (Layer layer : layers.found(node.files())) {
-                if (visited.add(new Visit(below, layer, certain))) {
+                if (visited.add(List.of(below, layer, certain))) {
                     search.mapping(below.data(), layer.data(), KeyPath.ROOT);
                 }
                 below = merges.over(below, layer);

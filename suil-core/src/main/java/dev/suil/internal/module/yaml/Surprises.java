@@ -116,7 +116,7 @@ final class Surprises {
             }
         } else if (value instanceof Scalar scalar) {
             return BareWords.truth(scalar.text()) != null
-                    || PlainValues.of(scalar, Secret::digest) instanceof WrittenNumber;
+                    || scalar.type() != Scalar.Type.TEXT && PlainValues.of(scalar, Secret::digest) instanceof WrittenNumber;
         }
         return doubtful;
     }

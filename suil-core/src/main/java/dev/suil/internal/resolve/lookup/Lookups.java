@@ -48,6 +48,7 @@ public final class Lookups {
         @Override
         public boolean equals(@Nullable Object other) {
             return other instanceof Search that
+                    && marker.origin().equals(that.marker.origin())
                     && Objects.equals(marker, that.marker)
                     && environments.equals(that.environments);
         }
@@ -206,7 +207,7 @@ public final class Lookups {
         Search search = new Search(marker, environments(asking));
         if (marker.self() == Self.ONLY) {
             return gathered.computeIfAbsent(
-                    List.of(marker, asking),
+                    List.of(search, asking),
                     any -> gather(search, Stream.ofNullable(node(asking)).toList()));
         }
         Gathered known = gathered.get(search);
