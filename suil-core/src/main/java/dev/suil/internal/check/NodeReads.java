@@ -1,14 +1,14 @@
 package dev.suil.internal.check;
 
-import dev.suil.internal.support.data.BareWords;
-import java.util.Collection;
-import org.jspecify.annotations.Nullable;
 import dev.suil.Node;
+import dev.suil.internal.support.data.BareWords;
 import dev.suil.internal.support.data.LabelMap;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a declaration has read of its node and its facts. With the same code, configuration and OS, another node gets the

@@ -1,19 +1,19 @@
 package dev.suil.internal.check;
 
-import java.util.Arrays;
-import dev.suil.internal.yaml.SharedTexts;
-import dev.suil.internal.resolve.LayeredWorkspace;
-import dev.suil.internal.resolve.lookup.FactFiles;
 import dev.suil.data.Mapping;
 import dev.suil.data.Secret;
 import dev.suil.internal.module.LoadedModule;
+import dev.suil.internal.resolve.LayeredWorkspace;
+import dev.suil.internal.resolve.lookup.FactFiles;
 import dev.suil.internal.support.text.YamlFiles;
 import dev.suil.internal.template.PlainValues;
 import dev.suil.internal.yaml.ReadFile;
+import dev.suil.internal.yaml.SharedTexts;
 import dev.suil.internal.yaml.YamlReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

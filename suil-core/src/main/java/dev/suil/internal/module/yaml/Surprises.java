@@ -116,7 +116,8 @@ final class Surprises {
             }
         } else if (value instanceof Scalar scalar) {
             return BareWords.truth(scalar.text()) != null
-                    || scalar.type() != Scalar.Type.TEXT && PlainValues.of(scalar, Secret::digest) instanceof WrittenNumber;
+                    || scalar.type() != Scalar.Type.TEXT
+                            && PlainValues.of(scalar, Secret::digest) instanceof WrittenNumber;
         }
         return doubtful;
     }

@@ -1,8 +1,8 @@
 package dev.suil.internal.plan.shortcut;
 
-import dev.suil.internal.types.base.FolderScripts;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.Effect;
+import dev.suil.internal.types.base.FolderScripts;
 import dev.suil.internal.types.base.GroupReports;
 import dev.suil.internal.types.base.OtherUsers;
 import dev.suil.plan.PlannedResource;
@@ -47,7 +47,10 @@ final class JoinedAccounts implements Shortcut {
             script.add(Bytes.of("suil_finished " + ++finished + "\n"));
         }
         return Operation.of(
-                        summary, GroupReports.FUNCTIONS + FolderScripts.STAGE + Bundled.script(JoinedAccounts.class, "joined-accounts.sh"))
+                        summary,
+                        GroupReports.FUNCTIONS
+                                + FolderScripts.STAGE
+                                + Bundled.script(JoinedAccounts.class, "joined-accounts.sh"))
                 .withInput(Bytes.joining(script));
     }
 }

@@ -98,7 +98,8 @@ class ManyAccountsTest {
     }
 
     private byte[] edited(KeysEdit edit, String old) throws Exception {
-        Process shell = new ProcessBuilder("sh", "-ec", "export LC_ALL=C; in=- tmp=new old=" + old + "\n" + edit.script())
+        Process shell = new ProcessBuilder(
+                        "sh", "-ec", "export LC_ALL=C; in=- tmp=new old=" + old + "\n" + edit.script())
                 .directory(folder.toFile())
                 .start();
         try (OutputStream input = shell.getOutputStream()) {
