@@ -1,7 +1,7 @@
 description: Time synchronization with network time servers
 supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04, redhat/9, redhat/10, fedora]
 facts:
-  container: {command: systemd-detect-virt --container}
+  container: {command: [systemd-detect-virt, --container]}
   kept: {command: "servers= {{ reader }}", output: json}
   # The same without the time sources, and with the lines of included files
   rules: {command: "servers=yes {{ reader }}", output: json}
@@ -21,7 +21,11 @@ vars:
     main={{ main }} pool={{ pool }} declared=
     {% include "suil/wrote.sh" %}
     {% include "kept.sh" %}
-    found | lines json
+    own=$(found)
+    [ -n "$own" ] || servers=
+    lines json <<END
+    $own
+    END
   replaced: '(?i)({{ settings | keys | merge(drop) | join(" ") | split | map("regex_escape") | join("|") }})( |$)'
   kept: '{{ (servers ? facts.rules.lines : facts.kept.lines) | default([]) | reject("match", replaced) | list }}'
 resources:

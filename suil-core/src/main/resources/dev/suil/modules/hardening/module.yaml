@@ -1,13 +1,17 @@
 description: Kernel settings, logins and files that make a host harder to attack, as the dev-sec baseline requires
 supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04, redhat/9, redhat/10, fedora]
 facts:
-  container: {command: systemd-detect-virt --container}
+  container: {command: [systemd-detect-virt, --container]}
   sysctl: {command: '{% include "kernel-settings.sh" %}', output: json}
   # The next boot also needs those in /etc/fstab that are not mounted now.
-  file_systems: {command: "awk '$1 !~ /^#/ { print $3 }' /proc/mounts /etc/fstab || :", output: lines}
+  file_systems:
+    command: |
+      [ ! -f /etc/fstab ] || exec </etc/fstab
+      exec awk '$1 !~ /^#/ { print $3 }' /proc/mounts -
+    output: lines
   sizes: {command: [awk, '$1 !~ /^#/ && match($4, /size=[^,]*/) { print $2, substr($4, RSTART, RLENGTH) }', /etc/fstab], output: lines}
   efi: {path: /sys/firmware/efi}
-  private_folders: {command: "readlink -e /root; find /etc -maxdepth 1 -type d -name 'cron.*'", output: lines}
+  private_folders: {command: "readlink -e /root; exec find /etc -maxdepth 1 -type d -name 'cron.*'", output: lines}
   modprobe: {path: /etc/modprobe.d}
   crontab: {path: /etc/crontab}
   apport: {path: /usr/lib/systemd/system/apport.service}

@@ -10,13 +10,16 @@ facts:
       {% include "suil/wrote.sh" %}
       {% include "os-login.sh" %}
       {% include "kept.sh" %}
-      found | lines json
+      lines json <<END
+      $(found)
+      END
     output: json
   record: {path: /etc/ssh/sshd_config.kept}
   os_login:
     command: |
       {% include "os-login.sh" %}
-      cat /etc/ssh/sshd_config 2>/dev/null | os_login json
+      [ ! -f /etc/ssh/sshd_config ] || [ ! -r /etc/ssh/sshd_config ] || exec </etc/ssh/sshd_config
+      os_login json
     output: json
   dialect: {command: '{% include "dialect.sh" %}', output: lines}
 vars:

@@ -24,10 +24,11 @@ inline() {
   done 2>/dev/null
 }
 
+# Like `lines`, it may replace the shell that calls it.
 # The record counts, so that a later change by hand is undone. Older releases marked the kept lines in the file instead.
 found() {
-  if [ -e "$main.kept" ]; then cat "$main.kept"
-  elif is_taken_over; then sed -n '/^# Kept from/,/^$/p' "$main"
+  if [ -e "$main.kept" ]; then exec cat "$main.kept"
+  elif is_taken_over; then exec sed -n '/^# Kept from/,/^$/p' "$main"
   elif [ -e "$main" ]; then
     awk 1 "$main"
     ! grep -qE "^[[:space:]]*($folders)" "$main" || inline <"$main" | grep -qiE "^($sources) " || echo "pool $pool iburst"
@@ -45,8 +46,12 @@ found() {
 
 # Filters a configuration. $1 is json or text.
 lines() {
-  if [ -n "$servers" ]; then inline; else cat; fi | awk -v show="$1" -v declared=" $declared " -v servers="$servers" \
-    -v record="$([ ! -e "$main.kept" ] || echo 1)" -v sources="^($sources|$folders)\$" \
+  record=
+  [ ! -e "$main.kept" ] || record=1
+  [ -z "$servers" ] || exec <<END
+$(inline)
+END
+  exec awk -v show="$1" -v declared=" $declared " -v servers="$servers" -v record=$record -v sources="^($sources|$folders)\$" \
     -v access="^($limits|(cmd)?allow|local|broadcast|keyfile|acquisitionport|ntpsigndsocket|nosystemcert|nts[a-z]*)\$" '
     { sub(/\r$/, ""); $1 = $1; key = tolower($1) }
     index(tolower(declared), " " key " ") || (key ~ sources ? servers != "" : key !~ access) { next }

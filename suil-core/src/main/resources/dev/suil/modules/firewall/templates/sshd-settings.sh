@@ -15,8 +15,7 @@ ask -T "$@" || case $answer in
   *'no hostkeys available'*) ! sshd -G -f /dev/null >/dev/null 2>&1 || ask -G "$@" ;;
   *'Missing privilege separation directory: /run/sshd'*) ask -G "$@" || { install -d -m 755 /run/sshd && ask -T "$@"; } ;;
 esac
-# Not printf: a command in `validate` has another use for the percent sign.
-answer=$answer printenv answer | awk '
+exec awk '
   { logged = sub(/\r$/, ""); sub(/ +$/, "") }
   /^debug2: .* including / { sub(/.* including /, ""); lines[++count] = "include " $0; next }
   /^(debug|$)/ { next }
@@ -32,4 +31,6 @@ answer=$answer printenv answer | awk '
   END {
     if (!("port" in at)) { sub(/^\/dev\/stdin:? line [0-9]+: /, "", reason); print "error " (reason == "" ? "sshd prints no settings" : reason); exit 1 }
     for (i = 1; i <= count; i++) print lines[i]
-  }'
+  }' <<END
+$answer
+END

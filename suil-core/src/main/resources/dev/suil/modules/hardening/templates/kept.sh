@@ -3,12 +3,12 @@
 # The module writes its PAM profile after both files, and that test needs no process.
 is_taken_over() { [ -e /usr/share/pam-configs/faillock-count ] || suil_wrote "$1"; }
 
-# Arguments: the file, and the declared names
+# Arguments: the file, and the declared names. It may replace the shell that calls it.
 kept() {
   [ -e "$1" ] || return 0
   whole=1
   ! is_taken_over "$1" || whole=0
-  awk -F '[ \t=]' -v declared=" $2 " -v whole=$whole '
+  exec awk -F '[ \t=]' -v declared=" $2 " -v whole=$whole '
     # The kept lines stand between the first comment and an empty line.
     /^$/ { if (lines != "") print substr(lines, 2); lines = ""; ended = kept }
     /^#/ && !ended { kept = 1 }

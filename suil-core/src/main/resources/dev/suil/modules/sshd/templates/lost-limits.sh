@@ -2,7 +2,9 @@
 # shellcheck shell=sh
 # shellcheck disable=SC2154 # set earlier: $main, $drop, $sshd_settings
 original=/var/lib/suil/originals$main
-[ -f "$original" ] && [ ! -e "$main.kept" ] && is_taken_over || exit 0
+[ -f "$original" ] && [ ! -e "$main.kept" ] || exit 0
+[ -n "$(lines kept <"$original")" ] || grep -qi AuthenticationMethods "$original" || exit 0
+is_taken_over || exit 0
 limits='((allow|deny)(users|groups)|forcecommand|chrootdirectory|revokedkeys|permit(open|listen)|disableforwarding|refuseconnection'
 limits="$limits|listenaddress|pubkeyaccepted[a-z]*|pubkeyauthoptions|requiredrsasize)[ =]|(permit[a-z]*|[a-z]*(forwarding|authentication))[ =]+no"
 lost=$(
