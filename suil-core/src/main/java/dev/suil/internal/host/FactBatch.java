@@ -28,6 +28,20 @@ public record FactBatch<K, V>(FactSource<K, V> source, List<K> keys) {
     /** Slow sources that take no lock. Others stay in order, because package managers refuse to run twice at once. */
     private static final Set<String> ASIDE = Set.of("reply", "service.systemd", "package.apt", "file");
 
+    /** The built-in sources whose scripts need no subshell. See {@link Section#shares}. */
+    private static final Set<String> SHARING = Set.of(
+            "reply",
+            "service.systemd",
+            "output",
+            "command",
+            "tree",
+            "real paths",
+            "account",
+            "lock",
+            "mount points",
+            "sysctl",
+            "sysctl-files");
+
     public FactBatch {
         keys = List.copyOf(keys);
     }
@@ -44,11 +58,11 @@ public record FactBatch<K, V>(FactSource<K, V> source, List<K> keys) {
         return inOrder(batches, List.of());
     }
 
-    /** Joins batches for one exec. Those that run at the same time as the others come last. */
+    /** Joins batches for one exec. Those that run at the same time as the others come last, after those that share a shell. */
     public static List<FactBatch<?, ?>> inOrder(List<FactBatch<?, ?>> some, List<FactBatch<?, ?>> more) {
         List<FactBatch<?, ?>> batches = new ArrayList<>(some);
         batches.addAll(more);
-        batches.sort(Comparator.comparing(FactBatch::isAside));
+        batches.sort(Comparator.comparingInt(batch -> batch.isAside() ? 2 : batch.shares() ? 1 : 0));
         return batches;
     }
 
@@ -62,7 +76,10 @@ public record FactBatch<K, V>(FactSource<K, V> source, List<K> keys) {
     /** The script that reads these facts. */
     public Section section() {
         return new Section(
-                Messages.text("FactBatch.facts", source.name()), asking(() -> source.script(keys)), isAside());
+                Messages.text("FactBatch.facts", source.name()),
+                asking(() -> source.script(keys)),
+                isAside(),
+                shares());
     }
 
     private <T> T asking(Supplier<T> code) {
@@ -74,6 +91,10 @@ public record FactBatch<K, V>(FactSource<K, V> source, List<K> keys) {
                         null,
                         false,
                         code);
+    }
+
+    private boolean shares() {
+        return source instanceof BuiltInSource && SHARING.contains(source.name());
     }
 
     private boolean isAside() {

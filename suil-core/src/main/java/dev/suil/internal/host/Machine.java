@@ -40,14 +40,14 @@ public record Machine(
     /** The scripts that read this data. {@link #parse} expects the answers in the same order. */
     public static List<Section> sections() {
         return List.of(
-                new Section(Messages.text("Machine.os"), script("os.sh")),
-                new Section(Messages.text("Machine.machine"), script("host.sh")),
+                Section.sharing(Messages.text("Machine.os"), script("os.sh")),
+                Section.sharing(Messages.text("Machine.machine"), script("host.sh")),
                 pendingHandlers());
     }
 
     /** The script that reads the pending handlers. {@link #handlers} parses the answer. */
     public static Section pendingHandlers() {
-        return new Section(Messages.text("Machine.pendingHandlers"), StateFolder.reading("read_pending"));
+        return Section.sharing(Messages.text("Machine.pendingHandlers"), StateFolder.reading("read_pending"));
     }
 
     /**

@@ -28,23 +28,32 @@ public final class Sections {
                 .append("\n")
                 .append(HostPrograms.CHOICE)
                 .append(Bundled.script(Sections.class, "sections.sh"));
-        List<StringBuilder> lanes = new ArrayList<>();
+        List<List<Section>> lanes = new ArrayList<>();
         for (Section section : sections) {
             if (lanes.isEmpty() || section.aside()) {
-                lanes.add(new StringBuilder());
+                lanes.add(new ArrayList<>());
             }
-            lanes.get(lanes.size() - 1)
-                    .append("section ")
-                    .append(Sh.quote(section.script()))
-                    .append('\n');
+            lanes.get(lanes.size() - 1).add(section);
         }
         // The parts of a pipeline run at the same time. Each prints its own answers, and then those of the later lanes.
         for (int lane = lanes.size() - 1; lane >= 0; lane--) {
-            script.append(lanes.size() == 1 ? "" : "{\n").append(lanes.get(lane));
+            script.append(lanes.size() == 1 ? "" : "{\n").append(calls(lanes.get(lane)));
             script.append(lane < lanes.size() - 1 ? "cat\n" : "");
             script.append(lanes.size() == 1 ? "" : lane > 0 ? "} |\n" : "}\n");
         }
         return script.append("}\n").toString();
+    }
+
+    /** Only the last sections of a lane share its shell, so that no other script sees their variables. */
+    private static String calls(List<Section> lane) {
+        StringBuilder calls = new StringBuilder();
+        boolean shared = true;
+        for (int i = lane.size() - 1; i >= 0; i--) {
+            shared &= lane.get(i).shares();
+            calls.insert(
+                    0, (shared ? "shared " : "section ") + Sh.quote(lane.get(i).script()) + "\n");
+        }
+        return calls.toString();
     }
 
     /**

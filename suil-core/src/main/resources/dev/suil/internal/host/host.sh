@@ -63,7 +63,7 @@ route() {
 if command -v ip >/dev/null 2>&1; then
   route 4 8.8.8.8 && source4=$source
   route 6 2001:4860:4860::8888
-  ip -o addr show scope global 2>/dev/null | while read -r number device family address rest; do
+  while read -r number device family address rest; do
     case $family in
       inet | inet6) one addresses "${address%%/*}" ;;
     esac
@@ -71,7 +71,9 @@ if command -v ip >/dev/null 2>&1; then
       "$source4"/*) one ipv4.prefix "${address#*/}" ;;
       "$source"/*) one ipv6.prefix "${address#*/}" ;;
     esac
-  done
+  done <<END
+$(ip -o addr show scope global 2>/dev/null)
+END
 else
   for address in $(hostname -I 2>/dev/null); do
     one addresses "$address"

@@ -48,12 +48,12 @@ public record Probe(
         List<Section> sections = new ArrayList<>(Machine.sections());
         sections.add(state());
         sections.add(lastApply());
-        sections.add(new Section(Messages.text("Probe.journal"), StateFolder.reading("read_journal")));
+        sections.add(Section.sharing(Messages.text("Probe.journal"), StateFolder.reading("read_journal")));
         return sections;
     }
 
     public static Section state() {
-        return new Section(Messages.text("Probe.state"), StateFolder.reading("read_memory"));
+        return Section.sharing(Messages.text("Probe.state"), StateFolder.reading("read_memory"));
     }
 
     /**
@@ -78,7 +78,7 @@ public record Probe(
 
     /** Returns the section that checks whether the host has undone, or will undo, an unconfirmed apply. */
     public static Section lastApply() {
-        return new Section(Messages.text("Probe.confirmation"), StateFolder.reading("read_last_apply"));
+        return Section.sharing(Messages.text("Probe.confirmation"), StateFolder.reading("read_last_apply"));
     }
 
     /**

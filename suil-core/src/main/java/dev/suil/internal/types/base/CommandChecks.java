@@ -6,6 +6,7 @@ import dev.suil.resource.Sh;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * Answers yes-or-no questions, such as the conditions of a command resource. The output of a command is discarded, and
@@ -14,6 +15,9 @@ import java.util.Map;
 public final class CommandChecks extends BuiltInSource<CommandCheck, Boolean> {
 
     public static final CommandChecks INSTANCE = new CommandChecks();
+
+    /** Calls of {@code test} with plain words. They cannot change or end the shell, so they need none of their own. */
+    private static final Pattern ONLY_TESTS = Pattern.compile("test(?: (?:[-!=\\w/.]++|(?:&&|\\|\\|) test))++");
 
     private CommandChecks() {
         super("command");
@@ -75,7 +79,11 @@ public final class CommandChecks extends BuiltInSource<CommandCheck, Boolean> {
             return "{ " + holds.condition() + "; } </dev/null >/dev/null 2>&1";
         }
         CommandCheck.Succeeds succeeds = (CommandCheck.Succeeds) check;
-        String command = succeeds.script();
+        String line = succeeds.command().line();
+        boolean plain = succeeds.folder() == null
+                && succeeds.command().shell()
+                && ONLY_TESTS.matcher(line).matches();
+        String command = plain ? "{ " + line + "; }" : succeeds.script();
         return (succeeds.user() == null
                         ? command
                         : "suil_check " + Sh.quote(succeeds.user()) + " " + Sh.quote("cd /\n" + command))

@@ -24,6 +24,9 @@ public final class CommandOutput extends BuiltInSource<Command, CommandOutput.Ou
     private static final int SECONDS = 30;
     private static final int LONGEST = 1024 * 1024;
 
+    /** One limit serves all commands, and stays below that of a whole answer. */
+    private static final int LONGEST_ANSWER = 15 * LONGEST;
+
     private static final String TIMED_OUT = "124";
 
     /**
@@ -51,21 +54,25 @@ public final class CommandOutput extends BuiltInSource<Command, CommandOutput.Ou
 
     @Override
     public String script(List<Command> keys) {
-        StringBuilder script = new StringBuilder("suil_seconds=" + SECONDS + " suil_longest=" + LONGEST + " suil_end="
-                + UUID.randomUUID() + "\n" + Bundled.script(CommandOutput.class, "command-output.sh"));
+        StringBuilder script = new StringBuilder("suil_seconds=" + SECONDS + " suil_end=" + UUID.randomUUID() + "\n"
+                + Bundled.script(CommandOutput.class, "command-output.sh") + "{\n");
         for (Command key : keys) {
             script.append("suil_output ").append(key.isolated()).append('\n');
         }
-        return script.toString();
+        return script + "} | head -c " + LONGEST_ANSWER + "\nsuil_mark\n";
     }
 
     @Override
     public Map<Command, Output> parse(byte[] output, List<Command> keys) {
         AnswerReader answer = new AnswerReader(name(), output);
         Map<Command, Output> outputs = new LinkedHashMap<>();
+        answer.next();
         String end = answer.next();
         for (Command key : keys) {
             outputs.put(key, output(key, answer, end));
+        }
+        if (output.length >= LONGEST_ANSWER) {
+            throw answer.wrong();
         }
         answer.end();
         return outputs;
@@ -74,15 +81,15 @@ public final class CommandOutput extends BuiltInSource<Command, CommandOutput.Ou
     private static Output output(Command command, AnswerReader answer, String lastLine) {
         StringJoiner lines = new StringJoiner("\n");
         for (String line = answer.next(); !line.equals(lastLine); line = answer.next()) {
-            lines.add(line);
+            if (lines.add(line).length() >= LONGEST) {
+                throw new FactException(Messages.text("CommandOutput.tooLarge", command.line(), LONGEST));
+            }
         }
         byte[] bytes = lines.toString().getBytes(StandardCharsets.ISO_8859_1);
         String text = new String(bytes, StandardCharsets.UTF_8);
         int end = text.lastIndexOf('\n');
         String status = text.substring(end + 1);
-        if (bytes.length >= LONGEST) {
-            throw new FactException(Messages.text("CommandOutput.tooLarge", command.line(), LONGEST));
-        } else if (status.equals(TIMED_OUT)) {
+        if (status.equals(TIMED_OUT)) {
             throw new FactException(Messages.text("CommandOutput.timedOut", command.line(), SECONDS));
         } else if (end < 0 || !status.matches("\\d{1,3}")) {
             throw answer.wrong();

@@ -3,12 +3,14 @@ package dev.suil.internal.types.remark;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
 import dev.suil.internal.types.base.BuiltInSource;
+import dev.suil.resource.Command;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -34,16 +36,16 @@ public final class Replies extends BuiltInSource<Question, Replies.Reply> {
     @Override
     public String script(List<Question> keys) {
         StringBuilder script = new StringBuilder(Bundled.script(Replies.class, "question.sh"));
-        for (int i = 0; i < keys.size(); i++) {
-            Question question = keys.get(i);
-            String line = question.command().shell()
-                    ? question.command().line()
-                    : question.command().isolated();
-            script.append("suil_ask ")
-                    .append(Sh.words(List.of(Integer.toString(i), question.user(), line)))
-                    .append((i + 1) % AT_ONCE == 0 ? " &\nwait\n" : " &\n");
+        for (int lane = 0; lane < Math.min(AT_ONCE, keys.size()); lane++) {
+            script.append(lane == 0 ? "{\n" : "} &\n{\n");
+            for (int i = lane; i < keys.size(); i += AT_ONCE) {
+                Command command = keys.get(i).command();
+                String line = command.shell() ? command.line() : command.isolated();
+                script.append(
+                        "suil_ask " + i + " " + Sh.words(List.of(keys.get(i).user(), line)) + "\n");
+            }
         }
-        return script.append("wait\n").toString();
+        return script.append("}\nwait\n").toString();
     }
 
     @Override
@@ -74,6 +76,6 @@ public final class Replies extends BuiltInSource<Question, Replies.Reply> {
 
     @Override
     public Object shown(Reply value) {
-        return Map.of("failed", value.failed(), "lines", value.lines());
+        return new TreeMap<>(Map.of("failed", value.failed(), "lines", value.lines()));
     }
 }

@@ -1,13 +1,18 @@
-# `suil_output WORD...` runs a command for at most $suil_seconds. It prints its output and then its exit status, at most
-# $suil_longest bytes in all, and a line with the random $suil_end. The first line says what that is.
+# `suil_output WORD...` runs a command for at most $suil_seconds. It prints a line with the random $suil_end, then the
+# output, and then the exit status.
 # shellcheck shell=sh
-# An old BusyBox takes other arguments, and every command would seem to fail.
-suil_limit=timeout
-timeout 1 true 2>/dev/null || suil_limit=
 # shellcheck disable=SC2154 # set earlier: $suil_end
-echo "$suil_end"
+suil_mark() { printf '\n%s\n' "$suil_end"; }
+# shellcheck disable=SC2154 # set earlier: $suil_seconds
+suil_limited() {
+  timeout "$suil_seconds" "$@"
+  suil_status=$?
+  # An old BusyBox takes other arguments, and looks for a program with the name of the number.
+  [ $suil_status != 127 ] || timeout "$suil_seconds" true || { "$@"; suil_status=$?; }
+  printf '\n%s' $suil_status
+} </dev/null 2>/dev/null
 suil_output() {
-  # shellcheck disable=SC2154 # set earlier: $suil_longest
-  { ${suil_limit:+timeout $suil_seconds} "$@" </dev/null 2>/dev/null; printf '\n%s' "$?"; } | head -c "$suil_longest"
-  printf '\n%s\n' "$suil_end"
+  suil_mark
+  # A background job gets its own pipe, or it could write into the output of the next command.
+  case "$* " in *[!\&\<\>\\]\&[!\&]*) suil_limited "$@" | cat ;; *) suil_limited "$@" ;; esac
 }

@@ -3,7 +3,8 @@
 # shellcheck shell=sh
 LC_ALL=C; export LC_ALL
 only_root=yes
-suil_line() { base64 | tr -d '\n'; }
+# shellcheck disable=SC2046 # joins the lines
+suil_line() { printf %s $(base64); }
 suil_refused() { printf '%s %s\n' "$1" "$(printf %s "$2" | suil_line)"; }
 suil_ways() {
   k=0 only_root=
@@ -43,18 +44,18 @@ suil_states() {
   done
 }
 suil_sums() { for f do sha256sum < "$f" || exit 1; done; }
-# Prints the files one after the other. GNU tar follows no link, even if another user swaps a file.
+# Prints the files one after the other, in base64. GNU tar follows no link, even if another user swaps a file.
 suil_joined() {
   if [ -n "$only_root" ]; then
-    cat "$@"
+    cat "$@" | base64 | tr -d '\n'
   else
     suil_enter "${run_folder:-/}"
-    tar -cf - --hard-dereference --no-recursion --no-unquote "$@" | tar -xOf -
+    tar -cf - --hard-dereference --no-recursion --no-unquote "$@" | tar -xOf - | base64 | tr -d '\n'
   fi
 }
 suil_run() {
   [ $# -gt 0 ] || return 0
-  text=$({ suil_joined "$@" | base64 | tr -d '\n'; } 2>/dev/null)
+  text=$(suil_joined "$@" 2>/dev/null)
   [ ${#text} = $((4 * ((run_size + 2) / 3))) ] || { left=$((left + run_size)); return 0; }
   echo "contents$run $text"
   sent=$sent$run
@@ -68,7 +69,7 @@ suil_contents() {
   done <<EOF
 $sums
 EOF
-  [ "$wanted" -ge 4 ] && sizes=$(stat -c %s "$@" 2>/dev/null) || return 0
+  [ "$wanted" -ge 2 ] && sizes=$(stat -c %s "$@" 2>/dev/null) || return 0
   numbers="$there " sizes="$sizes
 " first=yes
   for f do

@@ -3,7 +3,9 @@
 suil_at() {
   if at=$(suil_real "$1" 2>&1 && echo .); then
     at=${at%.}
-    echo "at $(printf %s "$at" | suil_line)"
+    printf 'at '
+    printf %s "$at" | suil_line
+    echo
   else
     suil_refused no "$at"
     at=

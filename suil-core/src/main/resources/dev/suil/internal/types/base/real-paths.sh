@@ -3,7 +3,7 @@
 # A user who does not exist yet has the home that useradd would create.
 # shellcheck shell=sh
 suil_homes() {
-  awk -F : '
+  exec awk -F : '
     BEGIN { for (i = 2; i < ARGC; i++) { path[i] = ARGV[i]; ARGV[i] = "" } }
     !(("~" $1) in home) { home["~" $1] = $6 }
     END { for (i = 2; i < ARGC; i++) if (path[i] ~ /^~/) { split(path[i], part, "/"); print home[part[1]] } }
@@ -32,6 +32,8 @@ suil_homes "$@" | for path do
   until suil_is "${real:-/}"; do
     rest=/${real##*/}$rest real=${real%/*}
   done
+  # A plain file is where its folder is.
+  if [ -f "$real" ] && [ ! -L "$real" ]; then rest=/${real##*/}$rest real=${real%/*}; fi
   if ! cd -P "${real:-/}" 2>/dev/null || [ "${PWD%/}" != "$real" ]; then
     if to=$(suil_leads "$real" 2>/dev/null && echo .); then real=${to%.}; fi
   fi

@@ -9,7 +9,9 @@ suil_glance() {
 suil_tree() {
   found=
   case $(($# > 2)):$in_order in 1:*"//${1#/}//"*) ;; *) found=$(suil_entries "$@" 2>/dev/null) ;; esac
-  printf 'in %s\n' "$found"
+  # shellcheck disable=SC2086 # joins the lines
+  printf %s 'in ' $found
+  echo
 }
 suil_privileged() { [ -z "$found" ] || printf 'privileged %s\n' "$(suil_programs "$@" 2>/dev/null)"; }
 suil_programs() {
@@ -30,5 +32,5 @@ suil_entries() {
   # An owner that the node does not know yet owns no file: all differ then.
   [ $# = 0 ] || find . -prune "$@" >/dev/null || set --
   # shellcheck disable=SC2086 # split into words on purpose
-  find . -xdev -mindepth 1 $depth "$@" -print0 | base64 | tr -d '\n'
+  find . -xdev -mindepth 1 $depth "$@" -print0 | base64
 }

@@ -2,7 +2,7 @@
 # shellcheck disable=SC2154 # set earlier: $unit, $ports
 # shellcheck shell=sh
 if command -v ss >/dev/null; then
-  sockets=$(ss -Hltun --cgroup 2>/dev/null || ss -Hltun) || exit 1
+  sockets=$(ss -Hltun --cgroup 2>/dev/null) || sockets=$(ss -Hltun) || exit 1
 else
   sockets=$(cat /proc/net/tcp /proc/net/tcp6 /proc/net/udp /proc/net/udp6 2>/dev/null | while read -r _ address _ state _; do
     case $state in 0A | 07) echo "- - - - :$((0x${address##*:})) -" ;; esac

@@ -44,19 +44,28 @@ suil_lacks_link() {
   done
   systemctl cat -- "$1" 2>/dev/null | grep '^WantedBy=' | tail -n 1 | grep -q '=[[:space:]]*[[:alnum:]]'
 }
-units=$(suil_show "$@") || exit 1
-printf '%s\n\n' "$units" | suil_judge_shown "$@"
-printf '%s\n\n' "$units" | while IFS= read -r line; do
-  case $line in
-    '') shift;;
-    LoadState=not-found) ! suil_has_source "$1" || line=LoadState=to-generate;;
-    UnitFileState=generated)
-      line=UnitFileState=$(systemctl is-enabled -- "$1" 2>/dev/null) || :
-      ! suil_is_unwanted "$1" || line=UnitFileState=generated-unwanted;;
-    UnitFileState=enabled) ! suil_lacks_link "$1" || line=UnitFileState=enabled-partly;;
-    UnitFileState=indirect) line=UnitFileState=$(suil_also "$1");;
-    *State=*) ;;
-    *) continue;;
-  esac
-  printf '%s\n' "$line"
-done
+suil_units() {
+  units=$(suil_show "$@") || return 1
+  suil_judge_shown "$@" <<END
+$units
+
+END
+  while IFS= read -r line; do
+    case $line in
+      '') [ $# = 0 ] || shift;;
+      LoadState=not-found) ! suil_has_source "$1" || line=LoadState=to-generate;;
+      UnitFileState=generated)
+        line=UnitFileState=$(systemctl is-enabled -- "$1" 2>/dev/null) || :
+        ! suil_is_unwanted "$1" || line=UnitFileState=generated-unwanted;;
+      UnitFileState=enabled) ! suil_lacks_link "$1" || line=UnitFileState=enabled-partly;;
+      UnitFileState=indirect) line=UnitFileState=$(suil_also "$1");;
+      *State=*) ;;
+      *) continue;;
+    esac
+    printf '%s\n' "$line"
+  done <<END
+$units
+
+END
+}
+suil_units "$@"

@@ -9,10 +9,12 @@ import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Reads the output of commands in a real shell. */
 @Tag(Tier.VERIFY)
@@ -37,6 +39,32 @@ final class CommandOutputTest {
         assertThatThrownBy(() -> read("echo fine", "yes", "echo fine too"))
                 .isInstanceOf(FactException.class)
                 .hasMessageContaining("'yes' prints more than");
+    }
+
+    @Test
+    void endlessLineIsRefusedByName() {
+        assertThatThrownBy(() -> read("echo fine", "cat /dev/zero", "echo fine too"))
+                .hasMessageContaining("'cat /dev/zero' prints more than");
+    }
+
+    @Test
+    void limitIsForEachCommand() throws IOException {
+        assertThat(read("head -c 900000 /dev/zero", "head -c 900001 /dev/zero"))
+                .extracting(output -> String.valueOf(output.text()).length())
+                .containsExactly(900_000, 900_001);
+    }
+
+    /** The job prints once the shell that started it is gone, and the second command waits until it has. */
+    @Test
+    void backgroundJobDoesNotWriteIntoTheNextOutput(@TempDir Path folder) {
+        String job = "{ while kill -0 $PPID; do :; done; echo late; echo >%s/done; } &".formatted(folder);
+        String next = "until [ -e %s/done ]; do :; done; echo next".formatted(folder);
+
+        try {
+            assertThat(read(job, next).get(1).text()).isEqualTo("next\n");
+        } catch (FactException | IOException refused) {
+            assertThat(refused).hasMessageContaining("output");
+        }
     }
 
     private static List<CommandOutput.Output> read(String... lines) throws IOException {

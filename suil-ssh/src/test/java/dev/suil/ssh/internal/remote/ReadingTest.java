@@ -47,6 +47,21 @@ final class ReadingTest {
 
     @ParameterizedTest
     @MethodSource("dev.suil.ssh.internal.remote.ShellConnection#shells")
+    void sharedShellGivesTheSameResultsAndShowsNothingToOtherSections(String shell) throws Exception {
+        List<Section> sections = List.of(
+                Section.sharing("a", "left=over; echo a"),
+                new Section("b", "echo \"b$left\""),
+                Section.sharing("c", "left=over; cat; printf c$#; false"),
+                Section.sharing("d", "echo d"),
+                new Section("e", "echo \"e$left\"").startingAtOnce());
+
+        assertThat(Reading.read(connection(shell), NONE, sections, LIMIT))
+                .extracting(answer -> text(answer) + answer.status())
+                .containsExactly("a\n0", "b\n0", "c01", "d\n0", "e\n0");
+    }
+
+    @ParameterizedTest
+    @MethodSource("dev.suil.ssh.internal.remote.ShellConnection#shells")
     void outputIsKeptByteForByte(String shell) throws Exception {
         byte[] bytes = new byte[300_000];
         new Random(7).nextBytes(bytes);
