@@ -104,6 +104,15 @@ final class ExampleSite {
         return result;
     }
 
+    /** Applies to all nodes, and returns how many processes the host has started meanwhile. */
+    int processes(RealNodes nodes, String host) {
+        String last = "read -r _ _ _ _ last </proc/loadavg; echo $last";
+        int before = Integer.parseInt(nodes.shell(host, last).strip());
+        SuilCommand.Result result = suil().run(applyArguments("--all"));
+        assertThat(result.exit()).as(result.all()).isZero();
+        return Integer.parseInt(nodes.shell(host, last).strip()) - before - 1; // one process reads the number
+    }
+
     static String[] applyArguments(String... selection) {
         return Stream.concat(Stream.of("apply", "--confirm"), Stream.of(selection))
                 .toArray(String[]::new);

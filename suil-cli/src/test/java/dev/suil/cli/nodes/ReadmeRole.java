@@ -43,7 +43,24 @@ final class ReadmeRole {
             grep -E 'open files +16384' "/proc/$(pgrep -of '^nginx: worker')/limits"
             """;
 
+    /** The processes that an apply with nothing to do may start on Debian 12, with those of the login. */
+    private static final int PROCESS_BUDGET = 225;
+
     private ReadmeRole() {}
+
+    /** The role is applied. The host's own jobs only add processes, so one run within the budget is enough. */
+    static void checkProcesses(ExampleSite site, RealNodes nodes, String host) {
+        // Otherwise the time between two logins decides whether systemd starts the user's manager again.
+        nodes.shell(host, "loginctl enable-linger deploy");
+        int least = Integer.MAX_VALUE;
+        for (int run = 0; run < 6 && least > PROCESS_BUDGET; run++) {
+            least = Math.min(least, site.processes(nodes, host));
+        }
+        assertThat(least).as("""
+                        The processes that the README's role starts on a converged host. To find the new ones, run
+                        'strace -f -e trace=process -p PID' on the host's sshd during an apply. Each fact and each assert
+                        costs two, and each pipe, $(...) and program in a script one more. Remove as many as you added""").isLessThanOrEqualTo(PROCESS_BUDGET);
+    }
 
     static ExampleSite site(Path scratch, RealNodes.Host host) throws IOException {
         Matcher role = Pattern.compile("(?s)```yaml data/roles/web.yaml\n(.*?)```")

@@ -34,16 +34,16 @@ final class RealNodesPathsTest {
         String top = "/srv/site" + folders;
         nodes.shell(HOST, "rm -rf /var/lib/suil");
         ExampleSite site = site("{file: %s.first, content: x}".formatted(top));
-        processes(site);
+        site.processes(nodes, HOST);
         site.file(
                 "modules/site/module.yaml",
                 "resources: [{directory: %s, source: tree, owner: %s}]\n".formatted(top, owner));
 
-        int added = processes(withFiles(site, folders, "first"));
-        int changed = processes(withFiles(site, folders, "second"));
+        int added = withFiles(site, folders, "first").processes(nodes, HOST);
+        int changed = withFiles(site, folders, "second").processes(nodes, HOST);
         // The host now also keeps the originals.
         nodes.shell(HOST, "rm /var/lib/suil/originals.list");
-        int takenOver = processes(withFiles(site, folders, "third"));
+        int takenOver = withFiles(site, folders, "third").processes(nodes, HOST);
 
         assertThat(nodes.shell(HOST, "grep -rl third " + top).lines()).hasSize(FILES);
         assertThat(nodes.shell(HOST, "grep -rl second /var/lib/suil/originals" + top)
@@ -136,17 +136,5 @@ final class RealNodesPathsTest {
             site.file("modules/site/files/tree/part%d/file%d".formatted(n % folders, n), text + " " + n + "\n");
         }
         return site;
-    }
-
-    private int processes(ExampleSite site) {
-        int before = lastProcess();
-        SuilCommand.Result result = site.suil().run(ExampleSite.applyArguments("--all"));
-        assertThat(result.exit()).as(result.all()).isZero();
-        return lastProcess() - before;
-    }
-
-    private int lastProcess() {
-        return Integer.parseInt(nodes.shell(HOST, "read -r _ _ _ _ last </proc/loadavg; echo $last")
-                .strip());
     }
 }

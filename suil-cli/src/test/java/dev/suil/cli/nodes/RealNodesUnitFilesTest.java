@@ -163,10 +163,12 @@ final class RealNodesUnitFilesTest {
     }
 
     @Test
-    void killedNginxOfTheReadmeComesBack() throws IOException {
+    @Tag(Tier.CI)
+    void roleOfTheReadmeIsCheapToReadAndItsKilledNginxComesBack() throws IOException {
         site = ReadmeRole.site(scratch, nodes.host(HOST));
 
         site.apply("--all");
+        ReadmeRole.checkProcesses(site, nodes, HOST);
         String before = shell("systemctl show -p MainPID --value nginx");
         assertThat(shell("systemctl show -p Restart nginx")).isNotEqualTo("Restart=no");
         shell("systemctl kill -s KILL nginx");
