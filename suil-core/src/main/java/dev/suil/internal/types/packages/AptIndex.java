@@ -23,4 +23,8 @@ public final class AptIndex {
     static String read() {
         return isOld() + Bundled.script(AptIndex.class, "apt-index.sh");
     }
+
+    static String cache() {
+        return Bundled.script(AptIndex.class, "apt-cache.sh");
+    }
 }

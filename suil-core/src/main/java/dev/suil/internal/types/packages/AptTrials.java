@@ -147,12 +147,12 @@ public final class AptTrials extends BuiltInSource<AptTrials.Key, AptTrials.Outc
 
     @Override
     public String script(List<Key> keys) {
-        StringBuilder script = new StringBuilder(AptIndex.read() + Bundled.script(AptTrials.class, "apt-trials.sh"));
+        StringBuilder script = new StringBuilder(AptIndex.read() + AptIndex.cache() + Bundled.script(AptTrials.class, "apt-trials.sh") + "suil_transactions() {\n:\n");
         for (Key key : keys) {
-            script.append("suil_trial " + key.latest() + " ''" + key.options() + " "
+            script.append("suil_transaction " + key.latest() + " ''" + key.options() + " "
                     + Sh.quote(String.join(" ", key.earlier())) + " " + Sh.words(key.words()) + "\n");
         }
-        return script.toString();
+        return script + "}\nsuil_simulate\n";
     }
 
     @Override

@@ -1,15 +1,16 @@
 # Reads a current index without changing the host's own. See AptIndex.
 # shellcheck shell=sh
 # shellcheck disable=SC1007 # empty on purpose
-lists= use= fetched=
-trap '[ -z "$lists" ] || rm -rf "$lists"' EXIT
+lists= use= fetched= answers=
+trap '[ -z "$lists$answers" ] || rm -rf "$lists" "$answers"' EXIT
 trap 'exit 1' HUP INT TERM
-suil_with() {
+suil_with() { suil_with_errors "$@" 2>/dev/null; }
+suil_with_errors() {
   program=$1
   shift
   [ -z "$use" ] || set -- -o Dir::State::lists="$use" -o Dir::Cache::pkgcache="$use/cache.bin" \
     -o Dir::Cache::srcpkgcache= "$@"
-  "$program" -q -o APT::Cmd::Pattern-Only=true "$@" </dev/null 2>/dev/null
+  "$program" -q -o APT::Cmd::Pattern-Only=true ${suil_apt_cache:+"-oDir::Cache::srcpkgcache=$suil_apt_cache"} "$@" </dev/null
 }
 suil_index() {
   use=
