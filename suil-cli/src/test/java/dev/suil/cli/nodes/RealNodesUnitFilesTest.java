@@ -56,6 +56,21 @@ final class RealNodesUnitFilesTest {
     }
 
     @Test
+    void enablingReloadsOnlyIfItAddsALink() {
+        String item = "{service: shop, masked: no, enabled: yes}";
+        shell("""
+                printf '[Install]\\nWantedBy=multi-user.target\\n' >>/lib/systemd/system/shop.service
+                systemctl enable shop; systemctl mask shop""");
+        int before = reloads();
+        apply(0, item);
+        assertThat(reloads()).as("for the end of the mask").isEqualTo(before + 1);
+
+        shell("echo WantedBy=timers.target >>/lib/systemd/system/shop.service; systemctl mask shop");
+        apply(0, item);
+        assertThat(shell("systemctl show -p Wants timers.target")).contains("shop.service");
+    }
+
+    @Test
     void changeByAnyTypeIsReadAndRestartsNothing() {
         site.file("modules/own/files/units/a.conf", "[Service]\nLimitNOFILE=2001\n");
         shell("""

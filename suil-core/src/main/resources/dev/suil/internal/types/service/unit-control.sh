@@ -145,8 +145,12 @@ suil_unit() {
   case $1:$known in *NeedDaemonReload=yes*) systemctl daemon-reload ;; *mask:*) ;;
     *=not-found*) systemctl daemon-reload; suil_quadlet_errors ;;
   esac
-  # A generator decides if its unit starts at boot.
-  [ "$1" != enable ] || [ "$(systemctl is-enabled -- "$unit" 2>/dev/null)" != generated ] || return 0
+  [ "$1" != enable ] || case $(systemctl is-enabled -- "$unit" 2>/dev/null) in
+    # A generator decides if its unit starts at boot.
+    generated) return 0 ;;
+    # A package or the end of a mask has enabled it. systemctl prints each link that it adds, but reloads systemd even without one.
+    enabled) ! added=$(systemctl --no-ask-password --no-reload enable -- "$unit" </dev/null 2>&1) || printf %s "$added" | grep . >&2 || return 0 ;;
+  esac
   case $1:$known in
     *=active*) ;;
     *start:*ControlGroup=/*) suil_end_orphans "$unit" ;;
