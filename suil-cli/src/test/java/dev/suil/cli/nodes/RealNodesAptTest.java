@@ -97,7 +97,7 @@ final class RealNodesAptTest {
                 chmod +x /usr/local/bin/apt-get""");
 
         assertThat(apply("resources: [{package: tree}]\n").exit()).isZero();
-        assertThat(nodes.shell(HOST, "grep -v '^-s ' /var/tmp/calls"))
+        assertThat(nodes.shell(HOST, "grep -v -e --print-uris /var/tmp/calls"))
                 .as("the calls that are no simulations")
                 .hasLineCount(1);
         assertThat(renewed()).isEqualTo(1);

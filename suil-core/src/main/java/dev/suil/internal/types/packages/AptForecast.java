@@ -14,11 +14,13 @@ import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -27,6 +29,9 @@ public final class AptForecast {
 
     private final List<Transaction> transactions = new ArrayList<>();
     private final boolean updateFails;
+
+    /** How many transactions run before the repositories change. A change before the first does not count. */
+    private int withSameSources = Integer.MAX_VALUE;
 
     /** @param exact false if an earlier change affects packages in a way that the simulation lacks */
     private record Transaction(ResourceId first, List<AptTrials.Key> items, List<String> earlier, boolean exact) {
@@ -71,6 +76,11 @@ public final class AptForecast {
                 exact &= !(resource instanceof UpgradeResource)
                         && resource.footprint().claims().stream()
                                 .noneMatch(claim -> claim.backup() == Backup.Copy.PACKAGES);
+                if (!transactions.isEmpty()
+                        && resource.footprint().claims().stream()
+                                .anyMatch(claim -> claim.name().matches("/etc/apt/(sources|preferences).*"))) {
+                    withSameSources = Math.min(withSameSources, transactions.size());
+                }
             }
         }
     }
@@ -104,6 +114,21 @@ public final class AptForecast {
             reads.add(AptUpdateErrors.FACT);
         }
         return reads;
+    }
+
+    /** For the shell of an apply with several transactions: keeps apt's cache, and downloads the later packages early. */
+    public Optional<String> preparation(Facts facts) {
+        List<String> arguments = new ArrayList<>();
+        Set<String> seen = new HashSet<>();
+        transactions.stream()
+                .limit(withSameSources)
+                .map(Transaction::trial)
+                .filter(trial -> facts.has(trial) && !trial.key().options().contains("-t "))
+                .filter(trial -> !facts.get(trial).installed().isEmpty())
+                .forEach(trial -> arguments.addAll(List.of(
+                        trial.key().toString(),
+                        facts.get(trial).installed().stream().filter(seen::add).collect(Collectors.joining(" ")))));
+        return transactions.size() < 2 ? Optional.empty() : Optional.of(AptScripts.prepareApply(arguments));
     }
 
     /** Whether apt has reported a problem or a removal. */

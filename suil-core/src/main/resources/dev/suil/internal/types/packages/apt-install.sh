@@ -14,6 +14,7 @@ suil_install() {
   done
   present=$(suil_present) removed=$(suil_removed) marks=/var/lib/apt/extended_states
   known=$(cat "$marks" 2>/dev/null) || :
+  [ -z "${suil_apt_folder:-}" ] || touch "$suil_apt_folder/go" 2>/dev/null || :
   # shellcheck disable=SC2086
   # shellcheck disable=SC2154 # set earlier: $options
   why=$(suil_apt install --allow-downgrades $options -- "$@") && return 0

@@ -8,7 +8,8 @@ for name do
 done
 for index in /var/lib/apt/lists/*_Packages*; do break; done
 if [ $# -gt 0 ] && [ -e "$index" ]; then
-  known=$(apt-cache -o APT::Cmd::Pattern-Only=true policy -- "$@" 2>/dev/null | sed -n 's/^\([^ ].*\):$/\1/p' | tr '\n' ' ')
+  known=$(apt-cache -o APT::Cmd::Pattern-Only=true ${suil_apt_cache:+"-oDir::Cache::srcpkgcache=$suil_apt_cache"} \
+    policy -- "$@" 2>/dev/null | sed -n 's/^\([^ ].*\):$/\1/p' | tr '\n' ' ')
   arch=$(dpkg --print-architecture)
   for name do
     case " $known " in *" $name "* | *" ${name%":$arch"} "*) ;; *) printf '%s\n' "$name";; esac

@@ -3,9 +3,12 @@
 # shellcheck shell=sh
 export DEBIAN_FRONTEND=noninteractive NEEDRESTART_MODE=l APT_LISTCHANGES_FRONTEND=none UCF_FORCE_CONFFOLD=1
 # shellcheck disable=SC1007 # empty on purpose
-log= folder= held=
+log= folder= held= taken= archives=
 suil_end() {
   rm -rf "$log" "$folder"
+  # Early downloads that apt has not needed. See apt-downloaded.sh.
+  # shellcheck disable=SC2086 # a list of names
+  [ -z "$archives" ] || (cd "${archives}partial" && rm -f -- $taken) 2>/dev/null || :
   # shellcheck disable=SC2086
   [ -z "$held" ] || apt-mark hold -- $held >/dev/null
 }
@@ -31,6 +34,6 @@ suil_patiently() {
   done
 }
 suil_apt() {
-  suil_patiently apt-get -q -y -o Dpkg::Use-Pty=0 -o APT::Cmd::Pattern-Only=true \
+  suil_patiently apt-get -q -y -o Dpkg::Use-Pty=0 -o APT::Cmd::Pattern-Only=true ${suil_apt_cache:+"-oDir::Cache::srcpkgcache=$suil_apt_cache"} \
     -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold "$@"
 }

@@ -281,6 +281,11 @@ public final class ApplyChannel implements AutoCloseable {
         send("list_unit_files </dev/null 2>/dev/null 9>&-\n");
     }
 
+    /** Runs a script in the apply's own shell, without an answer. The operations get the variables that it exports. */
+    public void prepare(String script) throws TransportException {
+        send("{ " + script + "\n} </dev/null >/dev/null 2>&1 9>&-\n");
+    }
+
     /** Reloads systemd if a unit file has changed since {@link #listUnitFiles}. Returns the reason if that fails. */
     public Optional<String> reloadUnits() throws TransportException {
         send("busy\nkeep reload_changed_units\nidle\n");

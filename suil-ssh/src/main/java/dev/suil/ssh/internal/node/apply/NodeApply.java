@@ -15,6 +15,7 @@ import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.command.CommandResource;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.service.UnitWatch;
+import dev.suil.internal.types.packages.AptForecast;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Fact;
@@ -94,6 +95,11 @@ public final class NodeApply {
                 .filter(module -> module.module().equals(RemovalOrder.LAST))
                 .flatMap(module -> module.resources().stream().map(PlannedResource::id))
                 .collect(Collectors.toSet());
+        Facts known = plan.planned().facts();
+        Optional<String> apt = new AptForecast(plan.planned().due(), known).preparation(known);
+        if (apt.isPresent()) {
+            runner.channel().prepare(apt.get());
+        }
         ApplyResult result = rounds(work.without(last), desired);
         if (isSuccess(result) && desired.stream().anyMatch(NodeApply::isLast)) {
             cleaningUp = true;
