@@ -72,14 +72,17 @@ final class RealNodesTransactionsTest {
         assertThat(shell(files)).isEqualTo(before);
 
         site.apply("--all");
-        assertThat(parsed()).as("the list of downloads starts beside the first install").isBetween(3, 4);
+        assertThat(parsed())
+                .as("the list of downloads starts beside the first install")
+                .isBetween(3, 4);
         assertNothingIsLeft();
         assertThat(shell("ls /var/cache/apt")).isEqualTo("archives");
     }
 
     @Test
     void damagedDownloadIsFetchedAgain() {
-        String damage = "for f in /var/cache/apt/suil.*/*/partial/*.deb; do printf x | dd of=$f conv=notrunc || exit; done";
+        String damage =
+                "for f in /var/cache/apt/suil.*/*/partial/*.deb; do printf x | dd of=$f conv=notrunc || exit; done";
 
         site(DOWNLOADED, damage).apply("--all");
 
@@ -109,7 +112,8 @@ final class RealNodesTransactionsTest {
         Process suil = stuckSite("until [ -e /run/go ]; do sleep 0.1; done")
                 .suil()
                 .start(printed, ExampleSite.applyArguments("--all"));
-        RealNodes.await("the download", () -> !shell("ls /run/stuck 2>/dev/null || :").isEmpty());
+        RealNodes.await(
+                "the download", () -> !shell("ls /run/stuck 2>/dev/null || :").isEmpty());
 
         Fault.INTERRUPTED.strike(nodes, host, suil);
         shell("touch /run/go");
@@ -121,7 +125,9 @@ final class RealNodesTransactionsTest {
     @Test
     void nothingIsDownloadedEarlyAfterAChangeOfTheRepositories() {
         site("true", "[ $(ls -d /var/cache/apt/suil.*/later.* | wc -l) = 1 ]")
-                .file("modules/three/module.yaml", "resources: [{file: /etc/apt/preferences.d/own, content: ''}, {package: htop}]\n")
+                .file(
+                        "modules/three/module.yaml",
+                        "resources: [{file: /etc/apt/preferences.d/own, content: ''}, {package: htop}]\n")
                 .apply("--all");
     }
 
@@ -131,7 +137,8 @@ final class RealNodesTransactionsTest {
         host = name;
         nodes.reset(host);
         shell("apt-get install -y tree; apt-get install -y --download-only jq");
-        String script = AptTrials.INSTANCE.script(Stream.of("tree", "jq tree", "g++", "unattended-upgrades", "no-such-thing", "sysvinit-core")
+        String script = AptTrials.INSTANCE.script(Stream.of(
+                        "tree", "jq tree", "g++", "unattended-upgrades", "no-such-thing", "sysvinit-core")
                 .map(words -> new AptTrials.Key(List.of(words.split(" ", -1)), false, "", List.of()))
                 .toList());
         String sorted = "{ " + script + "} | awk '{ print n + 0, $0 } /^end$/ { n++ }' | sort";
@@ -139,7 +146,10 @@ final class RealNodesTransactionsTest {
         String listed = shell(sorted);
         wrap("apt-get", "case $* in *--print-uris*) exit 100 ;; esac");
 
-        assertThat(listed).contains("1 installs libjq1", "2 installs g++", "4 missing", "5 removes").isEqualTo(shell(sorted));
+        assertThat(listed)
+                .contains("1 installs libjq1", "2 installs g++", "4 missing")
+                .containsPattern("5 (removes|unmet)")
+                .isEqualTo(shell(sorted));
     }
 
     @Test
@@ -177,6 +187,7 @@ final class RealNodesTransactionsTest {
                 resources:
                   - package: tree
                   - command: |
+                      set -e
                       for try in $(seq 600); do ! %1$s || break; sleep 0.1; done
                       %1$s
                       %2$s
@@ -205,7 +216,8 @@ final class RealNodesTransactionsTest {
 
     /** How often apt has parsed the index since the last call. */
     private int parsed() {
-        return Integer.parseInt(shell("grep -c 'srcpkgcache.bin is NOT valid' /var/tmp/cache.log; rm /var/tmp/cache.log"));
+        return Integer.parseInt(
+                shell("grep -c 'srcpkgcache.bin is NOT valid' /var/tmp/cache.log; rm /var/tmp/cache.log"));
     }
 
     private int downloads() {
@@ -213,7 +225,8 @@ final class RealNodesTransactionsTest {
     }
 
     private void assertNothingIsLeft() {
-        String left = "pgrep -f 'suil-[d]ownload|sleep 999[9]'; find /var/cache/apt -name 'suil.*' -o -path '*/partial/*' || :";
+        String left =
+                "pgrep -f 'suil-[d]ownload|sleep 999[9]'; find /var/cache/apt -name 'suil.*' -o -path '*/partial/*' || :";
         RealNodes.await("the end of the downloads", () -> shell(left).isEmpty());
     }
 

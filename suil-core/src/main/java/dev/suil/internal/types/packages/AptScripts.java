@@ -118,13 +118,17 @@ public final class AptScripts {
     }
 
     private static String installArguments() {
-        return update() + script("apt-half.sh") + script("apt-downloaded.sh") + script("apt-install.sh") + script("apt-install-current.sh");
+        return update()
+                + script("apt-half.sh")
+                + script("apt-downloaded.sh")
+                + script("apt-install.sh")
+                + script("apt-install-current.sh");
     }
 
     /** @param transactions the arguments of {@code suil_prepare_apt} after its script */
     static String prepareApply(List<String> transactions) {
-        return AptIndex.cache() + script("apt-folder.sh") + "suil_prepare_apt " + Sh.quote(script("apt-download.sh")) + " "
-                + Sh.words(transactions);
+        return AptIndex.cache() + script("apt-folder.sh") + "suil_prepare_apt " + Sh.quote(script("apt-download.sh"))
+                + " " + Sh.words(transactions);
     }
 
     private static String script(String name) {

@@ -147,7 +147,8 @@ public final class AptTrials extends BuiltInSource<AptTrials.Key, AptTrials.Outc
 
     @Override
     public String script(List<Key> keys) {
-        StringBuilder script = new StringBuilder(AptIndex.read() + AptIndex.cache() + Bundled.script(AptTrials.class, "apt-trials.sh") + "suil_transactions() {\n:\n");
+        StringBuilder script = new StringBuilder(AptIndex.read() + AptIndex.cache()
+                + Bundled.script(AptTrials.class, "apt-trials.sh") + "suil_transactions() {\n:\n");
         for (Key key : keys) {
             script.append("suil_transaction " + key.latest() + " ''" + key.options() + " "
                     + Sh.quote(String.join(" ", key.earlier())) + " " + Sh.words(key.words()) + "\n");
