@@ -75,11 +75,21 @@ class ReadyModulesTest {
                     "facts/" + node + "/suil.yaml",
                     "family: debian\nrelease: \"" + release + "\"\ndistribution: debian\narch: x86_64\n");
         }
-        OpenWorkspace.Checked checked = Suil.open(
-                        folder, WorkspaceOptions.defaults().withCache(folder.resolve("cache")))
-                .check();
+        OpenWorkspace workspace = Suil.open(folder, WorkspaceOptions.defaults().withCache(folder.resolve("cache")));
+        OpenWorkspace.Checked checked = workspace.check();
         assertThat(checked.problems()).isEmpty();
         assertThat(checked.warnings()).isEmpty();
+        // A run does not search a ready module for misspelt names.
+        LoadedModule loaded = new ModuleLoader(WorkspaceFacade.layered(workspace))
+                .loadAll(List.of(module))
+                .get(module);
+        assertThat(loaded.check(workspace
+                        .resolve(Run.all())
+                        .nodes()
+                        .get(0)
+                        .config(module)
+                        .orElseThrow()))
+                .isEmpty();
     }
 
     @ParameterizedTest

@@ -156,6 +156,9 @@ record YamlDeclaration(
     }
 
     private void throwProblems(Optional<UserData> data) {
+        if (module.isReady() && problems.isEmpty()) {
+            return; // its names are tested, and the search would compile templates that the run does not use
+        }
         List<Problem> all = module.unknownNames(configuration);
         boolean unknown = !all.isEmpty();
         problems.list().stream()

@@ -93,7 +93,7 @@ public final class ReleasedText {
         for (Map.Entry<String, String> old : archive("module-scripts-0.4.0.zip").entrySet()) {
             String now = MODULE_SCRIPTS.computeIfAbsent(
                     old.getKey(), name -> Bundled.text(ReleasedText.class, "/dev/suil/modules/" + name));
-            for (int depth = 0; depth < QUOTE_DEPTHS; depth++) {
+            for (int depth = 0; depth < QUOTE_DEPTHS && mayContain(restored, now); depth++) {
                 restored = restored.replace(quoted(now, depth), quoted(old.getValue(), depth));
             }
         }
@@ -120,7 +120,7 @@ public final class ReleasedText {
     private static String replacing(
             String text, UnaryOperator<String> instead, List<Map.Entry<String, String>> scripts) {
         for (Map.Entry<String, String> script : scripts) {
-            for (int depth = 0; depth < QUOTE_DEPTHS; depth++) {
+            for (int depth = 0; depth < QUOTE_DEPTHS && mayContain(text, script.getValue()); depth++) {
                 String part = quoted(script.getValue(), depth);
                 int at = text.indexOf(part);
                 if (at >= 0) {
@@ -131,6 +131,12 @@ public final class ReleasedText {
             }
         }
         return text;
+    }
+
+    /** Quoting does not change the start of a script, up to its first quote. */
+    private static boolean mayContain(String text, String script) {
+        int quote = script.indexOf('\'');
+        return script.length() <= text.length() && (quote < 0 || text.contains(script.substring(0, quote)));
     }
 
     private static String quoted(String text, int depth) {
