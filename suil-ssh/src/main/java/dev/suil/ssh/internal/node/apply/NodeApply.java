@@ -281,6 +281,15 @@ public final class NodeApply {
                 declared.node(),
                 changedModules(journal.entries()
                         .filter(entry -> entry.round() == 0 || entry.removal().isPresent())));
+        // The other modules were not read again, but the apply may have put their assertions right.
+        session.reader()
+                .again(
+                        verdicts().stream()
+                                .filter(verdict ->
+                                        !verdict.obstacles().isEmpty() && !affected.contains(verdict.module()))
+                                .flatMap(verdict -> verdict.declared().resource().reads().stream())
+                                .collect(Collectors.toSet()),
+                        runner.channel());
         List<Verdict> failing = assertions.failing(verdicts(), affected);
         for (int tries = 1; !failing.isEmpty() && awaitTry(tries); tries++) {
             Set<String> modules = modules(failing);
