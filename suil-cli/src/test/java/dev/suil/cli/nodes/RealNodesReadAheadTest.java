@@ -138,9 +138,9 @@ final class RealNodesReadAheadTest {
         logIn("admin", "sudo_password: wrong");
         declare(NOTE);
 
-        SuilCommand.Result result = site.suil().run(ExampleSite.applyArguments("--all", "--keep-going"));
+        SuilCommand.Result result = site.suil().run(ExampleSite.applyArguments("--all"));
 
-        assertThat(result.all()).contains("3 failed");
+        assertThat(result.all()).contains("1 failed, 2 not reached");
         assertThat(logged("sudo:auth): authentication failure")).containsExactly(1, 0, 0);
     }
 

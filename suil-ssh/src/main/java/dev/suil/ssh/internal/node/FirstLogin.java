@@ -16,11 +16,16 @@ final class FirstLogin {
 
     private @Nullable String trying;
     private boolean triesPassword;
+    private boolean speaksForAll;
     private boolean started;
     private boolean proven;
 
-    /** Waits until {@code node} may connect. {@link #ended} must follow. */
-    synchronized void admit(String node, boolean hasPassword) {
+    /**
+     * Waits until {@code node} may connect. {@link #ended} must follow.
+     *
+     * @param forAll whether a password that this node rejects is not to be tried on the others
+     */
+    synchronized void admit(String node, boolean hasPassword, boolean forAll) {
         try {
             while (trying != null) {
                 wait();
@@ -32,6 +37,7 @@ final class FirstLogin {
             started = true;
             trying = node;
             triesPassword = hasPassword;
+            speaksForAll = forAll;
         }
     }
 
@@ -48,7 +54,7 @@ final class FirstLogin {
     }
 
     synchronized void reject(String node, String password) {
-        if (node.equals(trying)) {
+        if (node.equals(trying) && speaksForAll) {
             rejected.putIfAbsent(password, node);
         }
     }

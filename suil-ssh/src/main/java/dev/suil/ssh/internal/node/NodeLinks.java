@@ -56,9 +56,12 @@ public final class NodeLinks {
     }
 
     /** Waits for the {@link FirstLogin}. Call {@link #ended} when the node is done, however it ends. */
-    public void admit(Node node) {
+    void admit(Node node, boolean forAll) {
         Deployment to = deployment(node);
-        first.admit(node.name(), to.password() != null || to.sudoPassword() != null || settings.sudoPassword() != null);
+        first.admit(
+                node.name(),
+                to.password() != null || to.sudoPassword() != null || settings.sudoPassword() != null,
+                forAll);
     }
 
     public void ended(String node) {

@@ -52,9 +52,18 @@ public record RunContext(
 
     /** Waits until a node may start. {@link NodeLinks#ended} must follow. */
     public void admit(String node) {
-        if (onlyReads() || settings.parallel() != 1) {
-            directory.node(node).ifPresent(links::admit);
-        }
+        directory.node(node).ifPresent(one -> links.admit(one, onlyReads() || failsWith(node)));
+    }
+
+    /** Whether an apply reaches no other node if this one fails. Otherwise the others may well accept its password. */
+    private boolean failsWith(String node) {
+        return applies()
+                && !settings.keepGoing()
+                && directory.phases().stream()
+                        .filter(phase -> !phase.nodes().isEmpty())
+                        .limit(1)
+                        .anyMatch(phase ->
+                                phase.maxFailures() == 0 && phase.nodes().get(0).equals(node));
     }
 
     private interface Writing {

@@ -61,29 +61,28 @@ final class PhaseRun {
     }
 
     private boolean turn(String name, ReadAhead ahead) {
-        NodeResult result;
-        Optional<NodeRun> started;
         try {
             if (context.isStopped()) {
                 return false;
             }
-            started = context.directory().node(name).map(node -> start(node, ahead));
-            result = started.map(node -> node.run(shared.log().folder())).orElse(NodeResult.FAILED);
+            Optional<NodeRun> started = context.directory().node(name).map(node -> start(node, ahead));
+            NodeResult result =
+                    started.map(node -> node.run(shared.log().folder())).orElse(NodeResult.FAILED);
             started.ifPresent(node -> ahead.each(node::outdate));
-        } finally {
+            shared.log().ended(name, result, started.filter(NodeRun::hasChanges).isPresent());
+            if (result == NodeResult.FAILED
+                    && started.filter(NodeRun::isComplete).isEmpty()
+                    && failures.incrementAndGet() > phase.maxFailures()
+                    && context.applies()
+                    && !context.settings().keepGoing()) {
+                context.stop();
+            }
+            return true;
+        } finally { // this lets waiting nodes go on, so they must know by now if the run has stopped
             shared.once().ended(name);
             context.links().ended(name);
             order.ended(name);
         }
-        shared.log().ended(name, result, started.filter(NodeRun::hasChanges).isPresent());
-        if (result == NodeResult.FAILED
-                && started.filter(NodeRun::isComplete).isEmpty()
-                && failures.incrementAndGet() > phase.maxFailures()
-                && context.applies()
-                && !context.settings().keepGoing()) {
-            context.stop();
-        }
-        return true;
     }
 
     private NodeRun start(Node node, ReadAhead ahead) {

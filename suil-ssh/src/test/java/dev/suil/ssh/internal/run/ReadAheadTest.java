@@ -250,10 +250,44 @@ final class ReadAheadTest extends WorkspaceFixture {
             converge();
         }
         sudo("right", "right", "right");
-        settings = settings.withSudoPassword("wrong").withKeepGoing(true);
+        settings = settings.withSudoPassword("wrong");
 
         assertThat(applyAll().failures()).containsOnlyKeys(NAMES);
         assertThat(root.resolve("rejected")).hasContent("a");
+    }
+
+    @Test
+    void wrongPasswordIsTriedOnceByParallelNodes() throws IOException {
+        converge();
+        sudo("right", "right", "right");
+        settings = settings.withSudoPassword("wrong").withParallel(3);
+
+        applyAll();
+
+        assertThat(root.resolve("rejected")).hasContent("a");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void firstNodeWithAnotherPasswordDoesNotKeepTheOthersOut(boolean knownOs) throws IOException {
+        if (knownOs) {
+            dryRun(Run.all());
+        }
+        sudo("other", "right", "right");
+        settings = settings.withSudoPassword("right").withKeepGoing(true);
+
+        assertThat(applyAll().failures()).containsOnlyKeys("a");
+        assertThat(root.resolve("rejected")).hasContent("a");
+    }
+
+    @Test
+    void newNodeWithAnotherPasswordDoesNotKeepEarlierOnesOut() throws IOException {
+        List.of("a", "b").forEach(name -> dryRun(Run.node(name)));
+        sudo("right", "right", "other");
+        settings = settings.withSudoPassword("right");
+
+        assertThat(applyAll().failures()).containsOnlyKeys("c");
+        assertThat(root.resolve("rejected")).hasContent("c");
     }
 
     @Test
@@ -269,6 +303,7 @@ final class ReadAheadTest extends WorkspaceFixture {
     @Test
     void acceptedPasswordIsUsedEarlyAndNotRepeatedAfterARejection() throws IOException {
         converge();
+        put("a", "edited");
         sudo("right", "right", "other");
         settings = settings.withSudoPassword("right");
 

@@ -37,6 +37,7 @@ public final class EarlyReading {
     private final CompletableFuture<FactReader.Prefetch> prefetch;
     private final LongSupplier clock;
     private final long began;
+    private final CompletableFuture<Boolean> loggedIn = new CompletableFuture<>();
     private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
     private final Set<String> written = ConcurrentHashMap.newKeySet();
     private volatile boolean changedSince;
@@ -69,6 +70,7 @@ public final class EarlyReading {
         link.setEarly(true);
         try {
             link.open(context.links().deployment(node));
+            loggedIn.complete(true);
             FactReader.Prefetch sections = prefetch.join();
             if (!cancelled) {
                 Probe read = reader.probe(sections);
@@ -84,6 +86,7 @@ public final class EarlyReading {
             if (cancelled) {
                 link.close();
             }
+            loggedIn.complete(false);
             ended.complete(true);
         }
     }
@@ -120,23 +123,31 @@ public final class EarlyReading {
         written.add(hostname);
     }
 
-    /**
-     * Waits for the reading. If it still holds, passes its facts to {@code turn} and returns its probe; otherwise null.
-     *
-     * @throws TransportException if the host has just rejected the password. A second try could lock the account
-     */
-    @Nullable
-    Probe take(FactReader turn) throws TransportException {
-        ended.join();
-        if (changedSince || clock.getAsLong() - began > FRESH.toNanos()) {
-            return null;
+    /** Waits for the login, and returns whether it has worked. */
+    boolean awaitLogin() throws TransportException {
+        if (loggedIn.join()) {
+            return true;
         }
+        awaitEnd();
+        return false;
+    }
+
+    /** @throws TransportException if the host has rejected the password. A second try could lock the account */
+    private void awaitEnd() throws TransportException {
+        ended.join();
         @Nullable TransportException rejected = rejection;
         if (rejected != null) {
             throw rejected;
         }
+    }
+
+    /** Waits for the reading. If it still holds, passes its facts to {@code turn} and returns its probe; otherwise null. */
+    @Nullable
+    Probe take(FactReader turn) throws TransportException {
+        awaitEnd();
         @Nullable Probe read = probe;
-        if (read == null || written.contains(read.hostname()) || !link.isOpen()) {
+        boolean old = changedSince || clock.getAsLong() - began > FRESH.toNanos();
+        if (old || read == null || written.contains(read.hostname()) || !link.isOpen()) {
             return null;
         }
         turn.adopt(reader);

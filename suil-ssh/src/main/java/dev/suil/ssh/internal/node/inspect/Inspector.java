@@ -66,9 +66,9 @@ public final class Inspector {
         Deployment deployment = context.links().deployment(listed);
         CompletableFuture<FactReader.Prefetch> expecting = early == null ? expected.prefetch(listed) : early.prefetch();
         Timeline timeline = session.timeline();
-        Start start = timeline.step(Step.CONNECT, () -> connect(deployment, early));
+        boolean waited = timeline.step(Step.CONNECT, () -> connect(deployment, early));
         FactReader.Prefetch prefetch = expecting.join();
-        Probe probe = accepted(listed, timeline.step(Step.PROBE, () -> probe(start, deployment, prefetch)));
+        Probe probe = accepted(listed, timeline.step(Step.PROBE, () -> probe(deployment, prefetch, early, waited)));
         DeclaredNode declared = timeline.step(Step.CONFIGS, () -> modules.declare(resolved(listed, probe.os()), probe));
         List<LoadedModule> touched = declarer.touched(declared.node());
         if (!probe.os().equals(listed.os())) { // the run began with the warnings for the stored OS
@@ -83,28 +83,28 @@ public final class Inspector {
         return new Inspection(declared, deployment, prepared.build(), modules, scope(), changedCode(touched, probe));
     }
 
-    /**
-     * @param probe null unless an early reading still holds
-     * @param waited whether the connection is older than the node's turn, so that it can have died unnoticed
-     */
-    private record Start(@Nullable Probe probe, boolean waited) {}
-
-    private Start connect(Deployment deployment, @Nullable EarlyReading early) throws TransportException {
-        @Nullable Probe probe = early == null ? null : early.take(session.reader());
-        boolean waited = session.link().isOpen();
+    /** Returns whether the connection is older than the node's turn, so that it can have died unnoticed. */
+    private boolean connect(Deployment deployment, @Nullable EarlyReading early) throws TransportException {
+        if (early != null ? early.awaitLogin() : session.link().isOpen()) {
+            return true;
+        }
         session.link().open(deployment);
-        return new Start(probe, waited);
+        return false;
     }
 
-    private Probe probe(Start start, Deployment deployment, FactReader.Prefetch prefetch) throws TransportException {
-        @Nullable Probe early = start.probe();
-        if (early != null) {
-            return early;
+    private Probe probe(
+            Deployment deployment, FactReader.Prefetch prefetch, @Nullable EarlyReading early, boolean waited)
+            throws TransportException {
+        @Nullable Probe ahead = early == null ? null : early.take(session.reader());
+        if (ahead != null) {
+            return ahead;
         }
+        boolean old = waited && session.link().isOpen();
+        session.link().open(deployment);
         try {
             return session.reader().probe(prefetch);
         } catch (TransportException e) {
-            if (!start.waited() || e.kind() != TransportException.Kind.LOST) {
+            if (!old || e.kind() != TransportException.Kind.LOST) {
                 throw e;
             }
             session.link().close();
