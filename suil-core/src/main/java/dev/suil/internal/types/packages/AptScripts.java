@@ -23,7 +23,7 @@ public final class AptScripts {
 
     /** Installs packages that are missing, or not installed in the requested version. */
     static String install(List<String> words, PackageOptions options) {
-        return prepare(words, options) + script("apt-has.sh")
+        return prepare(words, options) + Bundled.script(AptScripts.class, "apt-has.sh")
                 + options.file()
                         .map(file -> download(file, words.get(0)))
                         .orElseGet(() -> "set -- " + Sh.words(words) + "\n")
@@ -39,7 +39,7 @@ public final class AptScripts {
      */
     private static String prepare(List<String> words, PackageOptions options) {
         String names = Sh.words(words.stream().map(AptScripts::name).toList());
-        return script("apt.sh")
+        return common()
                 + (options.debconf().isEmpty() ? "" : "debconf-set-selections\n")
                 + "age=" + options.index().age().map(String::valueOf).orElse("")
                 + " options="
@@ -79,7 +79,7 @@ public final class AptScripts {
     }
 
     static String remove(List<String> names, PackageOptions options) {
-        return script("apt.sh") + """
+        return common() + """
                 suil_has() { dpkg-query -W -- "$1" >/dev/null 2>&1; }
                 """ + "set -- " + Sh.words(names) + "\n" + PackageTransaction.installed()
                 + "suil_apt remove " + (options.purge() ? "--purge " : "")
@@ -88,7 +88,7 @@ public final class AptScripts {
 
     /** An upgrade may leave more unneeded dependencies than apt can predict, such as old kernels. */
     static String upgrade(IndexFields index, boolean autoremove) {
-        return script("apt.sh") + update() + script("apt-half.sh")
+        return common() + update() + half()
                 + "suil_is_updated || ! suil_is_old '"
                 + index.age().map(String::valueOf).orElse("")
                 + "' || suil_update\n"
@@ -98,7 +98,7 @@ public final class AptScripts {
 
     /** Only dpkg's own unfinished work is an error: a package that cannot be configured can still be removed. */
     static String configure() {
-        return script("apt.sh") + """
+        return common() + """
                 suil_patiently dpkg --force-confdef --force-confold --configure -a ||
                   [ -z "$(ls -A /var/lib/dpkg/updates)" ]
                 """;
@@ -110,28 +110,32 @@ public final class AptScripts {
      * file is not put in place.
      */
     static String trySources() {
-        return "set -e\n" + script("apt.sh") + "new=%s\n" + script("apt-try-sources.sh");
+        return "set -e\n" + common() + "new=%s\n" + Bundled.script(AptScripts.class, "apt-try-sources.sh");
     }
 
     private static String update() {
-        return AptIndex.isOld() + script("apt-update.sh");
+        return AptIndex.isOld() + Bundled.script(AptScripts.class, "apt-update.sh");
     }
 
     private static String installArguments() {
         return update()
-                + script("apt-half.sh")
-                + script("apt-downloaded.sh")
-                + script("apt-install.sh")
-                + script("apt-install-current.sh");
+                + half()
+                + Bundled.script(AptScripts.class, "apt-downloaded.sh")
+                + Bundled.script(AptScripts.class, "apt-install.sh")
+                + Bundled.script(AptScripts.class, "apt-install-current.sh");
     }
 
     /** @param transactions the arguments of {@code suil_prepare_apt} after its script */
     static String prepareApply(List<String> transactions) {
-        return AptIndex.cache() + script("apt-folder.sh") + "suil_prepare_apt " + Sh.quote(script("apt-download.sh"))
-                + " " + Sh.words(transactions);
+        return AptIndex.cache() + Bundled.script(AptScripts.class, "apt-folder.sh") + "suil_prepare_apt "
+                + Sh.quote(Bundled.script(AptScripts.class, "apt-download.sh")) + " " + Sh.words(transactions);
     }
 
-    private static String script(String name) {
-        return Bundled.script(AptScripts.class, name);
+    private static String common() {
+        return Bundled.script(AptScripts.class, "apt.sh");
+    }
+
+    private static String half() {
+        return Bundled.script(AptScripts.class, "apt-half.sh");
     }
 }
