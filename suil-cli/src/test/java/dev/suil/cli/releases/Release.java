@@ -10,7 +10,8 @@ enum Release {
     SECOND("325a8d5d"),
     THIRD("93f00bfb"),
     FOURTH("fa5a5e6c"),
-    FIFTH("06bd0724");
+    FIFTH("06bd0724"),
+    SIXTH("153c214c");
 
     private final String commit;
 

@@ -51,7 +51,9 @@ final class ReleasedPlansTest {
         "FOURTH, reviewed, other",
         "FOURTH, echo ran, echo other",
         "FIFTH, reviewed, other",
-        "FIFTH, echo ran, echo other"
+        "FIFTH, echo ran, echo other",
+        "SIXTH, reviewed, other",
+        "SIXTH, echo ran, echo other"
     })
     void changeThatThePlanDoesNotShowIsRefused(Release release, String reviewed, String other) throws IOException {
         try (UpgradedSite site = site(release)) {
@@ -72,7 +74,9 @@ final class ReleasedPlansTest {
         "FOURTH, files, test -s, test -e, file /suil-released/checked",
         "FOURTH, sources, 'strip: 1', 'strip: 2', archive /suil-released/app",
         "FIFTH, files, test -s, test -e, file /suil-released/checked",
-        "FIFTH, sources, 'strip: 1', 'strip: 2', archive /suil-released/app"
+        "FIFTH, sources, 'strip: 1', 'strip: 2', archive /suil-released/app",
+        "SIXTH, files, test -s, test -e, file /suil-released/checked",
+        "SIXTH, sources, 'strip: 1', 'strip: 2', archive /suil-released/app"
     })
     void onlyAStepThatDiffersIsRefused(Release release, String module, String reviewed, String other, String step)
             throws IOException {

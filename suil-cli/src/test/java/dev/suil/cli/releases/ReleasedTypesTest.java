@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class ReleasedTypesTest {
     private static final String MODULE = "modules/types/module.yaml";
     private static final String HTTP = "http http://localhost/health";
-    private static final Set<Release> RELEASES = EnumSet.complementOf(EnumSet.of(Release.FIRST, Release.SECOND));
+    private static final Set<Release> RELEASES = since(Release.THIRD);
 
     @TempDir
     static Path folder;
@@ -79,10 +79,12 @@ final class ReleasedTypesTest {
         edit(withReleasedPlan("risk").resolve("plan.json"), "the command 'migrate'", "the command 'other'");
         forgetFrozenSteps(workspace(Build.REWORDED, Release.THIRD, "plan").resolve("plan.json"));
         withReadyModules(create(Build.REWORDED, Release.FIFTH, "ready"), "migrate");
-        Path ready = workspace(Build.REWORDED, Release.FIFTH, "ready-plan");
-        Files.createDirectories(ready.resolve("state"));
-        copy(Path.of("src/test/releases/source/ready"), ready);
-        copy(Release.FIFTH.file("types/ready-plan.json"), ready.resolve("plan.json"));
+        for (Release release : since(Release.FIFTH)) {
+            Path ready = workspace(Build.REWORDED, release, "ready-plan");
+            Files.createDirectories(ready.resolve("state"));
+            copy(Path.of("src/test/releases/source/ready"), ready);
+            copy(release.file("types/ready-plan.json"), ready.resolve("plan.json"));
+        }
         plan(Build.REWORDED, reworded());
         for (String command : List.of("migrate", "other")) {
             Path workspace = create(Build.TODAY, Release.FIFTH, command);
@@ -125,8 +127,9 @@ final class ReleasedTypesTest {
     @ParameterizedTest
     @EnumSource
     void releasedPlanIsAccepted(Build build) throws IOException {
-        assertThat(result(build, Release.FOURTH, "plan").message()).isNull();
-        assertThat(result(build, Release.FIFTH, "plan").message()).isNull();
+        for (Release release : since(Release.FOURTH)) {
+            assertThat(result(build, release, "plan").message()).as("%s", release).isNull();
+        }
     }
 
     @ParameterizedTest
@@ -159,11 +162,11 @@ final class ReleasedTypesTest {
                 .contains("command shop: update would do something else: a command differs");
     }
 
-    @Test
-    void releasedPlanIsAcceptedWithCorrectedScriptsOfReadyModules() throws IOException {
-        assertThat(result(Build.REWORDED, Release.FIFTH, "ready-plan").message())
-                .isNull();
-        assertThat(steps(result(Build.REWORDED, Release.FIFTH, "ready-plan"))).contains("file /etc/nginx/nginx.conf");
+    @ParameterizedTest
+    @EnumSource(from = "FIFTH")
+    void releasedPlanIsAcceptedWithCorrectedScriptsOfReadyModules(Release release) throws IOException {
+        assertThat(result(Build.REWORDED, release, "ready-plan").message()).isNull();
+        assertThat(steps(result(Build.REWORDED, release, "ready-plan"))).contains("file /etc/nginx/nginx.conf");
     }
 
     @Test
@@ -171,6 +174,10 @@ final class ReleasedTypesTest {
         assertThat(result(Build.REWORDED, Release.FOURTH, "field").message()).contains(HTTP);
         assertThat(result(Build.REWORDED, Release.FOURTH, "shown").message()).contains("other.pem");
         assertThat(result(Build.REWORDED, Release.FOURTH, "risk").message()).contains("'migrate'");
+    }
+
+    private static Set<Release> since(Release first) {
+        return EnumSet.range(first, Release.values()[Release.values().length - 1]);
     }
 
     private static Path workspace(Build build, Release release, String name) {
