@@ -18,6 +18,7 @@ import dev.suil.internal.module.OfflineHost;
 import dev.suil.internal.module.config.ItemFields;
 import dev.suil.internal.module.declare.DeclarationChecks;
 import dev.suil.internal.module.declare.Declarer;
+import dev.suil.internal.module.declare.FixedItems;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.module.yaml.LastResults;
 import dev.suil.internal.resolve.LayeredWorkspace;
@@ -26,7 +27,6 @@ import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.support.problem.ProblemCollector;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.edit.EditResource;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.file.GivenContent;
 import dev.suil.internal.types.prepared.PreparedType;
@@ -77,8 +77,6 @@ public final class ModuleChecks {
     private final Map<List<String>, Result> last = new ConcurrentHashMap<>();
 
     private volatile List<Desired> lastCorrect = List.of();
-
-    private final Set<List<EditResource>> compatibleEdits = ConcurrentHashMap.newKeySet();
 
     /** @param desired null if the module cannot be declared without its host */
     private record Result(
@@ -281,7 +279,7 @@ public final class ModuleChecks {
                 && IntStream.range(0, known.size()).allMatch(i -> known.get(i) == desired.get(i))) {
             return List.of();
         }
-        List<Problem> found = DeclarationChecks.check(desired, compatibleEdits).problems();
+        List<Problem> found = DeclarationChecks.problems(desired);
         if (found.isEmpty()) {
             lastCorrect = desired;
         }
@@ -375,8 +373,10 @@ public final class ModuleChecks {
         Rendered other =
                 secrets.get() ? Rendered.of(module, configuration, context, facts, ModuleChecks::anotherDigest) : shown;
         Declarations closed = secrets.get() ? built(other) : open;
-        Desired desired =
-                open == null || closed == null ? null : Desired.of(module.name(), open, closed, module.isReady());
+        Desired desired = open == null || closed == null
+                ? null
+                : Desired.of(module.name(), open, closed, module.isReady())
+                        .withFixed(new FixedItems(module, configuration, context));
         return new Result(
                 configuration,
                 os,

@@ -8,18 +8,13 @@ import dev.suil.data.Secret;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.OfflineHost;
-import dev.suil.internal.module.UnknownResource;
 import dev.suil.internal.support.data.UnknownFact;
 import dev.suil.internal.template.RecordedReads;
-import dev.suil.internal.template.Unknown;
 import dev.suil.problem.Problem;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.NodeContext;
-import java.util.Collections;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -98,19 +93,10 @@ public record Rendered(@Nullable Declarations declarations, OfflineHost host, Li
 
     /** Those of {@link #certain} that can be checked against each other: at most their content is unknown. */
     List<DeclaredResource> built() {
-        return without(trace -> !trace.isCertain()
-                || trace.resources().stream().anyMatch(one -> one.resource() instanceof UnknownResource)
-                || trace.fields().entrySet().stream()
-                        .anyMatch(field -> !field.getKey().equals("content") && Unknown.is(field.getValue())));
+        return declarations == null ? List.of() : host.built(declarations.resources());
     }
 
     private List<DeclaredResource> without(Predicate<OfflineHost.Trace> leftOut) {
-        Set<DeclaredResource> doubtful = Collections.newSetFromMap(new IdentityHashMap<>());
-        host.traces().stream().filter(leftOut).forEach(trace -> doubtful.addAll(trace.resources()));
-        return declarations == null
-                ? List.of()
-                : declarations.resources().stream()
-                        .filter(one -> !doubtful.contains(one))
-                        .toList();
+        return declarations == null ? List.of() : host.without(leftOut, declarations.resources());
     }
 }

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param handlers the module's own handlers by name, in definition order
  * @param touched true if the module is planned; other modules can notify its handlers even if not
  * @param force true to plan operations as if the state were unknown
+ * @param fixed accepts the items that no fact decides about
  */
 public record Desired(
         String module,
@@ -45,10 +47,13 @@ public record Desired(
         Map<String, Handler> handlers,
         boolean touched,
         boolean force,
-        List<LateItem> late) {
+        List<LateItem> late,
+        Predicate<DeclaredResource> fixed) {
+
+    private static final Predicate<DeclaredResource> ALL = item -> true;
 
     public Desired(String module, List<Item> resources, Map<String, Handler> handlers, boolean touched, boolean force) {
-        this(module, resources, handlers, touched, force, List.of());
+        this(module, resources, handlers, touched, force, List.of(), ALL);
     }
 
     public Desired {
@@ -171,7 +176,7 @@ public record Desired(
                             shown.goesBack().getOrDefault(name, BuiltInHandlers.goesBack(name)),
                             shown.handlerFields().get(name)));
         });
-        return new Desired(module, items, handlers, true, false, shown.late());
+        return new Desired(module, items, handlers, true, false, shown.late(), ALL);
     }
 
     /** The question of a risk is asked later, so it is not among its reads. */
@@ -192,12 +197,21 @@ public record Desired(
 
     /** Returns a copy with the given {@code touched} and {@code force} values. */
     public Desired with(boolean touched, boolean force) {
-        return new Desired(module, resources, handlers, touched, force, late);
+        return new Desired(module, resources, handlers, touched, force, late, fixed);
     }
 
     /** Returns a copy with other resources and handlers. */
     public Desired with(List<Item> items, Map<String, Handler> defined) {
-        return new Desired(module, items, defined, touched, force, late);
+        return new Desired(module, items, defined, touched, force, late, fixed);
+    }
+
+    public Desired withFixed(Predicate<DeclaredResource> items) {
+        return new Desired(module, resources, handlers, touched, force, late, items);
+    }
+
+    /** Whether one of its items must hold after every apply. */
+    public boolean mustHold(DeclaredResource item) {
+        return !item.optional() && !item.once() && fixed.test(item);
     }
 
     /** Empty unless the resource or handler {@code id} prints a fact that is null. */
@@ -220,7 +234,8 @@ public record Desired(
                 open,
                 touched,
                 force,
-                late);
+                late,
+                fixed);
     }
 
     /** The definition of {@code handler}; empty for a built-in one. */

@@ -10,10 +10,12 @@ import dev.suil.resource.NodeContext;
 import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -87,6 +89,23 @@ public final class OfflineHost extends AbstractMap<String, Object> implements Un
 
     public List<Trace> traces() {
         return traces;
+    }
+
+    /** Those of {@code declared} that each host gets, and of which at most the content is unknown. */
+    public List<DeclaredResource> built(List<DeclaredResource> declared) {
+        return without(
+                trace -> !trace.isCertain()
+                        || trace.resources().stream().anyMatch(one -> one.resource() instanceof UnknownResource)
+                        || trace.fields().entrySet().stream()
+                                .anyMatch(field -> !field.getKey().equals("content") && Unknown.is(field.getValue())),
+                declared);
+    }
+
+    /** {@code declared} without the resources of some traces. */
+    public List<DeclaredResource> without(Predicate<Trace> leftOut, List<DeclaredResource> declared) {
+        Set<DeclaredResource> gone = Collections.newSetFromMap(new IdentityHashMap<>());
+        traces.stream().filter(leftOut).forEach(trace -> gone.addAll(trace.resources()));
+        return declared.stream().filter(one -> !gone.contains(one)).toList();
     }
 
     Map<String, Object> withUnknowns() {

@@ -52,6 +52,7 @@ public final class Planner {
     private final List<ModulePart> parts;
     private final HandlerSchedule handlers;
     private final ClaimedPaths claimed;
+    private final UndoneEdits edits = new UndoneEdits();
     private final List<Problem> problems = new ArrayList<>();
     private final List<Problem> warnings = new ArrayList<>();
     /** The facts that the resources of all modules read. */
@@ -182,6 +183,7 @@ public final class Planner {
                             Desired.handler(desired, handler.handler()).isPresent());
             plans.add(new ModulePlan(parts.get(i).module().module(), resources, run));
         }
+        problems.addAll(edits.problems());
         return new NodePlan(plans, forgotten, problems, warnings);
     }
 
@@ -208,7 +210,9 @@ public final class Planner {
                 continue;
             }
             try {
-                resource(item, part.module().force(), position).ifPresent(resources::add);
+                Optional<Step> step = resource(item, part.module().force(), position);
+                step.ifPresent(resources::add);
+                edits.planned(part.module(), item, step.isPresent(), unforeseen ? null : open);
             } catch (PlanException e) {
                 wrong.add(Problem.of(
                         ProblemCode.MODULE_RESOURCE,

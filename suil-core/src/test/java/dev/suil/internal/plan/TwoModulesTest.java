@@ -36,6 +36,8 @@ final class TwoModulesTest {
         line: /a, text: k=1, match: ^k=, section: one      | line: /a, text: k=2, match: ^k=, section: two
         line: /a, text: Port 22, match: ^Port              | line: /a, text: Port 2222
         block: /a, content: k                              | block: /a, content: k, create: yes
+        block: /a, content: k, append_newline: yes         | line: /a, text: Port 23, match: ^Port
+        directory: /srv/x, absent: yes, once: yes          | file: /srv/x/a, content: a
         cron: a, command: b, hour: 1, user: ann            | cron: a, command: b, hour: 1, environment: {A: b}
         mount: /m, device: /dev/a, type: ext4              | mount: /m, device: /dev/a, type: ext4, options: noatime
         git: /srv/x, repository: /r, depth: 1              | git: /srv/x, repository: /r, version: main
@@ -70,8 +72,6 @@ final class TwoModulesTest {
         file: /a, content: "k=1\\n"           | line: /a, text: k=2                      | undo each other
         directory: /a, absent: yes            | directory: /a/b/c                        | undo each other
         file: /tmp/a, absent: yes             | command: download, creates: /tmp/a       | undo each other
-        line: /a, text: k=1, match: ^k=       | line: /a, text: k=2, match: '^k *='      | undo each other
-        line: /a, text: k=1                   | line: /a, match: ^k, absent: yes         | undo each other
         line: /a, text: k=1, match: ^k=       | line: /a, text: k=2, match: ^k=          | text: 'k=2' here, and 'k=1'
         cron: a, command: b, hour: 1          | cron: a, command: b, hour: 2             | hour: '2' here, and '1'
         cron: a, command: b, hour: 1          | cron: a, command: b, schedule: '@daily'  | hour: '*' here, and '1'

@@ -8,9 +8,7 @@ import dev.suil.internal.types.service.UnitFiles;
 import dev.suil.problem.Problem;
 import dev.suil.resource.DeclaredResource;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
 /** Checks the declarations from all of a node's modules together. */
 public final class DeclarationChecks {
@@ -27,15 +25,10 @@ public final class DeclarationChecks {
 
     /** Combines the declarations of all modules, and finds their {@link #problems}. */
     public static Checked check(List<Desired> modules) {
-        return check(modules, new HashSet<>());
-    }
-
-    /** @param compatible lists of edits that hold together. A caller with many nodes passes the same set for all */
-    public static Checked check(List<Desired> modules, Set<List<EditResource>> compatible) {
         Combination combination = new Combination(modules);
         List<Problem> problems = new ArrayList<>(combination.problems());
         Handlers handlers = new Handlers(modules);
-        problems.addAll(new Overlaps(modules).problems(compatible));
+        problems.addAll(new Overlaps(modules).problems());
         for (Desired module : modules) {
             for (Desired.Item item : module.resources()) {
                 DeclaredResource declared = item.declared();

@@ -208,7 +208,8 @@ public final class Declarer {
                                 : withSecretsMarked(
                                         declared,
                                         () -> declare(module, node, context, StandInSecrets::otherDigest, force)))
-                        .with(touched, force));
+                        .with(touched, force)
+                        .withFixed(new FixedItems(module, config(node, module.name()), context)));
             }
         });
         if (reveal != null && !isWhole()) {

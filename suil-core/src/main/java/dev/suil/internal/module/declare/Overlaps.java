@@ -19,16 +19,17 @@ import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Finds declarations of different things that undo each other, because one thing is a part of the other. */
-final class Overlaps {
+public final class Overlaps {
 
-    private final List<DeclaredResource> all;
+    private final List<DeclaredResource> all = new ArrayList<>();
+    private final Map<DeclaredResource, Desired> modules = new IdentityHashMap<>();
     private final List<Problem> problems = new ArrayList<>();
 
     /** The files, and the directories that are absent, by path. */
@@ -38,24 +39,21 @@ final class Overlaps {
     private final Map<String, DeclaredResource> edited = new HashMap<>();
 
     Overlaps(List<Desired> modules) {
-        all = modules.stream()
-                .flatMap(module -> module.resources().stream())
-                .map(Desired.Item::declared)
-                .toList();
+        for (Desired module : modules) {
+            for (Desired.Item item : module.resources()) {
+                all.add(item.declared());
+                this.modules.put(item.declared(), module);
+            }
+        }
     }
 
-    /** @param compatible lists of edits that are known to hold together. It gets those of this node */
-    List<Problem> problems(Set<List<EditResource>> compatible) {
-        Map<String, List<DeclaredResource>> edits = new LinkedHashMap<>();
+    List<Problem> problems() {
         for (DeclaredResource declared : all) {
             Resource resource = inner(declared);
             if (resource instanceof FileResource file) {
                 leaves.merge(file.path(), declared, (first, next) -> file.wanted() == null ? first : next);
             } else if (resource instanceof DirectoryResource folder && folder.absent()) {
                 leaves.put(folder.path(), declared);
-            } else if (resource instanceof EditResource edit && !declared.optional()) {
-                edits.computeIfAbsent(edit.file().path(), path -> new ArrayList<>())
-                        .add(declared);
             }
         }
         for (DeclaredResource declared : all) {
@@ -69,7 +67,6 @@ final class Overlaps {
                         declared.resource().id() + ": " + e.getMessage()));
             }
         }
-        edits.values().forEach(ofFile -> edits(ofFile, compatible));
         return problems;
     }
 
@@ -113,16 +110,22 @@ final class Overlaps {
 
     /** One needs a path at or below the place where the other has a file, or nothing. */
     private void below(DeclaredResource declared) {
-        for (String path :
-                leaves.isEmpty() || declared.optional() || declared.once() ? List.<String>of() : made(declared)) {
+        for (String path : leaves.isEmpty() ? List.<String>of() : made(declared)) {
             for (String at = path; at.length() > 1 && at.startsWith("/"); at = Check.parent(at)) {
                 @Nullable DeclaredResource leaf = leaves.get(at);
-                if (leaf != null && !leaf.optional() && (!at.equals(path) || excludes(inner(leaf), declared))) {
+                if (leaf != null
+                        && (!at.equals(path) || excludes(inner(leaf), declared))
+                        && mustHold(leaf)
+                        && mustHold(declared)) {
                     problems.add(undone(declared, leaf).withHint(Messages.text("Overlaps.hint", at)));
                     return;
                 }
             }
         }
+    }
+
+    private boolean mustHold(DeclaredResource declared) {
+        return Objects.requireNonNull(modules.get(declared)).mustHold(declared);
     }
 
     /** The conflicts at one path that claims do not show, because one of them is shared. */
@@ -158,32 +161,11 @@ final class Overlaps {
                 : List.of();
     }
 
-    /** Only an edit that has work left after all of them is compared with each of the others. */
-    private void edits(List<DeclaredResource> ofFile, Set<List<EditResource>> compatible) {
-        List<EditResource> edits =
-                ofFile.stream().map(one -> (EditResource) inner(one)).toList();
-        if (edits.size() < 2 || compatible.contains(edits)) {
-            return;
-        }
-        Bytes content = EditResource.ownLines(edits);
-        for (int i = 0; i < edits.size(); i++) {
-            for (int other = edits.get(i).holdsIn(content) ? edits.size() : 0; other < edits.size(); other++) {
-                if (!edits.get(i).id().equals(edits.get(other).id())
-                        && edits.get(i).excludes(edits.get(other))) {
-                    problems.add(undone(ofFile.get(Math.max(i, other)), ofFile.get(Math.min(i, other)))
-                            .withHint(Messages.text("Overlaps.editsHint")));
-                    return;
-                }
-            }
-        }
-        compatible.add(edits);
-    }
-
     private static Resource inner(DeclaredResource declared) {
         return BuiltInResource.innermost(declared.resource());
     }
 
-    static Problem undone(DeclaredResource declared, DeclaredResource before) {
+    public static Problem undone(DeclaredResource declared, DeclaredResource before) {
         return Problem.of(
                         ProblemCode.MODULE_RESOURCE,
                         declared.place(),

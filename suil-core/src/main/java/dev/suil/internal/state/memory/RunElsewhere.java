@@ -53,7 +53,8 @@ public record RunElsewhere(Resource resource) implements Resource {
         List<LateItem> late = module.late().stream()
                 .filter(item -> Collections.disjoint(item.ids(), elsewhere))
                 .toList();
-        return new Desired(module.module(), items, module.handlers(), module.touched(), module.force(), late);
+        return new Desired(
+                module.module(), items, module.handlers(), module.touched(), module.force(), late, module.fixed());
     }
 
     private static Desired.Item skipped(Desired.Item item) {

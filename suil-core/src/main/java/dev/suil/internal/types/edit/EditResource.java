@@ -16,10 +16,8 @@ import dev.suil.resource.PlanException;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
-import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A resource that manages part of a text file. */
@@ -98,29 +96,6 @@ public interface EditResource extends BuiltInResource, Partial {
         } catch (PlanException e) {
             return false;
         }
-    }
-
-    /** What each of the edits writes into an empty file, one after the other. */
-    static Bytes ownLines(List<EditResource> edits) {
-        ByteArrayOutputStream all = new ByteArrayOutputStream();
-        for (EditResource one : edits) {
-            try {
-                all.writeBytes(one.edit().apply(Bytes.of("")).toArray());
-            } catch (PlanException e) {
-                // It needs other lines, and has none of its own.
-            }
-        }
-        return Bytes.of(all.toByteArray());
-    }
-
-    /** Whether one undoes the other, also in a file that has the lines of both, in either order. */
-    default boolean excludes(EditResource other) {
-        return holdsIn(ownLines(List.of(this)))
-                && other.holdsIn(ownLines(List.of(other)))
-                && (disturbs(other) || other.disturbs(this))
-                && Stream.of(List.of(this, other), List.of(other, this))
-                        .map(EditResource::ownLines)
-                        .noneMatch(both -> holdsIn(both) && other.holdsIn(both));
     }
 
     /** Whether {@code resource} is an edit that has work again after this one, in a file with only their lines. */

@@ -1,0 +1,87 @@
+package dev.suil.internal.plan;
+
+import dev.suil.internal.declared.Desired;
+import dev.suil.internal.module.declare.Overlaps;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.edit.EditResource;
+import dev.suil.problem.Problem;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Facts;
+import dev.suil.resource.PlanException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Follows a plan as it grows, to find edits that undo each other in the host's real file. */
+final class UndoneEdits {
+
+    private record Edit(Desired module, Desired.Item item, EditResource resource) {}
+
+    /** By path, in the order of the run. */
+    private final Map<String, List<Edit>> edits = new LinkedHashMap<>();
+
+    /** The predicted content of the files that an edit changes. */
+    private final Map<String, Bytes> changed = new LinkedHashMap<>();
+
+    /**
+     * Notes an item that was just planned.
+     *
+     * @param after the host after the item; null if an earlier operation can have changed any file
+     */
+    void planned(Desired module, Desired.Item item, boolean changes, @Nullable Facts after) {
+        if (BuiltInResource.innermost(item.applied()) instanceof EditResource edit) {
+            String path = edit.file().path();
+            edits.computeIfAbsent(path, first -> new ArrayList<>()).add(new Edit(module, item, edit));
+            if (changes || changed.containsKey(path)) {
+                changed.compute(path, (same, before) -> after == null ? null : content(path, after));
+            }
+        }
+    }
+
+    List<Problem> problems() {
+        List<Problem> problems = new ArrayList<>();
+        changed.forEach((path, content) -> {
+            List<Edit> ofFile = edits.getOrDefault(path, List.of());
+            if (ofFile.size() > 1 && !ofFile.stream().allMatch(edit -> edit.resource.holdsIn(content))) {
+                List<Edit> lasting = ofFile.stream()
+                        .filter(edit -> edit.module.mustHold(edit.item.declared()))
+                        .toList();
+                conflict(lasting, content).ifPresent(problems::add);
+            }
+        });
+        return problems;
+    }
+
+    private static @Nullable Bytes content(String path, Facts facts) {
+        return facts.get(FilesSource.content(path, null)).content();
+    }
+
+    /** Makes the edits once more, as the next apply would. Some settle only then. */
+    private static Optional<Problem> conflict(List<Edit> edits, Bytes first) {
+        List<Bytes> contents = new ArrayList<>();
+        Bytes content = first;
+        try {
+            for (Edit edit : edits) {
+                content = edit.resource.edit().apply(content);
+                contents.add(content);
+            }
+        } catch (PlanException e) {
+            return Optional.empty(); // the check after the apply reports it
+        }
+        for (int undone = 0; undone < edits.size(); undone++) {
+            Edit edit = edits.get(undone);
+            for (int by = edit.resource.holdsIn(content) ? edits.size() : undone + 1; by < edits.size(); by++) {
+                if (!edit.resource.holdsIn(contents.get(by))) {
+                    return Optional.of(Overlaps.undone(edits.get(by).item.declared(), edit.item.declared())
+                            .withHint(Messages.text("UndoneEdits.hint")));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+}
