@@ -12,6 +12,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code suil new-module} and {@code suil test}. */
 class ModuleTestsTest {
@@ -74,6 +76,41 @@ class ModuleTestsTest {
             assertThat(tested.exit()).as(tested.all()).isZero();
         }
         assertThat(suil.run("new-module", "x", "--copy", "ngin").err()).contains("did you mean 'nginx'?");
+    }
+
+    @Test
+    void goldenFileMayLackTheModeOfAFileThatAnEditCreates() throws IOException {
+        module("resources:", "  - {line: /a, text: x, create: yes}", "  - {file: /b, content: y}");
+        test("new: {}");
+        suil.run("test", "--update");
+        Path golden = workspace.resolve("modules/m/tests/main.golden");
+        String written = Files.readString(golden);
+        assertThat(written).startsWith("== new\nline /a: x\n    mode: nothing -> 0644\n");
+
+        Files.writeString(golden, written.replaceFirst("    mode: .*\n", ""));
+        assertThat(suil.run("test").exit()).isZero();
+
+        Files.writeString(golden, written.replaceAll("    mode: .*\n", ""));
+        module("resources:", "  - {line: /a, text: x, create: yes}", "  - {file: /b, content: y, mode: '0600'}");
+        assertThat(suil.run("test").exit()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        0 | module.resource: line /a: x has other words,\\nand a second line
+        0 | module.resource: words that name no resource
+        1 | module.resource: line /a: xy has other words
+        1 | module.template: line /a: x has other words
+        1 | module.resource: line /a: x has other words\\nmodule.resource: and there is one more
+        1 | nothing to do
+        """)
+    void problemsInAGoldenFileAreComparedByCodeAndResource(int exit, String expected) throws IOException {
+        module("resources:", "  - {line: /a, text: x}", "  - {line: /a, text: xy, absent: yes}");
+        TestWorkspace.empty()
+                .module("m", "tests/main.golden", "== new", expected.replace("\\n", "\n"))
+                .writeTo(workspace);
+
+        assertThat(test("new: {}").exit()).isEqualTo(exit);
     }
 
     @Test

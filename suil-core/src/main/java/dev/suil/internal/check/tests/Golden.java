@@ -14,6 +14,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The golden file for a test file, with a section for each case. Cases without {@code want} are compared with it.
@@ -58,12 +59,13 @@ record Golden(FileTree module, String path, Map<String, String> plans) {
         return text.startsWith("\r", plain.indexOf('\n')) ? plain : text;
     }
 
-    List<String> failures(String name, String came) {
+    /** @param resources the ids of what the module declares in this case */
+    List<String> failures(String name, String came, Set<String> resources) {
         String wanted = plans.get(name);
         if (wanted == null) {
             return List.of(Messages.text("ModuleTests.noExpectation", name(path)));
         }
-        return wanted.equals(came.stripTrailing() + "\n")
+        return GoldenComparison.agree(wanted, came, resources)
                 ? List.of()
                 : List.of(Messages.text(
                         "ModuleTests.differsFromGolden",

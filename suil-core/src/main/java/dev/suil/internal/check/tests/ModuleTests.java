@@ -18,6 +18,7 @@ import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.declare.DeclarationChecks;
+import dev.suil.internal.module.declare.FixedItems;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.plan.PlanText;
 import dev.suil.internal.plan.Planner;
@@ -49,6 +50,7 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -152,7 +154,8 @@ public final class ModuleTests {
             if (!wrong.isEmpty()) {
                 continue;
             }
-            Outcome outcome = outcome(test, problems);
+            Set<String> resources = new HashSet<>();
+            Outcome outcome = outcome(test, resources, problems);
             List<String> failures = new ArrayList<>();
             TestCase.Want want = test.want();
             if (want != null) {
@@ -160,7 +163,7 @@ public final class ModuleTests {
             } else {
                 plans.put(test.name(), outcome.text());
                 if (!update) {
-                    failures.addAll(golden.failures(test.name(), outcome.text()));
+                    failures.addAll(golden.failures(test.name(), outcome.text(), resources));
                 }
             }
             results.add(KeptCauses.keep(
@@ -194,7 +197,8 @@ public final class ModuleTests {
         }
     }
 
-    private Outcome outcome(TestCase test, Problems problems) throws IOException {
+    /** @param resources receives the ids of what the module declares */
+    private Outcome outcome(TestCase test, Set<String> resources, Problems problems) throws IOException {
         NodePlan nothing = new NodePlan(List.of(), Set.of(), List.of(), List.of());
         Problems found = new Problems();
         Mapping configuration = configuration(test, found);
@@ -213,7 +217,11 @@ public final class ModuleTests {
             // after the module was applied, the node may answer the module's probes differently
             Declarations declared = declare(test, configuration, facts(test, asked, first.resources(), new Problems()));
             declared.resources().forEach(one -> asked.addAll(one.resource().reads()));
-            Desired desired = Desired.open(module.name(), declared).with(true, test.force());
+            Desired desired = Desired.open(module.name(), declared)
+                    .with(true, test.force())
+                    .withFixed(new FixedItems(module, configuration, test.node()));
+            declared.resources()
+                    .forEach(one -> resources.add(one.resource().id().toString()));
             DeclarationChecks.Checked checked = DeclarationChecks.check(List.of(desired));
             if (!checked.problems().isEmpty()) {
                 return new Outcome(nothing, checked.problems());
