@@ -284,7 +284,7 @@ final class ProgressTest {
                 false,
                 planned(MODE),
                 new RunEvent.ResourcePlanned(
-                        "a", "nginx", new ResourceId("file", "/x"), null, List.of(MODE), List.of(), false),
+                        "a", "nginx", new ResourceId("file", "/x"), null, List.of(MODE), List.of("chmod /x"), false),
                 next(),
                 operation("a", "write /etc/motd", 1, "writing\nfull\n", TOOK),
                 new RunEvent.NodeEnded(

@@ -108,9 +108,7 @@ public final class DiffReport {
                     newNodes.stream().map(this::newNode).toList()));
         }
         blocks.warnings(diff.warnings().stream().map(DiffReport::warning).toList());
-        diff.problems()
-                .forEach(problem ->
-                        blocks.block(new Failure("Error", problem.toString(), null, null, List.of()).block(layout)));
+        diff.problems().forEach(problem -> blocks.block(new Failure("Error", problem.toString()).block(layout)));
         return blocks.list();
     }
 

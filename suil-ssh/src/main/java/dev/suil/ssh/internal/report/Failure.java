@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param result such as {@code failed}
  * @param planned the resources that were to change, in order, each with its place or empty text; null in a dry run
+ * @param joined those of {@code planned} that share the operation of the resource before them
  * @param operations those that have ended
  */
 record Failure(
@@ -28,7 +29,13 @@ record Failure(
         String message,
         @Nullable String hint,
         @Nullable Map<String, String> planned,
+        Set<String> joined,
         List<OperationEnded> operations) {
+
+    /** A failure before any change. */
+    Failure(String result, String message) {
+        this(result, message, null, null, Set.of(), List.of());
+    }
 
     /** The block without its nodes: the reason, the output, the place, the state of the host, and the hint. */
     Block block(Layout layout) {
@@ -102,6 +109,9 @@ record Failure(
         int next = ids.size();
         while (next > 0 && !reached.contains(ids.get(next - 1))) {
             next--;
+        }
+        while (next > 0 && next < ids.size() && joined.contains(ids.get(next))) {
+            next++;
         }
         List<String> rest = ids.subList(next, ids.size()).stream()
                 .map(id -> id.replaceFirst("^" + Removing.TYPE + " ", ""))

@@ -20,7 +20,7 @@ public final class PlanReport {
         for (PlannedNode node : plan.nodes()) {
             blocks.add(node);
             if (node.message() != null) {
-                blocks.failure(node.name(), new Failure("failed", node.message(), null, null, List.of()));
+                blocks.failure(node.name(), new Failure("failed", node.message()));
             }
         }
         blocks.warnings(plan.warnings());

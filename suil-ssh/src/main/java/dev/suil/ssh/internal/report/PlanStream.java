@@ -11,11 +11,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,8 +36,8 @@ public final class PlanStream {
     /** The events of each node's plan, until it is complete. */
     private final Map<String, List<RunEvent>> planned = new HashMap<>();
 
-    /** The resources that are to change on each running node, with their places. */
-    private final Map<String, Map<String, String>> resources = new HashMap<>();
+    /** The resources that are to change on each running node. */
+    private final Map<String, List<RunEvent.ResourcePlanned>> resources = new HashMap<>();
 
     private final Map<String, List<OperationEnded>> operations = new HashMap<>();
     private boolean dryRun;
@@ -84,9 +86,7 @@ public final class PlanStream {
         } else if (event instanceof RunEvent.ResourcePlanned e) {
             plan(e.node(), e);
             if (!e.undecided()) {
-                resources
-                        .computeIfAbsent(e.node(), any -> new LinkedHashMap<>())
-                        .put(e.resource().toString(), Objects.toString(e.place(), ""));
+                resources.computeIfAbsent(e.node(), any -> new ArrayList<>()).add(e);
             }
         } else if (event instanceof RunEvent.HandlerPlanned e) {
             plan(e.node(), e);
@@ -131,14 +131,22 @@ public final class PlanStream {
     }
 
     private void ended(RunEvent.NodeEnded event) {
-        Map<String, String> steps = Objects.requireNonNullElse(resources.remove(event.node()), Map.of());
+        Map<String, String> steps = new LinkedHashMap<>();
+        Set<String> joined = new HashSet<>();
+        for (RunEvent.ResourcePlanned step : resources.getOrDefault(event.node(), List.of())) {
+            steps.put(step.resource().toString(), Objects.toString(step.place(), ""));
+            if (step.operations().isEmpty()) {
+                joined.add(step.resource().toString());
+            }
+        }
+        resources.remove(event.node());
         List<OperationEnded> done = Objects.requireNonNullElse(operations.remove(event.node()), List.of());
         String message = event.message();
         if (message != null) {
             // The summary has the command for that.
             String hint = Messages.text("Reason.fixCause").equals(event.hint()) ? null : event.hint();
             String result = event.result().name().toLowerCase(Locale.ROOT);
-            end.failure(event.node(), new Failure(result, message, hint, dryRun ? null : steps, done));
+            end.failure(event.node(), new Failure(result, message, hint, dryRun ? null : steps, joined, done));
         }
     }
 

@@ -155,6 +155,7 @@ public final class RunReport {
         List<ReportedStep> steps = PlanSteps.of(plan);
         List<ReportedStep> made = new ArrayList<>();
         String message = node.message();
+        Set<String> joined = new HashSet<>();
         boolean ran = false;
         for (int i = 0; i < steps.size(); i++) {
             ReportedStep step = steps.get(i);
@@ -167,6 +168,9 @@ public final class RunReport {
             ran = started.contains(id) ? done.contains(id) : joins && isCertain(step);
             String doubt;
             if (ran) {
+                if (!started.contains(id)) {
+                    joined.add(id);
+                }
                 doubt = message != null && isTakenBack(step, message) ? Messages.text("RunReport.takenBack") : null;
             } else if (started.contains(id)) {
                 doubt = "failed";
@@ -195,7 +199,8 @@ public final class RunReport {
             resources.forEach(one -> planned.put(one.resource(), Objects.toString(one.place(), "")));
             blocks.failure(
                     node.node(),
-                    new Failure(node.result(), message(node, node.message()), node.hint(), planned, operations));
+                    new Failure(
+                            node.result(), message(node, node.message()), node.hint(), planned, joined, operations));
         }
     }
 }
