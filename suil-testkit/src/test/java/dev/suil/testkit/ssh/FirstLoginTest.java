@@ -204,10 +204,11 @@ class FirstLoginTest {
         OpenSshServer bastion = site.server("bastion", POST_QUANTUM);
         site.configure(LAX + JUMP + "Host bastion\n" + site.controlPath());
         site.share("bastion");
-        logsIn(site.to("web"));
-        Files.delete(bastion.knownHosts());
+        Path aside = Files.move(bastion.knownHosts(), folder.resolve("aside"));
         assertThat(refused(site.to("web")).kind()).isEqualTo(Kind.HOST_KEY_UNKNOWN);
         assertThat(refused(site.to("bastion")).kind()).isEqualTo(Kind.HOST_KEY_UNKNOWN);
+        Files.move(aside, bastion.knownHosts());
+        logsIn(site.to("web"));
     }
 
     @Test

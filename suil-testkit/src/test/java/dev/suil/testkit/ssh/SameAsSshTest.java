@@ -36,9 +36,6 @@ class SameAsSshTest {
     private static final String IN = "logged in";
     private static final String USE_OPENSSH = "connector: openssh";
 
-    private final Transport builtIn = new MinaConnector();
-    private final Transport openSsh = OpenSshConnectorTest.unattended();
-
     @TempDir
     Path folder = Path.of("");
 
@@ -51,8 +48,6 @@ class SameAsSshTest {
 
     @AfterEach
     void stop() throws Exception {
-        builtIn.close();
-        openSsh.close();
         site.stop();
     }
 
@@ -70,7 +65,8 @@ class SameAsSshTest {
             allLogIn(agent);
             allLogIn(agent + "\nIdentitiesOnly yes\nIdentityFile " + key);
             onlySshLogsIn("SecurityKeyProvider " + SK_DUMMY + "\nIdentityFile " + key, "FIDO");
-            assertThat(outcome(builtIn, site.to("web").key(key))).contains("FIDO", "ssh-add " + key, USE_OPENSSH);
+            assertThat(outcome(new MinaConnector(), site.to("web").key(key)))
+                    .contains("FIDO", "ssh-add " + key, USE_OPENSSH);
         }
     }
 
@@ -256,13 +252,15 @@ class SameAsSshTest {
     private void compare(String lines, boolean logsIn, String... fromBuiltIn) throws Exception {
         site.configure(lines);
         assertThat(site.sshLogsIn("web")).as("ssh with %s", lines).isEqualTo(logsIn);
-        assertThat(outcome(builtIn, site.to("web"))).as(lines).contains(fromBuiltIn);
-        String outcome = outcome(openSsh, site.to("web"));
+        assertThat(outcome(new MinaConnector(), site.to("web"))).as(lines).contains(fromBuiltIn);
+        String outcome = outcome(OpenSshConnectorTest.unattended(), site.to("web"));
         assertThat(outcome.equals(IN)).as("openssh with %s: %s", lines, outcome).isEqualTo(logsIn);
     }
 
+    /** Closes the connector, which would keep its connections to jump hosts. */
     private static String outcome(Transport connector, TestSettings settings) throws Exception {
-        try (Connection connection = connector.connect(settings.build(), credential -> "")) {
+        try (connector;
+                Connection connection = connector.connect(settings.build(), credential -> "")) {
             return SshResult.run(connection, "printf '" + IN + "'").ok().text();
         } catch (TransportException e) {
             return e.getMessage() + "\n" + e.hint();

@@ -1,6 +1,7 @@
 package dev.suil.testkit.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.suil.ssh.Connection;
@@ -15,7 +16,13 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -121,6 +128,34 @@ class SshConfigurationTest {
             TransportException refused = refused(way().jump(jump));
             assertThat(refused.kind()).isEqualTo(Kind.HOST_KEY_UNKNOWN);
             assertThat(refused).hasMessageContaining("jump host");
+        }
+    }
+
+    @Test
+    void loginsShareOneConnectionToAJumpHostUntilItEnds() throws Exception {
+        try (EmbeddedNode bastion = EmbeddedNode.start()) {
+            bastion.authorize(Files.readString(publicHalf()));
+            Path known = folder.resolve("known");
+            Files.writeString(known, Files.readString(node.knownHosts()) + Files.readString(bastion.knownHosts()));
+            TestSettings way = way().knownHosts(known).jump("suil@127.0.0.1:" + bastion.port());
+            Callable<Connection> login = () -> connect(way);
+            ExecutorService threads = Executors.newCachedThreadPool();
+            List<Future<Connection>> together = threads.invokeAll(Collections.nCopies(4, login));
+            threads.shutdown();
+            for (Future<Connection> each : together) {
+                try (Connection connection = each.get()) {
+                    SshResult.run(connection, "true").ok();
+                }
+            }
+            try (Connection later = connect(way)) {
+                assertThat(bastion.connections()).isEqualTo(1);
+
+                bastion.drop();
+                assertThatThrownBy(() -> SshResult.run(later, "true").ok()).isNotNull();
+            }
+
+            connect(way).close();
+            assertThat(bastion.connections()).isEqualTo(2);
         }
     }
 

@@ -17,6 +17,7 @@ import dev.suil.ssh.internal.node.journal.Journal;
 import dev.suil.ssh.internal.remote.ApplyChannel;
 import dev.suil.ssh.internal.remote.ApplyRefusedException;
 import dev.suil.ssh.internal.remote.Outcome;
+import dev.suil.ssh.internal.transport.config.JumpHost;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -60,8 +61,12 @@ public final class Confirmation {
         this.limit = limit;
     }
 
-    /** The result of a fresh login: either an answer or the reason for the failure. */
-    private record Login(@Nullable Answer answer, @Nullable String refusal) {}
+    /**
+     * The result of a fresh login: either an answer or the reason for the failure.
+     *
+     * @param atJumpHost whether it failed before it reached the node
+     */
+    private record Login(@Nullable Answer answer, @Nullable String refusal, boolean atJumpHost) {}
 
     /** Whether the host undid the apply automatically while disconnected. */
     public boolean isUndoneAlone() {
@@ -114,7 +119,7 @@ public final class Confirmation {
         if (!channel.isLost()) {
             try {
                 if (login.refusal() != null) {
-                    throw undone(channel.undo(), login.refusal());
+                    throw undone(channel.undo(), login);
                 }
                 channel.confirm();
                 failed = false;
@@ -163,7 +168,7 @@ public final class Confirmation {
                 Messages.text("Confirmation.retryHint"));
     }
 
-    private NodeFailure undone(Outcome undo, String refusal) {
+    private NodeFailure undone(Outcome undo, Login refused) {
         boolean undone = undo.status() == 0;
         String output = journal.restored(undo.output());
         if (undone) {
@@ -171,10 +176,14 @@ public final class Confirmation {
         }
         String first = Messages.text(
                 "Confirmation.lockedOut",
-                refusal,
+                String.valueOf(refused.refusal()),
                 undone
                         ? Messages.text("Confirmation.undone", except(output))
                         : Messages.text("Confirmation.cannotUndo", output));
+        if (refused.atJumpHost()) {
+            return new NodeFailure(
+                    FailureCode.LOCKED_OUT, first.stripTrailing(), Messages.text("Confirmation.jumpHostHint"));
+        }
         @Nullable String still = login(true).refusal();
         return still == null
                 ? new NodeFailure(
@@ -204,11 +213,12 @@ public final class Confirmation {
         while (true) {
             try {
                 Section last = Probe.lastApply();
-                return new Login(asBefore ? link.readAsBefore(last, READING) : link.readAgain(last, READING), null);
+                return new Login(
+                        asBefore ? link.readAsBefore(last, READING) : link.readAgain(last, READING), null, false);
             } catch (TransportException e) {
                 boolean mayPass = e.kind() == Kind.UNREACHABLE || e.kind() == Kind.LOST;
                 if (!mayPass || System.nanoTime() > end || !Interruption.pause()) {
-                    return new Login(null, String.valueOf(e.getMessage()));
+                    return new Login(null, String.valueOf(e.getMessage()), JumpHost.isBlamed(e));
                 }
             }
         }

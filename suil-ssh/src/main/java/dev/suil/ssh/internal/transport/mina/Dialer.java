@@ -9,6 +9,7 @@ import dev.suil.ssh.internal.transport.Banner;
 import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.ssh.internal.transport.SameHost;
 import dev.suil.ssh.internal.transport.UnsupportedByClientException;
+import dev.suil.ssh.internal.transport.config.JumpHost;
 import dev.suil.ssh.internal.transport.config.SshAddress;
 import dev.suil.ssh.internal.transport.config.SshConfig;
 import dev.suil.ssh.internal.transport.config.SshConfigReader;
@@ -47,6 +48,7 @@ final class Dialer {
     private final Predicate<Deployment> asks;
     private final SshConfigReader configs;
     private final Map<String, ConnectionLimiter> limiters = new ConcurrentHashMap<>();
+    private final JumpSessions jumpSessions = new JumpSessions();
 
     /** @param client called as late as possible, because it may still be starting */
     Dialer(Supplier<SshClient> client, SshCredentials credentials, Predicate<Deployment> asks) {
@@ -72,12 +74,10 @@ final class Dialer {
         }
     }
 
-    /** Connects and authenticates. When the session is closed, its proxies are closed too. */
+    /** Connects and authenticates. When the session is closed, its proxy is closed too. */
     ClientSession dial(Deployment deployment, @Nullable SameHost same, Login login) throws TransportException {
         Target target = target(deployment, same);
-        SshConfig config = target.config();
-        String jumps = deployment.proxyJump() != null ? deployment.proxyJump() : config.proxyJump();
-        return open(target, SshAddress.jumps(jumps), login, 0);
+        return open(target, JumpHost.route(deployment, target.config(), configs), login);
     }
 
     /** The node of {@code deployment}, with its ssh configuration. */
@@ -93,12 +93,10 @@ final class Dialer {
                 HostKey.seen(same));
     }
 
-    private ClientSession open(Target target, List<SshAddress> jumps, Login login, int depth)
-            throws TransportException {
-        SshAddress.checkJumps(depth);
+    private ClientSession open(Target target, List<JumpHost> jumps, Login login) throws TransportException {
         target.requireSupport();
         List<Path> locked = LockedKeys.check(target, () -> asks.test(target.deployment()));
-        Proxy proxy = jumps.isEmpty() ? command(target) : jump(target, jumps, login, depth);
+        Proxy proxy = jumps.isEmpty() ? command(target) : jump(target.deployment(), jumps, login);
         try {
             // a ProxyCommand accepts one connection only, so there is no second attempt
             ClientSession session = proxy instanceof ProxyCommand
@@ -132,17 +130,19 @@ final class Dialer {
         }
     }
 
-    private Proxy jump(Target target, List<SshAddress> jumps, Login login, int depth) throws TransportException {
-        Deployment deployment = target.deployment();
-        SshAddress last = jumps.get(jumps.size() - 1);
-        SshConfig config = configs.read(deployment, last);
-        List<SshAddress> before = jumps.subList(0, jumps.size() - 1);
-        if (before.isEmpty()) {
-            before = SshAddress.jumps(config.proxyJump());
+    private Proxy jump(Deployment deployment, List<JumpHost> route, Login login) throws TransportException {
+        JumpHost last = route.get(route.size() - 1);
+        Target host = new Target(last.label(deployment), deployment, credentials, last.config(), true, null, null);
+        try {
+            return new ProxyJump(
+                    host.label(),
+                    jumpSessions.get(
+                            JumpHost.Login.of(route, deployment),
+                            deployment.connectTimeout(),
+                            () -> open(host, route.subList(0, route.size() - 1), login)));
+        } catch (TransportException e) {
+            throw JumpHost.blame(e);
         }
-        String label = Messages.text("Dialer.jumpHost", last.host(), deployment.node());
-        Target host = new Target(label, deployment, credentials, config, true, null, null);
-        return new ProxyJump(label, open(host, before, login, depth + 1));
     }
 
     private ClientSession session(Target target, @Nullable Proxy proxy, Login login, List<Path> locked)

@@ -5,25 +5,43 @@ import dev.suil.ssh.TransportException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.sshd.client.channel.ChannelDirectTcpip;
 import org.apache.sshd.client.session.ClientSession;
 import org.apache.sshd.common.util.net.SshdSocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A jump host. MINA's built-in jump support shares one context across all hops, which would rule out per-host keys,
+ * One node's way through a jump host. MINA's built-in jump support shares one context across all hops, which would rule out per-host keys,
  * credentials and messages.
- *
- * @param label the host's name in messages
  */
-record ProxyJump(String label, ClientSession session) implements Proxy {
+final class ProxyJump implements Proxy {
 
     private static final SshdSocketAddress ANY_PORT = new SshdSocketAddress(SshdSocketAddress.LOCALHOST_IPV4, 0);
 
+    private final String label;
+    private final ClientSession session;
+    private final List<SshdSocketAddress> ports = new CopyOnWriteArrayList<>();
+
+    /**
+     * @param label the jump host's name in messages
+     * @param session other nodes use it too
+     */
+    ProxyJump(String label, ClientSession session) {
+        this.label = label;
+        this.session = session;
+    }
+
     @Override
     public InetSocketAddress forward(String host, int port) throws IOException {
-        return session.startLocalPortForwarding(ANY_PORT, new SshdSocketAddress(host, port))
-                .toInetSocketAddress();
+        try {
+            SshdSocketAddress local = session.startLocalPortForwarding(ANY_PORT, new SshdSocketAddress(host, port));
+            ports.add(local);
+            return local.toInetSocketAddress();
+        } catch (IllegalStateException closed) {
+            throw new IOException(closed);
+        }
     }
 
     @Override
@@ -57,6 +75,12 @@ record ProxyJump(String label, ClientSession session) implements Proxy {
 
     @Override
     public void close() {
-        session.close(true);
+        for (SshdSocketAddress port : ports) {
+            try {
+                session.stopLocalPortForwarding(port);
+            } catch (IOException | IllegalStateException e) {
+                // the session has ended, and its ports with it
+            }
+        }
     }
 }

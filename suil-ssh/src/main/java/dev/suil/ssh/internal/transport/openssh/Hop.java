@@ -37,6 +37,14 @@ record Hop(String label, SshAddress address, Deployment deployment, SshConfig co
                 || System.getProperty("os.name").startsWith("Mac");
     }
 
+    /** Whether the user's configuration already shares the connection to this host. */
+    boolean isSharedByUser() {
+        String socket = fallback ? null : config.text("controlpath");
+        return socket != null
+                && (Files.exists(Path.of(socket))
+                        || !(config.isOff("controlmaster") || config.isOff("controlpersist")));
+    }
+
     /** Debian turns {@code GSSAPIAuthentication} on for everyone. */
     private boolean hasKerberos() {
         return Files.exists(Path.of("/etc/krb5.conf"))

@@ -11,6 +11,7 @@ import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.transport.Banner;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.HostKey;
+import dev.suil.ssh.internal.transport.config.JumpHost;
 import dev.suil.ssh.internal.transport.config.SshConfig;
 import dev.suil.ssh.internal.transport.mina.Failures;
 import java.io.File;
@@ -44,6 +45,7 @@ final class MasterLogin implements AutoCloseable {
     /** The jump hosts in the order in which they are reached, and then the node. */
     private final List<Hop> route;
 
+    private final List<String> shared;
     private final Hop node;
     private final Map<String, String> environment;
     private final UserTerminal user;
@@ -53,15 +55,22 @@ final class MasterLogin implements AutoCloseable {
     private boolean closed;
     private boolean keySufficed;
 
-    MasterLogin(List<Hop> route, Map<String, String> environment, UserTerminal user) throws IOException {
+    /** @param shared the options with which the first hop uses a master of suil; empty for none */
+    MasterLogin(List<Hop> route, List<String> shared, Map<String, String> environment, UserTerminal user)
+            throws IOException {
         this.route = route;
+        this.shared = shared;
         this.node = route.get(route.size() - 1);
         this.environment = environment;
         this.user = user;
+        this.folder = privateFolder(environment);
+    }
+
+    static Path privateFolder(Map<String, String> environment) throws IOException {
         // the path of a socket is limited to about 100 bytes, and ssh splits and expands the other paths
         String temporary = environment.getOrDefault("TMPDIR", System.getProperty("java.io.tmpdir"));
         boolean fits = temporary.matches("/[\\w./-]{0,50}") && Files.isWritable(Path.of(temporary));
-        this.folder = Files.createTempDirectory(Path.of(fits ? temporary : "/tmp"), "suil-");
+        return Files.createTempDirectory(Path.of(fits ? temporary : "/tmp"), "suil-");
     }
 
     /**
@@ -124,7 +133,7 @@ final class MasterLogin implements AutoCloseable {
             Hop hop = route.get(i);
             List<String> options = new ArrayList<>(hop.options());
             options.addAll(trusts.get(i).options());
-            options.addAll(sharing(hop));
+            options.addAll(i == 0 && !shared.isEmpty() ? shared : sharing(hop));
             options.addAll(questions(hop, asks, keyOnly));
             options.add("ConnectTimeout=" + Hop.seconds(connectLimit(i)));
             if (i > 0) {
@@ -227,7 +236,8 @@ final class MasterLogin implements AutoCloseable {
         int last = route.size() - 1;
         if (stuck != null) {
             int asker = stuck.isEmpty() ? last : Integer.parseInt(stuck);
-            return withBanner(log(asker).rejected(route.get(asker), prompts), route.get(asker));
+            TransportException rejected = withBanner(log(asker).rejected(route.get(asker), prompts), route.get(asker));
+            return asker == last ? rejected : JumpHost.blame(rejected);
         } else if (running) {
             // a banner may say what the host is waiting for
             String output = new SshLog(folder.resolve("output")).errors();
@@ -258,7 +268,7 @@ final class MasterLogin implements AutoCloseable {
                         Messages.text("ProxyJump.unreachableHint"),
                         null);
             } else if (!log.loggedIn() && !log.errors().isEmpty()) {
-                return failure(i, prompts);
+                return JumpHost.blame(failure(i, prompts));
             }
         }
         return failure(last, prompts);

@@ -11,6 +11,7 @@ import dev.suil.ssh.internal.transport.LoginRetries;
 import dev.suil.ssh.internal.transport.SameHost;
 import dev.suil.ssh.internal.transport.Transport;
 import dev.suil.ssh.internal.transport.UnsupportedByClientException;
+import dev.suil.ssh.internal.transport.config.JumpHost;
 import dev.suil.ssh.internal.transport.config.SshAddress;
 import dev.suil.ssh.internal.transport.config.SshConfig;
 import dev.suil.ssh.internal.transport.config.SshConfigReader;
@@ -39,6 +40,7 @@ public final class OpenSshConnector implements Transport {
     private final UserTerminal user;
     private final boolean fallback;
     private final SshConfigReader configs;
+    private final JumpMasters jumpMasters;
     private final Map<String, ConnectionLimiter> limiters = new ConcurrentHashMap<>();
     private final Set<MasterLogin> logins = ConcurrentHashMap.newKeySet();
     private final Set<MuxConnection> connections = ConcurrentHashMap.newKeySet();
@@ -64,6 +66,7 @@ public final class OpenSshConnector implements Transport {
     OpenSshConnector(Map<String, String> environment, boolean terminal, boolean fallback) {
         this.fallback = fallback;
         this.environment = Map.copyOf(environment);
+        this.jumpMasters = new JumpMasters(this.environment);
         this.user = UserTerminal.of(environment, terminal);
         this.configs = new SshConfigReader("ssh", environment);
     }
@@ -132,19 +135,11 @@ public final class OpenSshConnector implements Transport {
     /** The jump hosts in the order in which they are reached, and then the node. */
     private List<Hop> route(Hop node) throws TransportException {
         Deployment deployment = node.deployment();
-        List<Hop> route = new ArrayList<>(List.of(node));
-        List<SshAddress> jumps = SshAddress.jumps(
-                deployment.proxyJump() != null
-                        ? deployment.proxyJump()
-                        : node.config().proxyJump());
-        while (!jumps.isEmpty()) {
-            SshAddress.checkJumps(route.size());
-            SshAddress last = jumps.get(jumps.size() - 1);
-            SshConfig config = configs.read(deployment, last);
-            String label = Messages.text("Dialer.jumpHost", last.host(), deployment.node());
-            route.add(0, new Hop(label, last, deployment, config, true, fallback));
-            jumps = jumps.size() > 1 ? jumps.subList(0, jumps.size() - 1) : SshAddress.jumps(config.proxyJump());
+        List<Hop> route = new ArrayList<>();
+        for (JumpHost jump : JumpHost.route(deployment, node.config(), configs)) {
+            route.add(new Hop(jump.label(deployment), jump.address(), deployment, jump.config(), true, fallback));
         }
+        route.add(node);
         return route;
     }
 
@@ -200,7 +195,8 @@ public final class OpenSshConnector implements Transport {
         Hop node = route.get(route.size() - 1);
         String who =
                 node.label() + " " + node.config().user() + " " + node.config().port();
-        try (MasterLogin login = new MasterLogin(route, environment, user)) {
+        try (JumpMasters.Use jump = jumpMasters.use(route.get(0));
+                MasterLogin login = new MasterLogin(route, jump.options(), environment, user)) {
             logins.add(login);
             try {
                 if (closed.getCount() == 0) {
@@ -248,5 +244,6 @@ public final class OpenSshConnector implements Transport {
         closed.countDown();
         logins.forEach(MasterLogin::close);
         connections.forEach(MuxConnection::close);
+        jumpMasters.close();
     }
 }
