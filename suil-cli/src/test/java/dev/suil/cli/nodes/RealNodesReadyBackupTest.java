@@ -9,8 +9,10 @@ import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag(Subject.PASTS)
 @Needs(
         hosts = {"web-01", "web-03@trixie"},
-        packages = "restic")
+        packages = "restic rclone@bookworm strace@bookworm")
 final class RealNodesReadyBackupTest {
 
     private static final String ROLE = "data/roles/server.yaml";
@@ -119,6 +121,66 @@ final class RealNodesReadyBackupTest {
         assertThat(plan(site, "--set", "restic.schedule=03:00"))
                 .contains("03:00")
                 .doesNotContain(EMPTY);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"web-01.example.com", "web-03.example.com"})
+    void redisIsBackedUpWithAndWithoutAPassword(String host, @TempDir Path scratch) {
+        RealNodes nodes = RealNodes.of(host);
+        nodes.reset(host);
+        ExampleSite site = ExampleSite.copy(Path.of("src/test/resources/nodes/ready/empty"), scratch, nodes.host(host))
+                .file("modules.yaml", "modules: {restic: {builtin: true}, redis: {builtin: true}}\n")
+                .node(nodes.host(host), "server", "deploy");
+        for (String password : List.of("", "open-sesame")) {
+            site.file(ROLE, """
+                    modules: [redis, restic]
+                    redis: {%s}
+                    restic: {repository: /srv/backup, password: only for this test, paths: !replace [/opt]}
+                    """.formatted(password.isEmpty() ? "" : "password: " + password))
+                    .apply("--all");
+
+            assertThat(nodes.shell(host, """
+                    set -e
+                    redis-cli %s set key 'kept %s' >/dev/null 2>&1
+                    systemctl start restic-backup || { journalctl -u restic-backup; exit 1; }
+                    restic-backup dump latest /var/backups/restic/redis >/tmp/dump.rdb
+                    redis-check-rdb /tmp/dump.rdb
+                    grep -ac 'kept %<s' /tmp/dump.rdb""".formatted(password.isEmpty() ? "" : "-a " + password, password)))
+                    .contains("1 keys read")
+                    .endsWith("1");
+        }
+    }
+
+    @Test
+    void noArgumentHasTheLoginOfTheRepositoryOrOfADump(@TempDir Path scratch) {
+        String host = "web-01.example.com";
+        RealNodes nodes = RealNodes.of(host);
+        nodes.reset(host);
+        nodes.shell(host, """
+                set -e
+                apt-get install -qy --no-install-recommends rclone strace
+                systemd-run --unit rest --service-type notify -p NotifyAccess=all -E RCLONE_USER=bk -E RCLONE_PASS=Rest-Login \\
+                  sh -c 'rclone serve restic /var/rest --addr 127.0.0.1:8000 &
+                    until ss -Hltn sport = 8000 | grep -q .; do :; done; systemd-notify --ready; wait'""");
+        ExampleSite.copy(Path.of("src/test/resources/nodes/ready/empty"), scratch, nodes.host(host))
+                .file("modules.yaml", "modules: {restic: {builtin: true}}\n")
+                .file(ROLE, """
+                        modules: [restic]
+                        restic:
+                          repository: rest:http://bk:Rest-Login@127.0.0.1:8000/b/
+                          password: only for this test
+                          paths: !replace [/opt]
+                          dumps: {own: PGPASSWORD=Dump-Login seq 3 | tac}
+                        """)
+                .node(nodes.host(host), "server", "deploy")
+                .apply("--all");
+
+        assertThat(nodes.shell(host, "strace -fqq -s 9999 -e trace=execve -e signal=none restic-backup"))
+                .contains("[\"restic\", \"backup\"", "[\"tac\"]")
+                .doesNotContain("Rest-Login", "Dump-Login");
+        assertThat(nodes.shell(host, "restic-backup snapshots --json")).doesNotContain("Rest-Login");
+        assertThat(nodes.shell(host, "restic-backup dump latest /var/backups/restic/own"))
+                .isEqualTo("3\n2\n1");
     }
 
     private static String failedApply(ExampleSite site) {

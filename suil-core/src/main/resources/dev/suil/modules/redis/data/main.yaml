@@ -21,5 +21,6 @@ restic:
   dumps:
     # The password is only in a file that redis itself can read.
     redis: >-
-      REDISCLI_AUTH=$(sed -n 's/^requirepass "\(.*\)"$/\1/p' /etc/redis/limits.conf | sed 's/\\\(.\)/\1/g')
+      password=$(sed -n 's/^requirepass "\(.*\)"$/\1/p' /etc/redis/limits.conf | sed 's/\\\(.\)/\1/g');
+      [ -z "$password" ] || export REDISCLI_AUTH="$password";
       redis-cli -s /run/redis/redis-server.sock --rdb -
