@@ -131,10 +131,8 @@ final class RealNodesWatchTest {
     @ParameterizedTest
     @ValueSource(strings = {"bad", "late"})
     void laterChangeRepairsAServiceThatIsDown(String broken) {
-        // The service must have crashed twice when the check gives up. After one crash it counts as running.
-        String check = CHECK.replace("timeout: 2", "timeout: 5");
         crash(broken);
-        assertThat(apply(0, RUNNING, check, FILE.formatted("v2"))).doesNotContain("rejected");
+        assertThat(apply(0, RUNNING, CHECK, FILE.formatted("v2"))).doesNotContain("rejected");
         assertThat(serves()).isEqualTo("v2");
 
         crash(broken);
@@ -142,13 +140,34 @@ final class RealNodesWatchTest {
         site.file(
                 "modules/server/module.yaml",
                 "resources: [{file: /etc/shop.d/more, content: x, notify: restart shop}, %s, {run_handlers: yes}, %s]"
-                        .formatted(RUNNING, check));
+                        .formatted(RUNNING, CHECK));
         apply(0, FILE.formatted("v3"));
         assertThat(serves()).isEqualTo("v3x");
         assertThat(apply(0, FILE.formatted("v3"))).contains("nothing to do");
 
         crash(broken);
         apply(1, FILE.formatted("still-bad"));
+    }
+
+    @Test
+    void serviceThatSystemdHasJustRestartedWorksOnlyIfItStaysUp() {
+        String restarted =
+                "systemctl kill --kill-who=main -s KILL shop; until systemctl show -p NRestarts,SubState shop"
+                        + " | grep -cE '=1$|=running' | grep -q 2; do :; done";
+        shell(restarted);
+        assertThat(apply(0, RUNNING)).contains("nothing to do");
+
+        // This process ends once the read has seen it alive.
+        shell("""
+                systemctl reset-failed shop; systemctl restart shop
+                cat >/usr/local/bin/systemctl <<'END'
+                #!/bin/sh
+                case $* in *NRestarts*shop*) [ ! -e /run/once ] || { rm /run/once; (%s); once=1; } ;; esac
+                /bin/systemctl "$@" || exit
+                [ -z "$once" ] || /bin/systemctl kill --kill-who=main -s KILL shop
+                END
+                chmod 755 /usr/local/bin/systemctl; touch /run/once""".formatted(restarted));
+        assertThat(site.suil().run("apply", "--all", "--dry-run").all()).contains("1 would change");
     }
 
     @Test

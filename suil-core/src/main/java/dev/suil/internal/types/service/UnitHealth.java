@@ -8,7 +8,7 @@ import dev.suil.internal.support.text.Bundled;
  * @param role {@code self}; {@code wanted} for a part that starts with the unit; {@code other} for any other part
  * @param health {@code running}, {@code starting}; {@code idle} if it needs no process now, like a one-shot or the
  *     service of a socket; {@code stopped} on purpose; {@code exited} with 0; {@code failed}; {@code ended} if its
- *     daemon is gone without a failure; {@code restarting} again and again
+ *     daemon is gone without a failure; {@code restarting} if it has crashed again soon after systemd restarted it
  */
 public record UnitHealth(String role, String unit, String health) {
 

@@ -116,6 +116,17 @@ suil_inactive_health() {
   [ "$1:$health" != wanted:exited ] || [ "$restart" = no ] || health=ended
 }
 
+# A process that systemd has started after a crash may be about to crash too. Waits until it is three seconds old.
+suil_stays_up() {
+  # The number of looks ends the wait if the clock was set back.
+  looks=15 old_enough=$(($(suil_millis "$started") + 3000))
+  while [ "$(suil_millis now)" -lt "$old_enough" ] && [ $((looks -= 1)) -ge 0 ]; do
+    sleep 0.2
+    again=$(systemctl show -p InvocationID,ActiveState,SubState -- "$id")
+    case $again in *=auto-restart* | *=failed* | *=inactive* | *=deactivating*) return 1 ;; *"ID=$invocation"*) ;; *) return 1 ;; esac
+  done
+} </dev/null
+
 # Sets $health for the unit that suil_next_unit has read.
 suil_health() {
   case $active:$sub:$result in
@@ -130,8 +141,8 @@ suil_health() {
   esac
   case $health:$type:$restarts in
     starting:oneshot:*) health=idle ;;
-    *:[01]) ;;
-    running:* | starting:*) [ $(($(suil_millis now) - $(suil_millis "$started"))) -gt 3000 ] || health=restarting ;;
+    *:0) ;;
+    running:* | starting:*) suil_stays_up || health=restarting changed=now ;;
   esac
 }
 

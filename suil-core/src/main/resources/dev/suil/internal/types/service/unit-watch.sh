@@ -5,7 +5,7 @@
 suil_time_left() {
   now=$(suil_millis now) left=0
   while IFS='|' read -r _ _ _ _ health _ started _; do
-    case $health in running | starting | restarting) started=$(suil_millis "$started") ;; *) continue ;; esac
+    case $health in running | starting) started=$(suil_millis "$started") ;; *) continue ;; esac
     [ "$started" -lt "$since" ] || [ $((started + age - now)) -le "$left" ] || left=$((started + age - now))
   done
   echo $((left < age ? left : age))
@@ -17,9 +17,9 @@ suil_crashed() {
   while IFS='|' read -r _ owner role name health invocation _ changed; do
     case " ${suil_excused:-} " in *" $name "*) [ "$role" = self ] || continue ;; esac
     case $health in
-      failed | ended) ;;
+      failed | ended | restarting) ;;
       exited) case "$role ${suil_daemons:-} " in self*" $owner "* | *" $name "*) ;; *) continue ;; esac ;;
-      running | restarting)
+      running)
         case $seen in
           *" $name=$invocation "*) continue ;;
           *" $name="*) ;;
