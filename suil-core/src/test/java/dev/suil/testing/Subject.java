@@ -36,6 +36,9 @@ public final class Subject {
     /** Leftovers, mistakes in the data, and outdated checkouts. */
     public static final String PRUNING = "pruning";
 
+    /** The last release and this checkout, with the same input. It needs the Git history. */
+    public static final String RELEASES = "releases";
+
     /** Secrets, hostile users and hostile hosts. */
     public static final String SECURITY = "security";
 

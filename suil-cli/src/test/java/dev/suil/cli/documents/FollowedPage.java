@@ -102,9 +102,16 @@ public record FollowedPage(String text) {
 
     private static String patched(Path file, String diff) throws IOException {
         String content = Files.readString(file);
-        String before = diff.replaceAll("(?m)^\\+.*\n|^[ -]", "");
-        assertThat(content).containsOnlyOnce(before);
-        return content.replace(before, diff.replaceAll("(?m)^-.*\n|^[ +]", ""));
+        assertThat(content).containsOnlyOnce(before(diff));
+        return patched(content, diff);
+    }
+
+    static String patched(String content, String diff) {
+        return content.replace(before(diff), diff.replaceAll("(?m)^-.*\n|^[ +]", ""));
+    }
+
+    private static String before(String diff) {
+        return diff.replaceAll("(?m)^\\+.*\n|^[ -]", "");
     }
 
     private static String run(SuilCommand suil, String example) throws IOException {

@@ -18,8 +18,13 @@ final class Pages {
     private Pages() {}
 
     static List<Path> all() throws IOException {
-        try (Stream<Path> all = Files.walk(DOCS)) {
-            return Stream.concat(Stream.of(Path.of("../README.md")), all)
+        return all(Path.of(".."));
+    }
+
+    /** @param checkout of any release */
+    static List<Path> all(Path checkout) throws IOException {
+        try (Stream<Path> all = Files.walk(checkout.resolve("docs"))) {
+            return Stream.concat(Stream.of(checkout.resolve("README.md")), all)
                     .filter(file -> file.toString().endsWith(".md"))
                     .sorted()
                     .toList();

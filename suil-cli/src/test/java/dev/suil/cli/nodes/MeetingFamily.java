@@ -17,7 +17,7 @@ record MeetingFamily(String name, List<Past> pasts, List<Item> items) {
             "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAICAgICAgICAgICAgICAgICAgICAgICAgICAgICAgIC two";
     private static final Past EMPTY = new Past("");
 
-    static final List<MeetingFamily> ALL = List.of(path(), folder(), lines(), unit(), account());
+    static final List<MeetingFamily> ALL = List.of(path(), folder(), lines(), unit(), account(), versions(), anchors());
 
     private static MeetingFamily path() {
         return new MeetingFamily(
@@ -165,6 +165,45 @@ record MeetingFamily(String name, List<Past> pasts, List<Item> items) {
                                 .needs(P)));
     }
 
+    /** Each program removes its old version first, which a fact finds. */
+    private static MeetingFamily versions() {
+        String installs = "{command: 'mkdir -p DIR; echo 3 >DIR/V', creates: DIR/V}";
+        String removal = "{directory: DIR, absent: yes, recurse: yes, when: OLD}, ";
+        return new MeetingFamily(
+                "old versions and new ones",
+                List.of(new Past("for one in built marked copied packed; do mkdir -p %s/$one; echo 2 >%<s/$one/V; done"
+                        .formatted(P))),
+                List.of(
+                        version("built", removal + installs).sets("content " + P + "/built/V=3"),
+                        version("marked", "{file: DIR/V, absent: yes, when: OLD}, " + installs)
+                                .sets("content " + P + "/marked/V=3"),
+                        version("copied", removal + "{directory: DIR/lib}, {file: DIR/V, content: '3'}")
+                                .sets("content " + P + "/copied/V=3"),
+                        version("packed", removal + "{archive: DIR/app, url: 'file:///srv/x.tar'}")
+                                .sets("kind " + P + "/packed/V=none", "kind " + P + "/packed/app/x=regular"),
+                        directory(P, ", mode: '0750'").sets("mode " + P + "=750"),
+                        file(P + "/f", "content: a").sets("content " + P + "/f=a")));
+    }
+
+    /** Edits that hold together only because of other lines in the file. */
+    private static MeetingFamily anchors() {
+        String block =
+                "block: " + P + ", content: %s, marker: '# {mark} %<s', prepend_newline: yes, append_newline: yes";
+        String whole = "line " + P + " ";
+        return new MeetingFamily(
+                "edits with anchors and blank lines",
+                List.of(new Past("printf 'Port=22\\nold=0\\nend\\n' >" + P)),
+                List.of(
+                        Item.of(block.formatted("a")).sets(whole + "a=1"),
+                        Item.of(block.formatted("b") + ", before: ^end").sets(whole + "b=1"),
+                        Item.of(block.formatted("c") + ", before: ^end").sets(whole + "c=1"),
+                        Item.of("line: " + P + ", text: Port=23, match: ^Port=").sets(whole + "Port=23=1"),
+                        Item.of("replace: " + P + ", match: old, text: new, before: ^end")
+                                .sets(whole + "new=0=1"),
+                        Item.of("line: " + P + ", text: old=1, after: ^end").sets(whole + "old=1=1"),
+                        Item.of("line: " + P + ".new, text: a, create: yes").sets("line " + P + ".new a=1")));
+    }
+
     private static MeetingFamily unit() {
         String dropIns = UNIT + ".d";
         String installed = "printf '" + SERVICE + "' >/lib/systemd/system/NAME.service; systemctl daemon-reload";
@@ -239,6 +278,11 @@ record MeetingFamily(String name, List<Past> pasts, List<Item> items) {
     private static Item link(String path, String target, String fields) {
         return Item.of("link: " + path + ", target: " + target + fields)
                 .sets("kind " + path + "=symbolic", "target " + path + "=" + target);
+    }
+
+    private static Item version(String program, String items) {
+        return Item.of("resources: ["
+                + items.replace("DIR", P + "/" + program).replace("OLD", "facts." + program + " == '2'") + "]");
     }
 
     private static Item service(String fields) {

@@ -1,5 +1,9 @@
 package dev.suil.cli.nodes;
 
+import dev.suil.testing.Sample;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -9,6 +13,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -20,6 +25,8 @@ import java.util.stream.Stream;
  * @param past a script that prepares the host
  */
 record MeetingItems(int number, String family, List<Item> items, List<Integer> modules, Past past) {
+
+    private static final Pattern FACT = Pattern.compile("facts\\.(\\w+)");
 
     /** What a host has before the first apply. */
     record Past(String script, String... gives) {}
@@ -84,11 +91,34 @@ record MeetingItems(int number, String family, List<Item> items, List<Integer> m
         return text.replace("NAME", "law" + number);
     }
 
+    /** The fact {@code x} is the version in the folder {@code x}. */
     String module(int module) {
-        return IntStream.range(0, items.size())
+        String resources = IntStream.range(0, items.size())
                 .filter(at -> modules.get(at) == module)
-                .mapToObj(at -> named("{" + items.get(at).yaml() + "}"))
+                .mapToObj(at -> "{" + items.get(at).yaml() + "}")
                 .collect(Collectors.joining(", ", "resources: [", "]\n"));
+        String facts = FACT.matcher(resources)
+                .results()
+                .map(fact -> "%s: {command: [cat, /srv/NAME/%<s/V]}".formatted(fact.group(1)))
+                .collect(Collectors.joining(", "));
+        return named((facts.isEmpty() ? "" : "facts: {" + facts + "}\n") + resources);
+    }
+
+    /** The draws for the seed of this run. */
+    static List<MeetingItems> draws() {
+        return IntStream.range(0, 400)
+                .mapToObj(number -> draw(number, new Random(7919L * Sample.seed() + 104729L * number)))
+                .toList();
+    }
+
+    /** The shell functions that ask a host about this draw. */
+    String functions() throws IOException {
+        return named("name=NAME\n") + Files.readString(Path.of("src/test/resources/nodes/combinations.sh"));
+    }
+
+    /** The script that prepares a host. */
+    String preparation() {
+        return "rm -rf /var/lib/suil; mkdir -p /etc/cron.d; cd /srv; touch x; tar -cf x.tar x\n" + named(past.script());
     }
 
     MeetingItems without(int position) {
@@ -100,9 +130,19 @@ record MeetingItems(int number, String family, List<Item> items, List<Integer> m
     }
 
     boolean contradict() {
-        Map<String, String> answers = new HashMap<>();
+        return contradict(items.stream());
+    }
+
+    /** Whether two of them cannot hold in any file. Two edits may, so only the plan can refuse those. */
+    boolean contradictWithoutAHost() {
         return items.stream()
-                .flatMap(item -> item.promises().stream())
+                .filter(item -> !item.yaml().matches("(line|block|replace): .*"))
+                .anyMatch(item -> items.stream().anyMatch(other -> contradict(Stream.of(item, other))));
+    }
+
+    private static boolean contradict(Stream<Item> items) {
+        Map<String, String> answers = new HashMap<>();
+        return items.flatMap(item -> item.promises().stream())
                 .anyMatch(promise -> !answers.computeIfAbsent(
                                 promise.question() + promise.rank(), any -> promise.answer())
                         .equals(promise.answer()));

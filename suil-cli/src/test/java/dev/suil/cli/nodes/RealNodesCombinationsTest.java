@@ -9,12 +9,9 @@ import dev.suil.testing.Sample;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Random;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,18 +35,14 @@ final class RealNodesCombinationsTest {
     private String functions;
 
     static List<MeetingItems> draws() {
-        List<MeetingItems> all = IntStream.range(0, 400)
-                .mapToObj(number -> MeetingItems.draw(number, new Random(7919L * Sample.seed() + 104729L * number)))
-                .toList();
-        return Sample.of("combinations", all, 10, 80);
+        return Sample.of("combinations", MeetingItems.draws(), 10, 80);
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("draws")
     void declarationsHoldTogetherOrAreRefused(MeetingItems drawn) throws IOException {
-        functions = drawn.named("name=NAME\n") + Files.readString(Path.of("src/test/resources/nodes/combinations.sh"));
-        String before = shell("rm -rf /var/lib/suil; mkdir -p /etc/cron.d; cd /srv; touch x; tar -cf x.tar x\n"
-                + drawn.named(drawn.past().script()) + "\neverything");
+        functions = drawn.functions();
+        String before = shell(drawn.preparation() + "\neverything");
         site = ExampleSite.in(scratch, nodes.host(HOST))
                 .node(nodes.host(HOST), "law", "deploy")
                 .file("data/roles/law.yaml", "modules: [m0, m1, m2]\ndeployment: {workspace: law, watch: 0}\n");
@@ -64,7 +57,7 @@ final class RealNodesCombinationsTest {
             assertThat(drawn.contradict() || drawn.lackSomething())
                     .as("a reason for %s", first.all())
                     .isTrue();
-            if (drawn.contradict()) {
+            if (drawn.contradictWithoutAHost()) {
                 assertThat(site.suil().run("validate").exit())
                         .as("validate, after %s", first.all())
                         .isNotZero();

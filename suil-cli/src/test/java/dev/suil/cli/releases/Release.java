@@ -19,6 +19,14 @@ enum Release {
         this.commit = commit;
     }
 
+    static Release last() {
+        return values()[values().length - 1];
+    }
+
+    String commit() {
+        return commit;
+    }
+
     Path file(String name) {
         return Path.of("src/test/releases", commit, name);
     }

@@ -128,7 +128,9 @@ final class ReleasedTypesTest {
     @EnumSource
     void releasedPlanIsAccepted(Build build) throws IOException {
         for (Release release : since(Release.FOURTH)) {
-            assertThat(result(build, release, "plan").message()).as("%s", release).isNull();
+            assertThat(result(build, release, "plan").message())
+                    .as("%s", release)
+                    .isNull();
         }
     }
 
@@ -177,7 +179,7 @@ final class ReleasedTypesTest {
     }
 
     private static Set<Release> since(Release first) {
-        return EnumSet.range(first, Release.values()[Release.values().length - 1]);
+        return EnumSet.range(first, Release.last());
     }
 
     private static Path workspace(Build build, Release release, String name) {
