@@ -3,7 +3,10 @@
 # shellcheck shell=sh
 # shellcheck disable=SC2154 # set earlier: $in, $old, $tmp
 if [ "$in $old" = '- /dev/null' ]; then
-  while IFS= read -r line; do case $line in +*) printf '%s\n' "${line#+}" ;; esac; done >"$tmp"
+  while IFS= read -r line; do
+    # dash reports any failed write as "I/O error". cat gives the reason, such as a full disk.
+    case $line in +*) printf '%s\n' "${line#+}" 2>/dev/null || { printf '%s\n' "$line" | cat; exit 1; } ;; esac
+  done >"$tmp"
 else awk '
   FNR == NR && NR == 1 { exact = /exact/; next }
   FNR == NR && /^-/ { removed[substr($0, 2)]; next }
