@@ -9,10 +9,13 @@ suil_limited() {
   suil_status=$?
   # An old BusyBox takes other arguments, and looks for a program with the name of the number.
   [ $suil_status != 127 ] || timeout "$suil_seconds" true || { "$@"; suil_status=$?; }
-  printf '\n%s' $suil_status
 } </dev/null 2>/dev/null
 suil_output() {
   suil_mark
   # A background job gets its own pipe, or it could write into the output of the next command.
-  case "$* " in *[!\&\<\>\\]\&[!\&]*) suil_limited "$@" | cat ;; *) suil_limited "$@" ;; esac
+  case "$* " in
+    *[!\&\<\>\\]\&[!\&]*) { suil_status=$({ { suil_limited "$@" 3>&- 4>&-; echo "$suil_status" >&3; } | cat >&4; } 3>&1); } 4>&1 ;;
+    *) suil_limited "$@" ;;
+  esac
+  printf '\n%s' "$suil_status"
 }

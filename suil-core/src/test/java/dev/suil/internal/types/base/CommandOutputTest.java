@@ -56,15 +56,13 @@ final class CommandOutputTest {
 
     /** The job prints once the shell that started it is gone, and the second command waits until it has. */
     @Test
-    void backgroundJobDoesNotWriteIntoTheNextOutput(@TempDir Path folder) {
+    void backgroundJobDoesNotWriteIntoTheNextOutput(@TempDir Path folder) throws IOException {
         String job = "{ while kill -0 $PPID; do :; done; echo late; echo >%s/done; } &".formatted(folder);
         String next = "until [ -e %s/done ]; do :; done; echo next".formatted(folder);
 
-        try {
-            assertThat(read(job, next).get(1).text()).isEqualTo("next\n");
-        } catch (FactException | IOException refused) {
-            assertThat(refused).hasMessageContaining("output");
-        }
+        assertThat(read(job, next, "true & exit 3"))
+                .extracting(CommandOutput.Output::text)
+                .containsExactly("late\n", "next\n", null);
     }
 
     private static List<CommandOutput.Output> read(String... lines) throws IOException {
