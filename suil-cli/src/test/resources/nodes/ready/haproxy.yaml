@@ -58,13 +58,17 @@ works: |
   curl -fsS http://127.0.0.1:8404/metrics | grep -E 'haproxy_server_status.proxy="web",server="shop-8082"(,state="UP")?. 1'
   test "$(curl -s -o /dev/null -w '%{http_code}' "http://$(hostname -I | cut -d ' ' -f 1):8404/" || :)" = 000
 
-  # No request fails while haproxy reads its configuration again, or a server stops. 2.2 can close a new connection.
-  ! haproxy -v | grep 'version 2[.]2[.]' || exit 0
-  { for again in $(seq 100); do shop; done | grep -c ^port >/root/answers; } &
-  for again in 1 2 3; do systemctl reload haproxy; done
-  systemctl stop shop-8082
+  # No request fails while haproxy reads its configuration again. 2.2 can close a connection that is new at that moment.
+  reloads=3
+  { for again in $(seq 100); do shop || :; done | grep -c ^port >/root/answers; } &
+  for again in $(seq $reloads); do systemctl reload haproxy; done
   wait
-  test "$(cat /root/answers)" = 100
+  if haproxy -v | grep 'version 2[.]2[.]'; then lost=$reloads; else lost=0; fi
+  test "$(cat /root/answers)" -ge $((100 - lost))
+
+  # None fails after a server has stopped, also before its check notices. One that the server was answering would.
+  systemctl stop shop-8082
+  test "$(for again in $(seq 10); do shop; done | grep -c '^port 8081')" = 10
 change:
   haproxy:
     frontends:

@@ -186,7 +186,7 @@ final class RealNodesUnitFilesTest {
         ReadmeRole.checkProcesses(site, nodes, HOST);
         String before = shell("systemctl show -p MainPID --value nginx");
         assertThat(shell("systemctl show -p Restart nginx")).isNotEqualTo("Restart=no");
-        shell("systemctl kill -s KILL nginx");
+        shell("systemctl kill --kill-who=main -s KILL nginx");
         RealNodes.await("a new nginx", () -> {
             String now = shell("systemctl show -p MainPID --value nginx");
             return !now.equals("0") && !now.equals(before);
