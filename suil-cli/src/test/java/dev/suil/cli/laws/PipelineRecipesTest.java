@@ -74,7 +74,9 @@ final class PipelineRecipesTest {
         Job github = githubJob(recipe("In GitHub").at("/jobs/diff"));
         Job gitlab = gitlabJob(recipe("In GitLab"), "diff");
 
-        assertThat(run(github, leaver(github)).resolve("plan.md")).content().contains("bob/authorized_keys");
+        Path summarized = run(github, leaver(github));
+        assertThat(summarized.resolve("plan.md")).content().contains("bob/authorized_keys");
+        assertThat(summarized.resolve("diff.html")).content().contains("bob/authorized_keys");
         Path job = run(gitlab, leaver(gitlab));
         assertThat(job.resolve("diff.html")).content().contains("bob/authorized_keys");
         assertThat(job.resolve(recipe("In GitLab")
