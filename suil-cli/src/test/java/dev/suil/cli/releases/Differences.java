@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 /** Collects what the new side does differently from the old one, for one input. */
 public final class Differences {
 
-    private static final Path INTENDED = Path.of("src/test/releases/intended.txt");
+    static final Path INTENDED = Path.of("src/test/releases/intended.txt");
 
     private final BuiltSuil old = BuiltSuil.oldSide();
     private final BuiltSuil next = BuiltSuil.newSide();

@@ -3,6 +3,7 @@ package dev.suil.cli.releases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
@@ -11,7 +12,9 @@ final class DifferencesTest {
     @Test
     void eachIntendedDifferenceIsInTheChangelog() throws IOException {
         assertThat(Differences.intended())
-                .isNotEmpty()
+                .hasSize((int) Files.readAllLines(Differences.INTENDED).stream()
+                        .filter(line -> line.matches("[^#\\s].*"))
+                        .count())
                 .allSatisfy(one ->
                         assertThat(Path.of("../docs", one.page())).content().contains(one.words()));
     }

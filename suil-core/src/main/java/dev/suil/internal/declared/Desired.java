@@ -50,10 +50,8 @@ public record Desired(
         List<LateItem> late,
         Predicate<DeclaredResource> fixed) {
 
-    private static final Predicate<DeclaredResource> ALL = item -> true;
-
     public Desired(String module, List<Item> resources, Map<String, Handler> handlers, boolean touched, boolean force) {
-        this(module, resources, handlers, touched, force, List.of(), ALL);
+        this(module, resources, handlers, touched, force, List.of(), item -> true);
     }
 
     public Desired {
@@ -176,7 +174,7 @@ public record Desired(
                             shown.goesBack().getOrDefault(name, BuiltInHandlers.goesBack(name)),
                             shown.handlerFields().get(name)));
         });
-        return new Desired(module, items, handlers, true, false, shown.late(), ALL);
+        return new Desired(module, items, handlers, true, false, shown.late(), item -> true);
     }
 
     /** The question of a risk is asked later, so it is not among its reads. */

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class Overlaps {
 
     private final List<DeclaredResource> all = new ArrayList<>();
-    private final Map<DeclaredResource, Desired> modules = new IdentityHashMap<>();
+    private final IdentityHashMap<DeclaredResource, Desired> modules = new IdentityHashMap<>();
     private final List<Problem> problems = new ArrayList<>();
 
     /** The files, and the directories that are absent, by path. */
