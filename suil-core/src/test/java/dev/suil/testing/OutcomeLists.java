@@ -5,22 +5,33 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.TestTag;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
 /**
  * Records what became of each test, in files that {@code .ci/run} checks: {@code ran} lists the tests that ran, and
- * {@code skipped} the others, with the reason. This covers every engine, and every way to skip a test.
+ * {@code skipped} the others, with the reason. This covers every engine, and every way to skip a test. {@code classes}
+ * has a line for each class, with tabs between its seconds, its name, its subjects and its number of failures.
  */
 public final class OutcomeLists implements TestExecutionListener {
 
+    private final Set<String> subjects = new TreeSet<>();
     private Path folder;
+    private int failures;
+
+    /** The end of the previous class. JUnit may start a class's hosts before it reports the start of the class. */
+    private long since;
 
     @Override
     public void testPlanExecutionStarted(TestPlan plan) {
         folder = plan.getConfigurationParameters().get("suil.record", Path::of).orElse(null);
+        since = System.nanoTime();
     }
 
     @Override
@@ -37,6 +48,30 @@ public final class OutcomeLists implements TestExecutionListener {
         } else if (test.isTest()) {
             append("ran", test.getUniqueId());
         }
+        test.getTags().stream()
+                .map(TestTag::getName)
+                .filter(TagCheck.SUBJECTS::contains)
+                .forEach(subjects::add);
+        failures += result.getStatus() == TestExecutionResult.Status.FAILED ? 1 : 0;
+        if (test.getUniqueIdObject().getSegments().size() == 2) {
+            classEnded(test.getLegacyReportingName());
+        }
+    }
+
+    private void classEnded(String name) {
+        long now = System.nanoTime();
+        append(
+                "classes",
+                String.format(
+                        Locale.ROOT,
+                        "%.1f\t%s\t%s\t%d",
+                        (now - since) / 1e9,
+                        name,
+                        String.join(" ", subjects),
+                        failures));
+        since = now;
+        subjects.clear();
+        failures = 0;
     }
 
     private void append(String file, String line) {

@@ -2,25 +2,24 @@ package dev.suil.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 import static org.junit.platform.launcher.EngineFilter.includeEngines;
 import static org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder.request;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.launcher.core.LauncherFactory;
 
 final class OutcomeListsTest {
 
     @Test
     void skippedTestsAreListedWithTheirReasons(@TempDir Path record) {
-        LauncherFactory.create()
-                .execute(request()
-                        .selectors(selectClass(Examples.class))
-                        .filters(includeEngines("junit-jupiter"))
-                        .configurationParameter("suil.record", record.toString())
-                        .build());
+        run(Examples.class, record, new EarlierRun(""));
 
         assertThat(record.resolve("ran")).content().hasLineCount(1).contains("hasItsNeeds");
         assertThat(record.resolve("without-corpora")).content().hasLineCount(1).contains("readsCorpora");
@@ -30,7 +29,51 @@ final class OutcomeListsTest {
                 .contains("lacksPrograms()]: needs no-such-program, /no/such/file", "assumes()]: no route");
     }
 
-    /** The input of the test above. Surefire does not run nested classes. */
+    @Test
+    void classIsListedWithItsTimeSubjectAndFailures(@TempDir Path record) {
+        run(Rows.class, record, new EarlierRun(""));
+
+        assertThat(record.resolve("classes")).content().matches("\\d+\\.\\d\t\\S+Rows\ttypes\t1\n");
+    }
+
+    @Test
+    void laterRunRepeatsOnlyTheMethodsThatDidNotRunWhole(@TempDir Path first, @TempDir Path second) {
+        run(Rows.class, first, new EarlierRun(""));
+        run(Rows.class, second, new EarlierRun(first.toString()));
+
+        assertThat(first.resolve("ran")).content().hasLineCount(4);
+        assertThat(second.resolve("ran")).content().hasLineCount(1).contains("oneRowIsSkipped");
+    }
+
+    private static void run(Class<?> tests, Path record, EarlierRun earlier) {
+        LauncherFactory.create()
+                .execute(request()
+                        .selectors(selectClass(tests))
+                        .filters(includeEngines("junit-jupiter"), earlier)
+                        .configurationParameter("suil.record", record.toString())
+                        .build());
+    }
+
+    @Tag(Tier.CI)
+    @Tag(Subject.TYPES)
+    static final class Rows {
+        @ParameterizedTest
+        @ValueSource(booleans = {true, false})
+        void oneRowIsSkipped(boolean runs) {
+            assumeTrue(runs);
+        }
+
+        @ParameterizedTest
+        @ValueSource(booleans = {true, false})
+        void oneRowFails(boolean passes) {
+            assertThat(passes).isTrue();
+        }
+
+        @Test
+        void passes() {}
+    }
+
+    /** An input of the tests above. Surefire does not run nested classes. */
     static final class Examples {
         @Test
         @Needs(programs = "/")

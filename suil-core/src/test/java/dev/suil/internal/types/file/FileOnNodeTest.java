@@ -2,6 +2,7 @@ package dev.suil.internal.types.file;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.internal.types.LocalNode;
 import dev.suil.internal.types.OnEveryNode;
@@ -162,10 +163,9 @@ public class FileOnNodeTest {
         node.apply(FileResource.of(path("kept"), Bytes.of("new"), Attributes.ANY));
         assertThat(file).hasContent("new");
         assertThat(mode("kept")).isEqualTo("rwx--x---");
-        if (isRoot()) {
-            assertThat(Files.getAttribute(file, "unix:uid")).isEqualTo(1234);
-            assertThat(Files.getAttribute(file, "unix:gid")).isEqualTo(4321);
-        }
+        assumeTrue(isRoot(), "the rest needs root");
+        assertThat(Files.getAttribute(file, "unix:uid")).isEqualTo(1234);
+        assertThat(Files.getAttribute(file, "unix:gid")).isEqualTo(4321);
     }
 
     @OnEveryNode

@@ -1,0 +1,45 @@
+# One call of .ci/run, for the other workflows.
+name: Check
+
+on:
+  workflow_call:
+    inputs:
+      argument:
+        description: A subject, 'readme', or nothing for the usual checks
+        type: string
+        default: ""
+
+permissions:
+  contents: read
+
+jobs:
+  run:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    # .ci/run needs root on Debian. Its hosts need namespaces, loop devices, and a /tmp that is not an overlay.
+    container:
+      image: debian:12
+      options: --init --privileged --cgroupns=host --volume /dev:/dev --volume /tmp
+    steps:
+      # Without Git, the checkout has no history. The seed and the last release come from that.
+      - run: apt-get update -q && apt-get install -y -q --no-install-recommends ca-certificates git
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - run: git config --system --add safe.directory "$PWD"
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          # The last one is the default.
+          java-version: |
+            25
+            17
+      - run: SUIL_CI_JDK25=$JAVA_HOME_25_X64 .ci/run ${ARGUMENT:+"$ARGUMENT"}
+        env:
+          ARGUMENT: ${{ inputs.argument }}
+      - uses: actions/upload-artifact@v6
+        if: ${{ !cancelled() }}
+        with:
+          name: class-times-${{ inputs.argument || 'ci' }}
+          path: target/class-times.tsv
