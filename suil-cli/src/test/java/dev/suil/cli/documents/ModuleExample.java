@@ -28,11 +28,10 @@ public record ModuleExample(String name, String module) {
             for (int i = 0; i < blocks.size(); i++) {
                 String code = blocks.get(i).code();
                 String name = checkout.relativize(page) + " " + (i + 1);
-                if (!blocks.get(i).language().matches("yaml|diagram")) {
-                    continue;
-                } else if (MODULE.matcher(code).find()) {
+                boolean yaml = blocks.get(i).language().matches("yaml|diagram");
+                if (yaml && MODULE.matcher(code).find()) {
                     examples.add(new ModuleExample(name, code));
-                } else if (ITEMS.matcher(code).lookingAt()) {
+                } else if (yaml && ITEMS.matcher(code).lookingAt()) {
                     examples.add(new ModuleExample(name, "resources:\n" + code));
                 }
             }

@@ -1,5 +1,6 @@
 package dev.suil.cli.releases;
 
+import java.util.regex.Pattern;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.Suil;
@@ -88,7 +89,7 @@ final class ReleasedPlansTest {
             assertThat(refusals(site, release, module))
                     .singleElement()
                     .asString()
-                    .endsWith("plan: " + step + " would do something else");
+                    .matches(".*plan: " + Pattern.quote(step) + " would do something else(: [^;]*)?");
         }
     }
 
