@@ -4,10 +4,12 @@ import dev.suil.internal.declared.Desired;
 import dev.suil.internal.module.declare.Overlaps;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.edit.EditResource;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Bytes;
+import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.PlanException;
 import java.util.ArrayList;
@@ -58,28 +60,42 @@ final class UndoneEdits {
     }
 
     private static @Nullable Bytes content(String path, Facts facts) {
-        return facts.get(FilesSource.content(path, null)).content();
+        Fact<?, FileState> file = FilesSource.content(path, null);
+        return facts.has(file) ? facts.get(file).content() : null;
     }
 
     /** Makes the edits once more, as the next apply would. Some settle only then. */
     private static Optional<Problem> conflict(List<Edit> edits, Bytes first) {
-        List<Bytes> contents = new ArrayList<>();
-        Bytes content = first;
         try {
-            for (Edit edit : edits) {
-                content = edit.resource.edit().apply(content);
-                contents.add(content);
+            Bytes second = made(edits, first);
+            for (int undone = 0; undone < edits.size(); undone++) {
+                if (!edits.get(undone).resource.holdsIn(second)) {
+                    return undoing(edits.subList(undone, edits.size()), made(edits.subList(0, undone), first));
+                }
             }
         } catch (PlanException e) {
-            return Optional.empty(); // the check after the apply reports it
+            // The check after the apply reports it.
         }
-        for (int undone = 0; undone < edits.size(); undone++) {
-            Edit edit = edits.get(undone);
-            for (int by = edit.resource.holdsIn(content) ? edits.size() : undone + 1; by < edits.size(); by++) {
-                if (!edit.resource.holdsIn(contents.get(by))) {
-                    return Optional.of(Overlaps.undone(edits.get(by).item.declared(), edit.item.declared())
-                            .withHint(Messages.text("UndoneEdits.hint")));
-                }
+        return Optional.empty();
+    }
+
+    private static Bytes made(List<Edit> edits, Bytes before) {
+        Bytes content = before;
+        for (Edit edit : edits) {
+            content = edit.resource.edit().apply(content);
+        }
+        return content;
+    }
+
+    /** Names the first of the edits, and the one after which it no longer holds. */
+    private static Optional<Problem> undoing(List<Edit> edits, Bytes before) {
+        Edit undone = edits.get(0);
+        Bytes content = undone.resource.edit().apply(before);
+        for (Edit later : edits.subList(1, edits.size())) {
+            content = later.resource.edit().apply(content);
+            if (!undone.resource.holdsIn(content)) {
+                return Optional.of(Overlaps.undone(later.item.declared(), undone.item.declared())
+                        .withHint(Messages.text("UndoneEdits.hint")));
             }
         }
         return Optional.empty();
