@@ -156,11 +156,12 @@ public final class RunReport {
         List<ReportedStep> made = new ArrayList<>();
         String message = node.message();
         Set<String> joined = new HashSet<>();
+        boolean finished = message == null && !node.result().equals("interrupted");
         boolean ran = false;
         for (int i = 0; i < steps.size(); i++) {
             ReportedStep step = steps.get(i);
             String id = i < resources.size() ? resources.get(i).resource() : HANDLER + step.name();
-            boolean joins = message == null
+            boolean joins = finished
                     || ran
                             && steps.get(i - 1).module().equals(step.module())
                             && steps.get(i - 1).type().equals(step.type())
@@ -175,7 +176,7 @@ public final class RunReport {
             } else if (started.contains(id)) {
                 doubt = "failed";
             } else {
-                doubt = message == null ? PlanSteps.notNeeded() : Messages.text("RunReport.notDone");
+                doubt = finished ? PlanSteps.notNeeded() : Messages.text("RunReport.notDone");
             }
             if (doubt == null) {
                 made.add(step);
