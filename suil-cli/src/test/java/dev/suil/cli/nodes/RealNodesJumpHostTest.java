@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag(Subject.CONNECTIONS)
 @Needs(
         hosts = {"jump", "web-01", "web-02", "web-03", "web-04", "web-05", "web-06", "web-07"},
-        packages = "nftables")
+        packages = "nftables ufw")
 final class RealNodesJumpHostTest {
 
     private static final String JUMP = "jump.example.com";
@@ -69,6 +69,27 @@ final class RealNodesJumpHostTest {
 
         assertThat(result.all()).contains("the host undid them", "--parallel 1").doesNotContain("console");
         assertThat(nodes.shell(web.name(), "ls /etc")).doesNotContain("refused");
+    }
+
+    @Test
+    void confirmingLoginOutwaitsTheLimitOfUfw() {
+        nodes.reset(JUMP);
+        nodes.shell(JUMP, "apt-get install -qy --no-install-recommends ufw && ufw limit 22/tcp && ufw --force enable");
+        ExampleSite site = ExampleSite.in(scratch, nodes.host(JUMP))
+                .node(nodes.host(JUMP), "own", "deploy")
+                .file("data/roles/own.yaml", "modules: [own]\n")
+                .file("modules/own/module.yaml", "resources: [{file: /etc/note, content: kept}]\n");
+        // The apply then gets the fifth connection, which is the last that ufw lets in.
+        nodes.outside(JUMP, "for try in 1 2 3 4; do ssh -F \"$SSH_CONFIG\" \"$NODE\" true; done");
+
+        try {
+            site.apply("--all");
+
+            assertThat(nodes.shell(JUMP, "cat /etc/note")).isEqualTo("kept");
+            assertThat(nodes.shell(JUMP, "iptables -nvxL ufw-user-limit")).containsPattern("(?m)^ *[1-9].* REJECT ");
+        } finally {
+            nodes.reset(JUMP);
+        }
     }
 
     private void allow(int connections) {

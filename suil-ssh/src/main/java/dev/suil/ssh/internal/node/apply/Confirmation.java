@@ -22,7 +22,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +35,12 @@ public final class Confirmation {
 
     /** How long to keep retrying the login. The host may be busy, or sshd may be restarting. */
     private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    /**
+     * The seconds between the tries. A limit such as {@code ufw limit} counts refused tries too, and opens only after
+     * half a minute with few of them.
+     */
+    private static final List<Integer> PAUSES = List.of(1, 2, 4, 8, 20);
 
     private static final Duration READING = Duration.ofSeconds(30);
 
@@ -210,17 +218,22 @@ public final class Confirmation {
     /** @param asBefore whether to use the login of this run, not that of the next */
     private Login login(boolean asBefore) {
         long end = System.nanoTime() + PATIENCE.toNanos();
-        while (true) {
+        for (int tries = 0; ; tries++) {
             try {
                 Section last = Probe.lastApply();
                 return new Login(
                         asBefore ? link.readAsBefore(last, READING) : link.readAgain(last, READING), null, false);
             } catch (TransportException e) {
                 boolean mayPass = e.kind() == Kind.UNREACHABLE || e.kind() == Kind.LOST;
-                if (!mayPass || System.nanoTime() > end || !Interruption.pause()) {
+                if (!mayPass || System.nanoTime() > end || !pause(tries)) {
                     return new Login(null, String.valueOf(e.getMessage()), JumpHost.isBlamed(e));
                 }
             }
         }
+    }
+
+    /** Returns false if there is no further try. */
+    private static boolean pause(int tries) {
+        return tries < PAUSES.size() && IntStream.range(0, PAUSES.get(tries)).allMatch(second -> Interruption.pause());
     }
 }
