@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  */
 public record ModuleExample(String name, String module) {
 
-    private static final Pattern ITEMS = Pattern.compile("(#.*\n)*- ");
+    private static final Pattern ITEMS = Pattern.compile("(?!# Ansible)(#.*\n)*- ");
     private static final Pattern MODULE = Pattern.compile("(?m)^resources:");
     private static final Pattern FILE = Pattern.compile("\\b(template|source|key_source): ([\\w.-][\\w./-]*)");
 

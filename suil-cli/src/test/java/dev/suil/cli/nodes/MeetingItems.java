@@ -118,7 +118,8 @@ record MeetingItems(int number, String family, List<Item> items, List<Integer> m
 
     /** The script that prepares a host. */
     String preparation() {
-        return "rm -rf /var/lib/suil; mkdir -p /etc/cron.d; cd /srv; touch x; tar -cf x.tar x\n" + named(past.script());
+        return "rm -rf /var/lib/suil; mkdir -p /etc/cron.d; cd /srv; touch x; tar --mtime=@0 -cf x.tar x\n"
+                + named(past.script());
     }
 
     MeetingItems without(int position) {

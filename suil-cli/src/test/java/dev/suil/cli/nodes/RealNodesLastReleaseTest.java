@@ -153,7 +153,7 @@ final class RealNodesLastReleaseTest {
         return Sample.of("examples", local, 3, 30);
     }
 
-    /** Many examples need data, or are for Ansible. */
+    /** Many examples need data. */
     private static boolean isValid(ModuleExample example) throws IOException {
         Path folder = Files.createTempDirectory(shared, "example");
         example.writeTo(folder);
@@ -206,7 +206,7 @@ final class RealNodesLastReleaseTest {
     }
 
     private void compare(Set<String> byOld, Set<String> byNew) {
-        changes(byOld, byNew).forEach(line -> differences.add("the new side's host has " + line));
+        changes(byOld, byNew).forEach(differences::addOfHost);
     }
 
     /** What only {@code after} has, each with a {@code +}, and what it lacks, each with a {@code -}. */

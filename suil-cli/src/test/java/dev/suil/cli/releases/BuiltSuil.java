@@ -79,6 +79,10 @@ public record BuiltSuil(Path checkout, ClassLoader classes) {
         return HostNetwork.run(bash.directory(Path.of("..").toFile())).strip();
     }
 
+    boolean isLastRelease() {
+        return checkout.getFileName().toString().startsWith(Release.last().commit());
+    }
+
     /** Runs a command in the folder and with the environment of {@code where}. */
     public SuilCommand.Result run(SuilCommand where, String... arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 public final class Differences {
 
     static final Path INTENDED = Path.of("src/test/releases/intended.txt");
+    private static final String HOST = "the new side's host has ";
 
     private final BuiltSuil old = BuiltSuil.oldSide();
     private final BuiltSuil next = BuiltSuil.newSide();
@@ -40,6 +41,11 @@ public final class Differences {
                 .map(entry ->
                         new Intended(Pattern.compile(entry.group(1), Pattern.DOTALL), entry.group(2), entry.group(3)))
                 .toList();
+    }
+
+    /** @param line of a host's state, after {@code +} if only the new side has it, and after {@code -} if it lacks it */
+    public void addOfHost(String line) {
+        add(HOST + line);
     }
 
     public void add(String difference) {
@@ -94,7 +100,13 @@ public final class Differences {
     public void assertNone(Object input) throws IOException {
         List<String> unexplained = new ArrayList<>(found);
         for (Intended one : intended()) {
-            unexplained.removeIf(one.difference().asPredicate());
+            if (one.page().equals("CHANGELOG.md") || !old.isLastRelease()) {
+                unexplained.removeIf(one.difference().asPredicate());
+            }
+        }
+        if (found.stream().anyMatch(one -> one.startsWith(HOST))) {
+            // Other work has other events. The difference of the hosts is the one to explain.
+            unexplained.removeIf(one -> one.matches("'[^']*' has lost .*"));
         }
         assertThat(unexplained).as("differences for %s", input).isEmpty();
     }
