@@ -146,7 +146,7 @@ final class RealNodesLastReleaseTest {
     static List<ModuleExample> examples() throws IOException {
         List<ModuleExample> local = new ArrayList<>();
         for (ModuleExample example : ModuleExample.in(BuiltSuil.oldSide().checkout())) {
-            if (!ELSEWHERE.matcher(example.module()).find() && isValid(example)) {
+            if (!ELSEWHERE.matcher(example.module() + example.given()).find() && isValid(example)) {
                 local.add(example);
             }
         }
