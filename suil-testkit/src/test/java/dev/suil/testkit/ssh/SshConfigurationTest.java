@@ -16,9 +16,11 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.StringJoiner;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -134,15 +136,8 @@ class SshConfigurationTest {
     @Test
     void loginsShareOneConnectionToAJumpHostUntilItEnds() throws Exception {
         try (EmbeddedNode bastion = EmbeddedNode.start()) {
-            bastion.authorize(Files.readString(publicHalf()));
-            Path known = folder.resolve("known");
-            Files.writeString(known, Files.readString(node.knownHosts()) + Files.readString(bastion.knownHosts()));
-            TestSettings way = way().knownHosts(known).jump("suil@127.0.0.1:" + bastion.port());
-            Callable<Connection> login = () -> connect(way);
-            ExecutorService threads = Executors.newCachedThreadPool();
-            List<Future<Connection>> together = threads.invokeAll(Collections.nCopies(4, login));
-            threads.shutdown();
-            for (Future<Connection> each : together) {
+            TestSettings way = through(bastion);
+            for (Future<Connection> each : fourAtOnce(() -> connect(way))) {
                 try (Connection connection = each.get()) {
                     SshResult.run(connection, "true").ok();
                 }
@@ -156,6 +151,47 @@ class SshConfigurationTest {
 
             connect(way).close();
             assertThat(bastion.connections()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void firstOfTwoJumpHostsIsShared() throws Exception {
+        try (EmbeddedNode outer = EmbeddedNode.start();
+                EmbeddedNode inner = EmbeddedNode.start()) {
+            TestSettings way = through(outer, inner);
+            for (Future<Connection> each : fourAtOnce(() -> connect(way))) {
+                try (Connection connection = each.get()) {
+                    SshResult.run(connection, "true").ok();
+                }
+            }
+            assertThat(outer.connections()).isEqualTo(1);
+            assertThat(inner.connections()).isPositive();
+            assertThat(node.execs()).isEqualTo(4);
+        }
+    }
+
+    @Test
+    void keyThatTheJumpHostRejectsCannotUseTheConnectionOfAnother() throws Exception {
+        Path other = folder.resolve("other");
+        OpenSshServer.keygen(other, "ed25519", "");
+        node.authorize(Files.readString(Path.of(other + ".pub")));
+        try (EmbeddedNode bastion = EmbeddedNode.start();
+                Connection allowed = connect(through(bastion))) {
+            connect(way().key(other)).close();
+
+            assertThat(refused(through(bastion).key(other))).hasMessageContaining("jump host");
+            SshResult.run(allowed, "true").ok();
+        }
+    }
+
+    @Test
+    void silentJumpHostFailsEachLoginThatWaitsForIt() throws Exception {
+        try (ServerSocket silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
+            TestSettings way =
+                    way().jump("suil@127.0.0.1:" + silent.getLocalPort()).timeout(Duration.ofSeconds(1));
+            for (Future<TransportException> each : fourAtOnce(() -> refused(way))) {
+                assertThat(each.get()).hasMessageContaining("jump host");
+            }
         }
     }
 
@@ -204,6 +240,28 @@ class SshConfigurationTest {
     void aConfigurationThatSshCannotReadIsReported() throws Exception {
         Path config = config("Host *\n  NoSuchKeyword yes\n");
         assertThat(refused(way().config(config))).hasMessageContaining("ssh configuration");
+    }
+
+    /** The way to the node through jump hosts that accept its key. */
+    private TestSettings through(EmbeddedNode... jumps) throws IOException {
+        StringBuilder known = new StringBuilder(Files.readString(node.knownHosts()));
+        StringJoiner route = new StringJoiner(",");
+        for (EmbeddedNode jump : jumps) {
+            jump.authorize(Files.readString(publicHalf()));
+            known.append(Files.readString(jump.knownHosts()));
+            route.add("suil@127.0.0.1:" + jump.port());
+        }
+        return way().knownHosts(Files.writeString(folder.resolve("known"), known))
+                .jump(route.toString());
+    }
+
+    private static <T> List<Future<T>> fourAtOnce(Callable<T> login) throws InterruptedException {
+        ExecutorService threads = Executors.newCachedThreadPool();
+        try {
+            return threads.invokeAll(Collections.nCopies(4, login));
+        } finally {
+            threads.shutdown();
+        }
     }
 
     private Path publicHalf() throws IOException {
