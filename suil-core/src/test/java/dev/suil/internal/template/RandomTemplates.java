@@ -69,6 +69,10 @@ public final class RandomTemplates {
                     {% set _ = xs.append($S ~ '') %}{{ xs }}; {% with n = $N %}{{ n }}{% endwith %}; {% filter trim %}$T{% endfilter %}
                     {% macro q() %}[{{ caller(1) }}]{% endmacro %}{% call(v) q() %}{{ v }}{{ w }}{% endcall %}"""));
 
+    private static final Pattern SET_AFTER_MACRO = Pattern.compile("(?s)\\{% end(macro|call) %}.*\\{% set w ");
+    private static final Pattern CONDITION_IN_IF =
+            Pattern.compile("(\\{%-? (?:el)?if )((?:(?!%}).)* if (?:(?!%}).)*)(?= -?%})");
+
     private final Random random = new Random(Sample.seed() + 30L);
 
     private static List<String> forms(String text) {
@@ -98,6 +102,12 @@ public final class RandomTemplates {
     public String next() {
         int i = count++;
         String source = i % 3 == 0 ? generated('T', 3) : "{{ " + generated("NSSBL".charAt(i % 5), 2) + " }}";
-        return source.replace('¶', '\n').replace('·', ' ');
+        return forJinja(source.replace('¶', '\n').replace('·', ' '));
+    }
+
+    /** Rewrites the two shapes that only suil accepts, as the manual says, so that Jinja can judge the rest. */
+    private static String forJinja(String source) {
+        String early = SET_AFTER_MACRO.matcher(source).find() ? "{% set w = w %}" : "";
+        return early + CONDITION_IN_IF.matcher(source).replaceAll("$1($2)");
     }
 }

@@ -62,6 +62,16 @@ class SameAsJinjaTest {
         assertThat(equal).isGreaterThan(sources.size() / 2);
     }
 
+    @Test
+    void twoShapesThatJinjaRefusesKeepWorking() throws IOException {
+        List<String> sources = List.of(
+                "{% if z if t else n %}yes{% else %}no{% endif %}",
+                "{% macro p() %}{{ w }}{% endmacro %}{{ p() }}, {% set w = 'new' %}{{ p() }}");
+
+        assertThat(jinja(sources)).allMatch(JsonNode::isNull);
+        assertThat(sources).map(SameAsJinjaTest::suil).containsExactly("no", "Word up, new");
+    }
+
     private static String suil(String source) {
         Map<String, @Nullable Object> data = new HashMap<>();
         ((Map<?, ?>) Objects.requireNonNull(JsonTrees.parse(RandomTemplates.DATA)))
