@@ -46,7 +46,8 @@ final class RealNodesInstallTest {
         assertThat(nodes.shell(THERE, "cat /etc/installed")).isEqualTo("from a package");
 
         nodes.shell(HERE, "mkdir /opt/suil && tar -C /opt/suil --strip-components=1 -xzf /root/suil.tar.gz");
-        assertThat(nodes.shell(HERE, "/opt/suil/bin/suil help file")).startsWith("type file: ");
+        assertThat(nodes.shell(HERE, AS_DEPLOY + "/opt/suil/bin/suil help file"))
+                .startsWith("type file: ");
         assertThat(nodes.shell(HERE, AS_DEPLOY + "/opt/suil/bin/suil" + APPLY)).contains("1 unchanged");
         assertThat(nodes.shell(HERE, "ls /home/deploy/.cache/suil/archive/*/suil.*.place"))
                 .as("the user gets a separate archive, because root owns the installation")
