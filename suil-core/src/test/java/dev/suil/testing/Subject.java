@@ -21,6 +21,9 @@ public final class Subject {
     /** Failed applies, going back, and power cuts. */
     public static final String FAILURES = "failures";
 
+    /** Edits of the data on hosts that have the old data, and the recipes for releases. */
+    public static final String HISTORY = "history";
+
     /** Each ready module, own modules, and the import of a host. */
     public static final String MODULES = "modules";
 

@@ -21,6 +21,7 @@ import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.module.declare.FixedItems;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.module.yaml.LastResults;
+import dev.suil.internal.plan.HandlerOrder;
 import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.ResolvedRun;
@@ -163,7 +164,7 @@ public final class ModuleChecks {
     }
 
     private static List<Problem> itemWarnings(Desired module) {
-        List<Problem> warnings = new ArrayList<>();
+        List<Problem> warnings = new ArrayList<>(new HandlerOrder(List.of(module)).warnings());
         for (Desired.Item item : module.resources()) {
             List<String> texts =
                     new ArrayList<>(ItemFields.warnings(item.declared().fields()));

@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -278,6 +279,11 @@ public record Desired(
         Set<Fact<?, ?>> reads = new LinkedHashSet<>();
         modules.stream().filter(Desired::touched).forEach(module -> reads.addAll(module.reads()));
         return reads;
+    }
+
+    /** The private renderings of the resources of all modules. */
+    public static Stream<Resource> resources(List<Desired> modules) {
+        return modules.stream().flatMap(module -> module.resources.stream()).map(Item::applied);
     }
 
     /** More facts to read, to find out if operations would fail. The slow {@link AptTrials} are not among them. */

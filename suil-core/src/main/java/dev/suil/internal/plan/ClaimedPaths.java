@@ -8,6 +8,7 @@ import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.PathAttributes;
+import dev.suil.internal.types.base.PathFacts;
 import dev.suil.internal.types.base.RealPaths;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.resource.Backup;
@@ -211,21 +212,9 @@ final class ClaimedPaths {
             Fact<FileKey, FileState> fact = FilesSource.attributes(link);
             String target = facts.has(fact) ? facts.get(fact).linkTarget().orElse(null) : null;
             if (target != null && facts.get(fact).owner().is("root")) {
-                return resolved(Check.parent(link), target + path.substring(end));
+                return PathFacts.resolved(Check.parent(link), target + path.substring(end));
             }
         }
         return null;
-    }
-
-    private static String resolved(String folder, String target) {
-        String path = target.startsWith("/") ? "/" : folder;
-        for (String part : target.split("/")) {
-            if (part.equals("..")) {
-                path = Check.parent(path);
-            } else if (!part.isEmpty() && !part.equals(".")) {
-                path = (path.equals("/") ? "/" : path + "/") + part;
-            }
-        }
-        return path;
     }
 }

@@ -16,79 +16,87 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Decides after which part of a plan each handler runs. Use an instance for one plan. */
-final class HandlerSchedule {
+public final class HandlerSchedule {
 
     private final List<ModulePart> parts;
     private final Handlers handlers;
+    private final HandlerOrder order;
     private final Set<HandlerRef> pending;
-    private final Map<ResourceId, Set<HandlerRef>> notifies = new LinkedHashMap<>();
+    /** A resource that two modules declare is changed once, and has the lists of both. */
+    private final Map<ResourceId, Set<List<HandlerRef>>> lists = new LinkedHashMap<>();
     /** The handlers to run, by the position of the part after which they run. */
     private final Map<Integer, Map<HandlerRef, Set<ResourceId>>> due = new HashMap<>();
 
-    HandlerSchedule(List<Desired> desired, List<ModulePart> parts, Set<HandlerRef> pending) {
+    private final Set<List<HandlerRef>> ofChanges = new LinkedHashSet<>();
+    private final Set<List<HandlerRef>> ofAll = new LinkedHashSet<>();
+
+    public HandlerSchedule(List<Desired> desired, List<ModulePart> parts, Set<HandlerRef> pending) {
         this.parts = parts;
         this.handlers = new Handlers(desired);
+        this.order = new HandlerOrder(desired);
         this.pending = pending;
-        collectNotifies(desired);
-    }
-
-    /** Collects handlers. A resource declared by two modules is changed once, and notifies the handlers of both. */
-    private void collectNotifies(List<Desired> desired) {
         for (Desired module : desired) {
-            if (module.touched()) {
-                for (Desired.Item item : module.resources()) {
-                    Set<HandlerRef> refs = notifies.computeIfAbsent(item.id(), id -> new LinkedHashSet<>());
-                    for (String notify : item.declared().notifies()) {
-                        handlers.find(module.module(), notify).ifPresent(refs::add);
-                    }
+            for (Desired.Item item : module.touched() ? module.resources() : List.<Desired.Item>of()) {
+                if (!item.declared().notifies().isEmpty()) {
+                    List<HandlerRef> list = order.listed(module, item.declared());
+                    lists.computeIfAbsent(item.id(), id -> new LinkedHashSet<>())
+                            .add(list);
+                    ofAll.add(list);
                 }
             }
         }
     }
 
     /** Returns the pending handlers that are no longer declared. */
-    Set<HandlerRef> placePending() {
+    public Set<HandlerRef> placePending() {
         Set<HandlerRef> forgotten = new LinkedHashSet<>();
-        for (HandlerRef handler : pending) {
-            int part = ModulePart.first(parts, handler.module());
-            if (handler.equals(UnitFiles.RELOAD)) {
-                need(0, handler);
-            } else if (!handlers.isDeclared(handler)) {
-                forgotten.add(handler);
-            } else if (part >= 0) {
-                need(part, handler);
-            }
-        }
+        // In the order in which the items name them.
+        Stream.concat(ofAll.stream().flatMap(List::stream).filter(pending::contains), pending.stream())
+                .distinct()
+                .forEach(handler -> {
+                    int part = ModulePart.first(parts, handler.module());
+                    if (handler.equals(UnitFiles.RELOAD)) {
+                        need(0, handler);
+                    } else if (!handlers.isDeclared(handler)) {
+                        forgotten.add(handler);
+                    } else if (part >= 0) {
+                        need(part, handler);
+                    }
+                });
         return forgotten;
     }
 
-    /** Plans the handlers of a change in the part at {@code position}, and returns them. */
-    List<HandlerRef> notify(ResourceId change, int position) {
-        List<HandlerRef> notified = List.copyOf(notifies.getOrDefault(change, Set.of()));
-        notified.forEach(handler -> due(position, handler).add(change));
-        return notified;
+    /** The handlers of these resources. */
+    List<HandlerRef> of(List<ResourceId> resources) {
+        return resources.stream()
+                .flatMap(id -> lists.getOrDefault(id, Set.of()).stream())
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
     }
 
-    List<PlannedHandler> after(int position) {
+    /** Plans the handlers of a change in the part at {@code position}. */
+    public void notify(ResourceId change, List<HandlerRef> notified, int position) {
+        ofChanges.addAll(lists.getOrDefault(change, Set.of()));
+        notified.forEach(handler -> due(position, handler).add(change));
+    }
+
+    public List<PlannedHandler> after(int position) {
         List<PlannedHandler> run = new ArrayList<>();
-        Map<HandlerRef, Set<ResourceId>> here = due.getOrDefault(position, Map.of());
-        // Handlers run in the order in which resources name them, no matter which of those resources changed. Other
-        // pending handlers follow.
-        Stream.concat(notifies.values().stream().flatMap(Set::stream), here.keySet().stream())
-                .distinct()
-                .filter(here::containsKey)
-                .forEach(handler -> {
-                    Set<ResourceId> notifiedBy = here.getOrDefault(handler, Set.of());
-                    (notifiedBy.isEmpty() ? handlers.pending(handler) : handlers.operation(handler))
-                            .ifPresent(operation -> run.add(
-                                    new PlannedHandler(handler, operation, notifiedBy, pending.contains(handler))));
-                });
-        return handlers.sorted(run);
+        due.getOrDefault(position, Map.of())
+                .forEach((handler, notifiedBy) -> (notifiedBy.isEmpty()
+                                ? handlers.pending(handler)
+                                : handlers.operation(handler))
+                        .ifPresent(operation -> run.add(
+                                new PlannedHandler(handler, operation, notifiedBy, pending.contains(handler)))));
+        return order.sorted(run, ofChanges, ofAll);
     }
 
     /** Plans a handler for the end of its module's first part, or of the notifying part if that comes later. */
     private Set<ResourceId> due(int notifying, HandlerRef handler) {
-        return need(Math.max(notifying, ModulePart.first(parts, handler.module())), handler);
+        ModulePart part = parts.get(notifying);
+        int own = part.early() ? ModulePart.first(parts, part.module().module()) : notifying;
+        return need(Math.max(own, ModulePart.first(parts, handler.module())), handler);
     }
 
     private Set<ResourceId> need(int position, HandlerRef handler) {

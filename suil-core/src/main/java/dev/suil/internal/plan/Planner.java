@@ -4,6 +4,7 @@ import dev.suil.SuilException;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.declared.LateItem;
 import dev.suil.internal.module.declare.DeclarationChecks;
+import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
@@ -12,7 +13,11 @@ import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AskedFacts;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.FileCheck;
 import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.base.PathFacts;
+import dev.suil.internal.types.base.Replaced;
+import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.packages.AptTrials;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
@@ -31,6 +36,7 @@ import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -39,6 +45,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +59,8 @@ public final class Planner {
     private final List<ModulePart> parts;
     private final HandlerSchedule handlers;
     private final ClaimedPaths claimed;
+    private final LaterModes laterModes;
+    private final Lazy<PathFacts> paths;
     private final UndoneEdits edits = new UndoneEdits();
     private final List<Problem> problems = new ArrayList<>();
     private final List<Problem> warnings = new ArrayList<>();
@@ -91,12 +100,15 @@ public final class Planner {
     /** @param applied true if operations have changed the node since the facts about needs were read */
     private Planner(
             List<Desired> desired,
+            List<ModulePart> parts,
             Facts facts,
             Set<HandlerRef> pending,
             @Nullable Set<ResourceId> only,
             boolean applied) {
         this.desired = desired;
-        this.parts = ModulePart.of(desired);
+        this.parts = parts;
+        this.laterModes = new LaterModes(desired);
+        this.paths = new Lazy<>(() -> new PathFacts(facts, Desired.resources(desired)));
         this.handlers = new HandlerSchedule(desired, parts, pending);
         this.claimed = only == null ? new ClaimedPaths(desired) : ClaimedPaths.neededBy(only, desired);
         this.known = facts;
@@ -107,9 +119,7 @@ public final class Planner {
         this.otherPackages = applied;
         Set<Fact<?, ?>> reads = new HashSet<>();
         desired.forEach(module -> reads.addAll(module.reads()));
-        this.asked = new AskedFacts(
-                reads,
-                desired.stream().flatMap(module -> module.resources().stream()).map(Desired.Item::applied));
+        this.asked = new AskedFacts(reads, Desired.resources(desired));
         this.dependent = asked.stream()
                 .filter(fact -> fact.source().dependsOnAnything())
                 .collect(Collectors.toUnmodifiableSet());
@@ -135,13 +145,17 @@ public final class Planner {
      * @return the plan, with a problem for each resource that would fail
      */
     public static NodePlan plan(List<Desired> desired, Facts facts, Set<HandlerRef> pending) {
-        return new Planner(desired, facts, pending, null, false).plan();
+        return new Planner(desired, ModulePart.of(desired), facts, pending, null, false).plan();
     }
 
     /** Like {@link #plan(List, Facts, Set)}. A resource is also undecided if an earlier change can affect its conditions. */
     public static NodePlan plan(
-            List<Desired> desired, Facts facts, Set<HandlerRef> pending, OpenConditions conditions) {
-        Planner planner = new Planner(desired, facts, pending, null, false);
+            List<Desired> desired,
+            List<ModulePart> parts,
+            Facts facts,
+            Set<HandlerRef> pending,
+            OpenConditions conditions) {
+        Planner planner = new Planner(desired, parts, facts, pending, null, false);
         planner.conditions = conditions;
         return planner.plan();
     }
@@ -152,20 +166,18 @@ public final class Planner {
      * @throws SuilException if resources cannot be planned, with all their problems
      */
     public static NodePlan afterApply(List<Desired> desired, Facts facts) {
-        return new Planner(desired, facts, Set.of(), null, true).plan().orThrow();
+        return new Planner(desired, ModulePart.of(desired), facts, Set.of(), null, true)
+                .plan()
+                .orThrow();
     }
 
     /**
      * Plans some resources again, with facts that were read since the first plan.
      *
-     * @param only resources from one part of a module
-     * @throws SuilException if resources cannot be planned, with all their problems
+     * @return a plan with a problem for each of them that cannot be planned
      */
-    public static List<PlannedResource> again(List<Desired> desired, Facts facts, Set<ResourceId> only) {
-        return new Planner(desired, facts, Set.of(), only, true)
-                .plan()
-                .orThrow()
-                .resources();
+    public static NodePlan again(List<Desired> desired, Facts facts, Set<ResourceId> only) {
+        return new Planner(desired, ModulePart.of(desired), facts, Set.of(), only, true).plan();
     }
 
     private NodePlan plan() {
@@ -189,40 +201,59 @@ public final class Planner {
 
     private List<PlannedResource> resources(ModulePart part, int position) {
         Batcher resources = new Batcher();
+        List<Desired.Item> right = new ArrayList<>();
         for (Desired.Item item : part.resources()) {
-            DeclaredResource shown = item.declared();
-            ResourceId id = item.id();
-            if (only != null && !only.contains(id) || !planned.add(id)) {
+            if (only != null && !only.contains(item.id()) || !planned.add(item.id())) {
                 continue;
             }
-            List<Problem> wrong = shown.optional() ? warnings : problems;
-            Optional<LateItem> late = only == null ? part.module().late(id) : Optional.empty();
-            if (late.filter(LateItem::canWait).isPresent() && (!changing.isEmpty() || !pending.isEmpty())) {
-                resources.add(atItsTurn(item, late.orElseThrow(), position));
-                continue;
-            }
-            List<Problem> failures = late.map(one -> one.failures(known)).orElse(List.of());
-            if (!failures.isEmpty()) {
-                failures.stream()
-                        .filter(failure -> !wrong.contains(failure))
-                        .toList()
-                        .forEach(wrong::add);
-                continue;
-            }
-            try {
-                Optional<Step> step = resource(item, part.module().force(), position);
-                step.ifPresent(resources::add);
-                edits.planned(part.module(), item, step.isPresent(), unforeseen ? null : open);
-            } catch (PlanException e) {
-                wrong.add(Problem.of(
-                        ProblemCode.MODULE_RESOURCE,
-                        shown.place(),
-                        Messages.text("Planner.wouldFail", Titles.beside(id, shown.title()), e.getMessage())));
-            } catch (RuntimeException | LinkageError | StackOverflowError | AssertionError e) {
-                wrong.add(unplanned(item, e instanceof SuilException && e.getCause() != null ? e.getCause() : e));
+            Optional<Step> step = turn(item, part.module(), position);
+            step.ifPresentOrElse(resources::add, () -> right.add(item));
+            Set<Fact<?, ?>> replaced = step.filter(any -> only == null)
+                    .map(one -> replaced(one.declared().resource(), one.changes()))
+                    .orElse(Set.of());
+            // An earlier item that is right in the old folder has another turn in the new one.
+            for (Desired.Item earlier : replaced.isEmpty() ? List.<Desired.Item>of() : List.copyOf(right)) {
+                if (!Collections.disjoint(earlier.declared().resource().reads(), replaced)
+                        && part.module().mustHold(earlier.declared())) {
+                    right.remove(earlier);
+                    turn(earlier, part.module(), position).ifPresent(resources::add);
+                }
             }
         }
         return resources.joined();
+    }
+
+    private Optional<Step> turn(Desired.Item item, Desired module, int position) {
+        DeclaredResource shown = item.declared();
+        List<Problem> wrong = shown.optional() ? warnings : problems;
+        Optional<LateItem> late = only == null ? module.late(item.id()) : Optional.empty();
+        if (late.filter(LateItem::canWait).isPresent() && (!changing.isEmpty() || !pending.isEmpty())) {
+            return Optional.of(atItsTurn(item, late.orElseThrow(), position));
+        }
+        List<Problem> found = late.map(one -> one.failures(known)).orElse(List.of());
+        try {
+            if (found.isEmpty()) {
+                Optional<Step> step = resource(item, module, position);
+                edits.planned(module, item, step.isPresent(), unforeseen ? null : open);
+                return step;
+            }
+        } catch (PlanException e) {
+            found = List.of(Problem.of(
+                    ProblemCode.MODULE_RESOURCE,
+                    shown.place(),
+                    Messages.text("Planner.wouldFail", Titles.beside(item.id(), shown.title()), e.getMessage())));
+        } catch (RuntimeException | LinkageError | StackOverflowError | AssertionError e) {
+            found = List.of(unplanned(item, e instanceof SuilException && e.getCause() != null ? e.getCause() : e));
+        }
+        found.stream().filter(problem -> !wrong.contains(problem)).toList().forEach(wrong::add);
+        return Optional.empty();
+    }
+
+    /** The facts about the paths that have another meaning after a step with these changes. */
+    private Set<Fact<?, ?>> replaced(Resource resource, List<StepChange> changes) {
+        return Replaced.by(resource, changes)
+                .map(folder -> paths.get().in(folder, resource))
+                .orElse(Set.of());
     }
 
     private static Problem unplanned(Desired.Item item, Throwable thrown) {
@@ -242,9 +273,11 @@ public final class Planner {
 
     /** An earlier change may give its fact a value, so the item is planned during the apply. It can change anything. */
     private Step atItsTurn(Desired.Item item, LateItem late, int position) {
-        List<HandlerRef> notified = handlers.notify(item.id(), position);
+        List<HandlerRef> notified = handlers.of(List.of(item.id()));
+        handlers.notify(item.id(), notified, position);
         try {
-            foresee(BuiltInResource.workOf(item.applied(), open, false), false);
+            Work work = BuiltInResource.workOf(item.applied(), open, false);
+            foresee(PathFacts.forgetting(replaced(item.applied(), work.changes()), work, open), false);
         } catch (PlanException e) {
             // It may be correct with the value.
         }
@@ -260,12 +293,24 @@ public final class Planner {
                 BuiltInResource.risksOf(item.declared().resource()));
     }
 
-    private Optional<Step> resource(Desired.Item item, boolean force, int position) {
+    private Optional<Step> resource(Desired.Item item, Desired module, int position) {
         DeclaredResource shown = item.declared();
-        ResourceId id = shown.resource().id();
+        boolean force = module.force();
         boolean secret = item.hasSecret();
-        Resource publicly = claimed.spared(shown.resource().among(asked), known);
-        Resource privately = secret ? claimed.spared(item.applied().among(asked), known) : publicly;
+        FileCheck.of(item.applied())
+                .flatMap(check ->
+                        check.objection(path -> FileResource.declaredContent(path, Desired.resources(desired)), known))
+                .ifPresent(reason -> {
+                    throw new PlanException(reason);
+                });
+        Optional<LaterModes.Later> mode = laterModes.of(shown.resource(), module, known);
+        UnaryOperator<Resource> adapted = one -> claimed.spared(
+                mode.map(set -> BuiltInResource.creatingWith(one, set.attributes()))
+                        .orElse(one)
+                        .among(asked),
+                known);
+        Resource publicly = adapted.apply(shown.resource());
+        Resource privately = secret ? adapted.apply(item.applied()) : publicly;
         Resource wanted =
                 secret || SecretChanges.createsSecretFile(privately, desired) ? privately.confidential() : privately;
         refuse(publicly.reads());
@@ -298,6 +343,8 @@ public final class Planner {
         List<StepChange> changes = SecretChanges.changes(plan, visible);
         List<String> missing = isDue ? missing(publicly, privately) : List.of();
         otherPackages |= AptTrials.mayChangeRepositories(publicly, plan);
+        Set<Fact<?, ?>> replaced = replaced(publicly, plan.changes());
+        plan = PathFacts.forgetting(replaced, plan, open);
         if (!missing.isEmpty()) {
             if (!shown.optional()) {
                 foresee(plan, true);
@@ -307,14 +354,16 @@ public final class Planner {
             }
             throw new PlanException(String.join("; ", missing));
         }
-        Set<Fact<?, ?>> unsettles = unsettles(plan);
+        Set<Fact<?, ?>> unsettles = unsettles(plan, replaced);
         if (isDue) {
             foresee(plan, false);
         }
         if (conditions != null) {
             conditions.planned(publicly, isDue);
         }
-        List<HandlerRef> needs = handlers.notify(id, position);
+        List<HandlerRef> needs =
+                handlers.of(mode.map(one -> List.of(item.id(), one.resource())).orElse(List.of(item.id())));
+        handlers.notify(item.id(), needs, position);
         List<Message> risks = new ArrayList<>(plan.risks());
         risks.retainAll(visible.risks());
         // A built-in type adds its declared risks itself, if the facts confirm them.
@@ -323,8 +372,8 @@ public final class Planner {
                     .filter(risk -> !risks.contains(risk))
                     .forEach(risks::add);
         }
-        if (isDue && changing.add(parts.get(position).module().module())) {
-            risks.addAll(Remarks.risks(parts.get(position).module(), known));
+        if (isDue && changing.add(module.module())) {
+            risks.addAll(Remarks.risks(module, known));
         }
         return Optional.of(new Step(shown, changes, plan.operations(), null, needs, undecided, unsettles, risks));
     }
@@ -380,13 +429,14 @@ public final class Planner {
         unforeseen |= plan.unforeseen() && !fails;
     }
 
-    private Set<Fact<?, ?>> unsettles(Work plan) {
+    private Set<Fact<?, ?>> unsettles(Work plan, Set<Fact<?, ?>> replaced) {
         if (plan.unforeseen()) {
             return asked;
         }
         Facts then = Facts.of(plan.predicted());
         Set<Fact<?, ?>> unknown = new HashSet<>(plan.predicted().keySet());
         unknown.removeIf(fact -> isKnown(fact, then));
+        unknown.addAll(replaced);
         if (unknown.isEmpty()) {
             return dependent;
         }

@@ -8,10 +8,12 @@ public final class StateFolder {
     /** The file with the ledger, unless {@code SUIL_NODE_STATE} moves the folder. */
     public static final String MEMORY = "/var/lib/suil/state.json";
 
-    /** Where systemd finds its units, and the files from which it generates some. */
+    /** Where systemd finds its units and their defaults, and the files from which it generates some. */
     public static final List<String> UNIT_PATHS = List.of(
             "/etc/systemd/system",
             "/etc/systemd/system.control",
+            "/etc/systemd/system.conf",
+            "/etc/systemd/system.conf.d",
             "/run/systemd/system",
             "/usr/local/lib/systemd/system",
             "/usr/lib/systemd/system",

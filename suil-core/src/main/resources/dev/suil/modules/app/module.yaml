@@ -66,6 +66,12 @@ resources:
         checksum: "{{ item.checksums[item.version] | default(item.url contains 'file://' ? '' : 'missing') }}"
         strip: "{{ item.strip }}"
         mode: "0755"
+      - when: item.build
+        command: 'sh -ec "$BUILD" && rm -f .built-* && touch .built-{{ item.build | hash("sha256") }}'
+        name: "build {{ key }}"
+        environment: {BUILD: "{{ item.build }}"}
+        chdir: "/opt/{{ key }}/releases/{{ item.version }}"
+        creates: '/opt/{{ key }}/releases/{{ item.version }}/.built-{{ item.build | hash("sha256") }}'
 
       # Nothing that a running process uses has changed yet.
       - each: item.before_switch
@@ -83,7 +89,7 @@ resources:
   # The processes of an application restart together, the main one first, and go back together.
   - each: apps
     when: not item.absent
-    notify: &restart
+    notify:
       - restart {{ key }}
       - '{{ item.processes | keys | lines("restart " ~ key ~ "-{value}") | split("\n") }}'
     resources:
@@ -99,11 +105,6 @@ resources:
         file: "/etc/systemd/system/{{ outer.key }}-{{ key }}.service"
         template: process.service
         mode: "0644"
-  # Handlers run in the order in which they are first named, so old releases stay until all restarts are over.
-  - each: apps
-    when: not item.absent
-    notify: *restart
-    resources:
       - link: "/opt/{{ key }}/current"
         target: "releases/{{ item.version }}"
         notify: remove old releases

@@ -43,6 +43,11 @@ properties:
           type: array
           items: {type: string}
           default: []
+        build:
+          description: >-
+            A shell command that installs dependencies or compiles, such as `npm ci`. It runs as root in the folder of each
+            release, before the steps of `before_switch`. If you edit it, it runs again, and restarts nothing.
+          type: string
         command:
           description: >-
             The command that runs the application, as in systemd's `ExecStart`: `java -jar shop.jar`. It runs in the folder

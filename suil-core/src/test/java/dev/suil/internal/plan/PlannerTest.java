@@ -34,6 +34,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class PlannerTest {
 
@@ -100,6 +102,39 @@ final class PlannerTest {
                 module("m", set("a", "1", "reboot", "i"), set("b", "1", "reload web"), set("c", "1", "h")));
 
         assertThat(handlers(plan, 0)).containsExactly("m/h", "m/reload web", "m/i", "m/reboot");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "1"})
+    void handlersKeepTheOrderOfEachListWhetherOrNotAnEarlierItemChanges(String earlier) {
+        Desired module = module("m", set("a", "1", "restart web"), set("b", "1", "h", "restart web", "i"));
+
+        assertThat(handlers(plan(Setting.facts("a", earlier, "b", ""), module), 0))
+                .containsExactly("m/h", "m/restart web", "m/i");
+        assertThat(new HandlerOrder(List.of(module)).warnings()).isEmpty();
+    }
+
+    @Test
+    void listsThatDisagreeGetAWarningAndTheChangedOneDecides() {
+        Desired module = module("m", set("a", "1", "restart web", "h"), set("b", "1", "h", "restart web"));
+
+        assertThat(handlers(plan(Setting.facts("a", "1", "b", ""), module), 0)).containsExactly("m/h", "m/restart web");
+        assertThat(handlers(plan(Setting.facts("a", "", "b", ""), module), 0)).containsExactly("m/restart web", "m/h");
+        assertThat(new HandlerOrder(List.of(module)).warnings())
+                .singleElement()
+                .asString()
+                .contains("'h' before 'restart web'");
+    }
+
+    @Test
+    void listAgainstTheOrderOfDefinitionGetsAWarning() {
+        Desired module = module("m", set("a", "1", "i", "h"));
+
+        assertThat(handlers(plan(Setting.facts("a", ""), module), 0)).containsExactly("m/h", "m/i");
+        assertThat(new HandlerOrder(List.of(module)).warnings())
+                .singleElement()
+                .asString()
+                .contains("'h' runs before 'i'");
     }
 
     @Test
@@ -258,9 +293,10 @@ final class PlannerTest {
         List<Desired> all = List.of(module("m", set("a", "1", "h"), set("b", "1", "h"), set("c", "1")));
 
         List<PlannedResource> again = Planner.again(
-                all,
-                Setting.facts("a", "", "b", "1", "c", ""),
-                Set.of(Setting.of("b", "").id(), Setting.of("c", "").id()));
+                        all,
+                        Setting.facts("a", "", "b", "1", "c", ""),
+                        Set.of(Setting.of("b", "").id(), Setting.of("c", "").id()))
+                .resources();
 
         assertThat(again).extracting(one -> one.id().name()).containsExactly("c");
     }

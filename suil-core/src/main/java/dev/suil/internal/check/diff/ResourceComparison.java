@@ -45,9 +45,11 @@ record ResourceComparison(String module, NodeContext host, Set<String> newUsers)
 
     List<Difference> of(Declarations before, Declarations after) {
         Map<String, List<DeclaredResource>> old = byName(before);
+        Map<String, List<DeclaredResource>> named = byName(after);
+        EditsWithoutEffect.pairCommands(old, named);
         List<Difference> differences = new ArrayList<>();
         Lazy<Map<String, ResourceId>> kept = new Lazy<>(() -> claims(after));
-        byName(after).forEach((name, now) -> {
+        named.forEach((name, now) -> {
             List<DeclaredResource> was = new ArrayList<>(Objects.requireNonNullElse(old.remove(name), List.of()));
             List<DeclaredResource> is = new ArrayList<>();
             // A module can declare one thing several times.
@@ -244,8 +246,8 @@ record ResourceComparison(String module, NodeContext host, Set<String> newUsers)
                         : ResourceFields.details(old, now));
         Difference.Kind kind =
                 goes ? Difference.Kind.REMOVED : before == null ? Difference.Kind.ADDED : Difference.Kind.CHANGED;
-        return byCertainty(
-                difference(kind, id.toString(), details, after.notifies(), risk(before, after, kept)), old, now);
+        Difference whole = difference(kind, id.toString(), details, after.notifies(), risk(before, after, kept));
+        return byCertainty(before == null || goes ? whole : EditsWithoutEffect.named(whole, before, after), old, now);
     }
 
     private @Nullable String risk(

@@ -2,7 +2,9 @@ package dev.suil.internal.module.declare;
 
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
+import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -11,6 +13,7 @@ import dev.suil.resource.Need;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** A further declaration of a thing, with an id of its own, such as {@code user ann (docker)}. */
@@ -74,6 +77,16 @@ record Addition(Resource resource, ResourceId id) implements BuiltInResource {
     @Override
     public Set<String> uses() {
         return BuiltInResource.usesOf(adapted());
+    }
+
+    @Override
+    public Resource creatingWith(Attributes later) {
+        return new Addition(BuiltInResource.creatingWith(resource, later), id);
+    }
+
+    @Override
+    public Optional<OnceFields> onceFields() {
+        return OnceFields.of(resource);
     }
 
     @Override

@@ -25,7 +25,7 @@ public final class DeclarationChecks {
 
     /** Combines the declarations of all modules, and finds their {@link #problems}. */
     public static Checked check(List<Desired> modules) {
-        Combination combination = new Combination(modules);
+        Combination combination = new Combination(CommandNames.apart(modules));
         List<Problem> problems = new ArrayList<>(combination.problems());
         Handlers handlers = new Handlers(modules);
         problems.addAll(new Overlaps(modules).problems());

@@ -10,13 +10,11 @@ import dev.suil.internal.types.service.OpenRcServiceResource;
 import dev.suil.internal.types.service.SystemdServiceResource;
 import dev.suil.internal.types.service.UnitFiles;
 import dev.suil.plan.HandlerRef;
-import dev.suil.plan.PlannedHandler;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Resource;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -119,43 +117,5 @@ public final class Handlers {
                         UnitFiles.namesReload(notify)
                                 ? Messages.text("UnitFiles.reloadHint")
                                 : Suggest.hint(meant.name(), known));
-    }
-
-    /**
-     * Sorts handlers. Module-defined handlers run in definition order. A reboot and its check come last.
-     *
-     * @param named in the order in which resources name them
-     */
-    public List<PlannedHandler> sorted(List<PlannedHandler> named) {
-        List<PlannedHandler> sorted = new ArrayList<>(named);
-        List<Integer> slots = new ArrayList<>();
-        List<PlannedHandler> defined = new ArrayList<>();
-        for (int i = 0; i < named.size(); i++) {
-            if (rank(named.get(i).handler()) >= 0) {
-                slots.add(i);
-                defined.add(named.get(i));
-            }
-        }
-        defined.sort(Comparator.comparingInt(planned -> rank(planned.handler())));
-        for (int i = 0; i < slots.size(); i++) {
-            sorted.set(slots.get(i), defined.get(i));
-        }
-        sorted.sort(Comparator.comparing(planned -> planned.handler().name().equals(BuiltInHandlers.REBOOT)));
-        sorted.sort(Comparator.comparing(planned -> Desired.isCheck(modules.values(), planned.handler())));
-        return sorted;
-    }
-
-    /** The position of the handler among all definitions; -1 for a built-in handler. */
-    private int rank(HandlerRef handler) {
-        int rank = 0;
-        for (Desired module : modules.values()) {
-            for (String name : module.handlers().keySet()) {
-                if (module.module().equals(handler.module()) && name.equals(handler.name())) {
-                    return rank;
-                }
-                rank++;
-            }
-        }
-        return -1;
     }
 }

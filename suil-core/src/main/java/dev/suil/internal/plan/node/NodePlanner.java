@@ -1,16 +1,19 @@
 package dev.suil.internal.plan.node;
 
 import dev.suil.internal.declared.Desired;
+import dev.suil.internal.plan.ModulePart;
 import dev.suil.internal.plan.OldArchiveFiles;
 import dev.suil.internal.plan.OpenConditions;
 import dev.suil.internal.plan.Planner;
 import dev.suil.internal.plan.Remarks;
+import dev.suil.internal.plan.RepositoriesFirst;
 import dev.suil.internal.state.memory.HostSteps;
 import dev.suil.internal.state.memory.RunElsewhere;
 import dev.suil.internal.state.prune.Bookkeeper;
 import dev.suil.internal.state.prune.Ledger;
 import dev.suil.internal.state.prune.Leftover;
 import dev.suil.internal.state.prune.Leftovers;
+import dev.suil.internal.state.prune.RecordedFields;
 import dev.suil.internal.types.packages.AptForecast;
 import dev.suil.plan.NodePlan;
 import dev.suil.problem.Problem;
@@ -24,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /**
  * Plans one node: its declared resources, its leftovers, {@code once} items, pending handlers and risks. The plan
@@ -49,6 +53,7 @@ public final class NodePlanner {
      *
      * @param due the plan without the commands that are not due unless an earlier change makes them so
      * @param desired the declarations, with the removals among them
+     * @param parts the items of each part of {@code plan}, with those that are right
      * @param narrowed the values that the plan would shorten because its lookups see too few nodes
      * @param dependencies the keys of the {@link Dependencies} that it has read, and the next run may read too
      */
@@ -56,6 +61,7 @@ public final class NodePlanner {
             NodePlan plan,
             NodePlan due,
             List<Desired> desired,
+            List<ModulePart> parts,
             Facts facts,
             Leftovers leftovers,
             List<Problem> narrowed,
@@ -81,6 +87,7 @@ public final class NodePlanner {
     public <E extends Exception> Result plan(
             Set<ResourceId> elsewhere, BiFunction<List<Desired>, Facts, List<Desired>> built, Host<E> host) throws E {
         List<Desired> own = RunElsewhere.in(declared.desired(), elsewhere);
+        RecordedFields recorded = new RecordedFields(ledger, own);
         Leftovers leftovers = new Leftovers(ledger, own, new NodeCircumstances(scope, declared));
         List<Leftover> listed = leftovers.judge(read(leftovers.reads(), host), List.of());
         Set<Fact<?, ?>> beforeRemoving = leftovers.mayRemove() ? leftovers.readsBeforeRemoving() : Set.of();
@@ -88,16 +95,17 @@ public final class NodePlanner {
             // What can go, and when, depends on what stays and what changes.
             Set<Fact<?, ?>> asked = reads(own);
             asked.addAll(beforeRemoving);
-            Facts facts = host.facts(asked);
+            Facts facts = recorded.into(host.facts(asked));
             listed = leftovers.judge(
                     facts,
                     Planner.plan(built.apply(own, facts), facts, Set.of()).resources());
         }
         List<Desired> desired = leftovers.into(own, Set.of());
-        Facts first = host.facts(reads(desired));
+        Facts first = recorded.into(host.facts(reads(desired)));
         List<Desired> wanted = built.apply(desired, first);
         OpenConditions conditions = new OpenConditions();
-        NodePlan plan = Planner.plan(wanted, first, declared.probe().pending(), conditions);
+        List<ModulePart> parts = RepositoriesFirst.parts(wanted, first);
+        NodePlan plan = Planner.plan(wanted, parts, first, declared.probe().pending(), conditions);
         NodePlan due = plan.without(conditions.notDue());
 
         // Some questions are worth asking only about what changes.
@@ -106,13 +114,13 @@ public final class NodePlanner {
         questions.addAll(foresight.reads(first));
         AptForecast apt = new AptForecast(due, first);
         questions.addAll(apt.reads());
-        Facts facts = questions.isEmpty() ? first : apt.shared(host.facts(questions));
+        Facts facts = questions.isEmpty() ? first : recorded.into(apt.shared(host.facts(questions)));
         if (apt.changesPlan(facts)
                 || !questions.isEmpty()
                         && desired.stream()
                                 .anyMatch(
                                         module -> !Remarks.risks(module, facts).equals(Remarks.risks(module, first)))) {
-            plan = Planner.plan(wanted, facts, declared.probe().pending(), new OpenConditions());
+            plan = Planner.plan(wanted, parts, facts, declared.probe().pending(), new OpenConditions());
         }
         Set<String> secrets = declared.probe().memory().secrets();
         List<NodePlan.Leftover> rows = new ArrayList<>();
@@ -121,16 +129,23 @@ public final class NodePlanner {
         rows.addAll(
                 OldArchiveFiles.rows(desired, facts, archive -> !due.certain().contains(archive)));
         LookupChanges lookups = new LookupChanges(scope, declared);
-        NodePlan whole = lookups.into(foresight.into(plan, rows, facts));
+        NodePlan whole = withNotes(lookups.into(foresight.into(plan, rows, facts)), recorded.withoutEffect(due));
         List<Problem> narrowed = plan.isEmpty() ? List.of() : lookups.refusals();
         return new Result(
                 whole,
                 whole.without(conditions.notDue()),
                 desired,
+                parts,
                 facts,
                 leftovers,
                 narrowed,
                 beforeRemoving.stream().map(fact -> fact.key().toString()).toList());
+    }
+
+    private static NodePlan withNotes(NodePlan plan, List<String> more) {
+        List<String> notes = Stream.concat(plan.notes().stream(), more.stream()).toList();
+        return new NodePlan(
+                plan.modules(), plan.forgotten(), plan.problems(), plan.warnings(), plan.leftovers(), notes);
     }
 
     /** Only the leftovers that a plan would list. */

@@ -192,7 +192,14 @@ public final class Bookkeeper {
                 old == null ? "" : old.left(),
                 List.copyOf(others),
                 claim.item().declared().once() ? LedgerEntry.ONCE : "",
-                false);
+                false,
+                // An optional item that has changed nothing may have failed.
+                old != null
+                                && old.fields() != null
+                                && was == null
+                                && claim.item().declared().optional()
+                        ? RecordedFields.keepingSource(old.fields(), claim.item())
+                        : RecordedFields.of(claim.item()));
         boolean created = was != null && was.how() == LedgerEntry.Beginning.CREATED;
         return was != null && (created || beginning == LedgerEntry.Beginning.FOUND)
                 ? (created ? holding.leaving("") : holding).begun(was.how(), was.note())

@@ -64,7 +64,8 @@ public record Ledger(
                                         "",
                                         List.of(),
                                         "",
-                                        false)));
+                                        false,
+                                        null)));
             }
         });
         return new Ledger(List.copyOf(holdings.values()), Map.of());

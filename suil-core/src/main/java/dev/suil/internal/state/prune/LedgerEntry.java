@@ -4,6 +4,9 @@ import dev.suil.internal.types.removal.Removable;
 import dev.suil.resource.NodeContext;
 import dev.suil.resource.Removal;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One thing that suil applied to a host, as the host remembers it.
@@ -17,6 +20,7 @@ import java.util.List;
  * @param others other workspaces that have declared it too
  * @param doubt why it is only listed, whatever the run; empty for no reason
  * @param leftover whether a whole run has seen that it is no longer declared
+ * @param fields the {@link RecordedFields} of its resource; null if the suil that applied it did not record them
  */
 public record LedgerEntry(
         String key,
@@ -30,7 +34,8 @@ public record LedgerEntry(
         String left,
         List<String> others,
         String doubt,
-        boolean leftover) {
+        boolean leftover,
+        @Nullable Map<String, String> fields) {
 
     /** An item that runs on one node of its role made it. */
     static final String ONCE = "once";
@@ -57,33 +62,46 @@ public record LedgerEntry(
 
     LedgerEntry begun(Beginning how, String note) {
         return new LedgerEntry(
-                key, resource, name, removal, notifies, applied, how, note, left, others, doubt, leftover);
+                key, resource, name, removal, notifies, applied, how, note, left, others, doubt, leftover, fields);
     }
 
     LedgerEntry leaving(String now) {
         return new LedgerEntry(
-                key, resource, name, removal, notifies, applied, beginning, found, now, others, doubt, leftover);
+                key, resource, name, removal, notifies, applied, beginning, found, now, others, doubt, leftover,
+                fields);
     }
 
     LedgerEntry doubted(String why) {
         return new LedgerEntry(
-                key, resource, name, removal, notifies, applied, beginning, found, left, others, why, leftover);
+                key, resource, name, removal, notifies, applied, beginning, found, left, others, why, leftover, fields);
     }
 
     /** A copy with {@code other} as its key and name, which notifies nothing. */
     LedgerEntry named(String other) {
         return new LedgerEntry(
-                other, other, other, removal, List.of(), applied, beginning, found, left, others, doubt, true);
+                other, other, other, removal, List.of(), applied, beginning, found, left, others, doubt, true, fields);
     }
 
     LedgerEntry undeclared() {
         return new LedgerEntry(
-                key, resource, name, removal, notifies, applied, beginning, found, left, others, doubt, true);
+                key, resource, name, removal, notifies, applied, beginning, found, left, others, doubt, true, fields);
     }
 
     LedgerEntry sharedWith(List<String> workspaces) {
         return new LedgerEntry(
-                key, resource, name, removal, notifies, applied, beginning, found, left, workspaces, doubt, leftover);
+                key,
+                resource,
+                name,
+                removal,
+                notifies,
+                applied,
+                beginning,
+                found,
+                left,
+                workspaces,
+                doubt,
+                leftover,
+                fields);
     }
 
     /** Whether {@code other} differs at most in its revisions. */
@@ -98,6 +116,7 @@ public record LedgerEntry(
                 && left.equals(other.left)
                 && others.equals(other.others)
                 && doubt.equals(other.doubt)
-                && leftover == other.leftover;
+                && leftover == other.leftover
+                && Objects.equals(fields, other.fields);
     }
 }

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -29,11 +30,16 @@ public final class LedgerJson {
         List<Object> groups = new ArrayList<>();
         List<Object> things = new ArrayList<>();
         @Nullable Applied last = null;
+        boolean hasFields = false;
         for (LedgerEntry holding : ledger.holdings()) {
             Applied applied = holding.applied();
-            if (last == null || !applied.isSame(last) || !applied.revisions().equals(last.revisions())) {
+            if (last == null
+                    || !applied.isSame(last)
+                    || !applied.revisions().equals(last.revisions())
+                    || hasFields != (holding.fields() != null)) {
                 things = new ArrayList<>();
-                groups.add(group(applied, things));
+                hasFields = holding.fields() != null;
+                groups.add(group(applied, hasFields, things));
                 last = applied;
             }
             things.add(thing(holding));
@@ -69,7 +75,7 @@ public final class LedgerJson {
         return stored;
     }
 
-    private static Map<String, Object> group(Applied applied, List<Object> things) {
+    private static Map<String, Object> group(Applied applied, boolean hasFields, List<Object> things) {
         Map<String, Object> group = new LinkedHashMap<>();
         put(group, "module", applied.module());
         put(group, "workspace", applied.workspace());
@@ -78,6 +84,7 @@ public final class LedgerJson {
         put(group, "revisions", applied.revisions());
         put(group, "null_facts", applied.nullFacts());
         put(group, "data_only", applied.dataOnly());
+        put(group, "has_fields", hasFields);
         group.put("things", things);
         return group;
     }
@@ -97,6 +104,7 @@ public final class LedgerJson {
         put(thing, "others", holding.others());
         put(thing, "doubt", holding.doubt());
         put(thing, "leftover", holding.leftover());
+        put(thing, "fields", Objects.requireNonNullElse(holding.fields(), Map.of()));
         return thing;
     }
 
@@ -152,7 +160,7 @@ public final class LedgerJson {
                     texts(group, "null_facts"),
                     texts(group, "data_only"));
             for (Object thing : as(List.class, group.get("things"))) {
-                holdings.add(holding(as(Map.class, thing), applied));
+                holdings.add(holding(as(Map.class, thing), applied, Boolean.TRUE.equals(group.get("has_fields"))));
             }
         }
         return new Ledger(
@@ -191,7 +199,7 @@ public final class LedgerJson {
         return texts;
     }
 
-    private static LedgerEntry holding(Map<?, ?> thing, Applied applied) throws IOException {
+    private static LedgerEntry holding(Map<?, ?> thing, Applied applied, boolean hasFields) throws IOException {
         String key = as(String.class, thing.get("key"));
         String resource = text(thing, "resource", key);
         List<String> removal = texts(thing, "removal");
@@ -216,7 +224,8 @@ public final class LedgerJson {
                 text(thing, "left", ""),
                 texts(thing, "others"),
                 text(thing, "doubt", ""),
-                Boolean.TRUE.equals(thing.get("leftover")));
+                Boolean.TRUE.equals(thing.get("leftover")),
+                thing.containsKey("fields") ? mapping(thing.get("fields")) : hasFields ? Map.of() : null);
     }
 
     private static String text(Map<?, ?> map, String key, String otherwise) throws IOException {

@@ -19,8 +19,8 @@ public final class TerminalSanitizer {
 
     private static final Pattern LAST_RETURN = Pattern.compile("\\r(?=\\n|\\z)");
 
-    /** The first colon of {@code ::error::}, which GitHub treats as a command at the start of a line. */
-    private static final Pattern COMMAND_AT_START = Pattern.compile("(?m)^[\\p{Zs}\\t]*+:(?=:)");
+    /** The first colon of {@code ::error::}, which GitHub treats as a command at the start of a line. No command looks like {@code ::1}. */
+    private static final Pattern COMMAND_AT_START = Pattern.compile("(?m)^[\\p{Zs}\\t]*+:(?=:(?![0-9/]|ffff:))");
 
     /**
      * The first character of {@code ##[group]} or {@code ##vso[task.x]}, which GitHub and Azure treat as commands

@@ -2,6 +2,7 @@ package dev.suil.internal.types.account;
 
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.account.GroupsSource.Group;
 import dev.suil.internal.types.base.Accounts;
@@ -10,6 +11,7 @@ import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.FieldConflict;
 import dev.suil.internal.types.base.IdleFields;
 import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.base.OnceFields;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Description;
 import dev.suil.resource.Fact;
@@ -139,6 +141,13 @@ public record GroupResource(
                 new HashMap<>(Accounts.predict(Accounts.Kind.GROUP, name, !absent, is.gid(), then.gid()));
         predicted.put(GroupsSource.of(name), then);
         return new Work(changes, List.of(Operation.of(summary, script())), predicted);
+    }
+
+    @Override
+    public Optional<OnceFields> onceFields() {
+        return Optional.of(
+                        OnceFields.atCreation(Message.of("GroupResource.once")).with("system", system))
+                .filter(any -> !absent && gid.isEmpty());
     }
 
     /** The primary group of a user cannot be removed. */

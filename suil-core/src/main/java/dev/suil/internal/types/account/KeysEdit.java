@@ -28,6 +28,14 @@ public record KeysEdit(List<String> removed, List<String> added, boolean exact) 
         return kept.replace(kept.size(), kept.size(), missing);
     }
 
+    /** For sshd, a byte order mark is part of the first line. */
+    @Override
+    public Bytes apply(Bytes old) {
+        TextLines lines = TextLines.of(old);
+        TextLines then = apply(lines);
+        return then.equals(lines) ? old : then.bytes();
+    }
+
     private boolean isUnwanted(String line) {
         return removed.contains(line) || exact && !added.contains(line) && !isComment(line);
     }

@@ -13,6 +13,7 @@ import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.Ident;
 import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.base.Trees;
 import dev.suil.problem.Problem;
@@ -91,6 +92,13 @@ public record UserResource(
 
         public Create(boolean home, boolean system) {
             this(home, system, null);
+        }
+
+        OnceFields onceFields() {
+            return OnceFields.atCreation(Message.of("UserResource.once"))
+                    .with("system", system)
+                    .with("create_home", home == system)
+                    .with("initial_password", password);
         }
     }
 
@@ -216,6 +224,11 @@ public record UserResource(
         return UserRemoval.isClosed(facts.get(fact()))
                 ? named.reopening(facts, force)
                 : named.plan(facts, force, false);
+    }
+
+    @Override
+    public Optional<OnceFields> onceFields() {
+        return Optional.of(create.onceFields().exceptFolders("home", create.home() ? home : null));
     }
 
     private UserResource withGroupNames(Facts facts) {

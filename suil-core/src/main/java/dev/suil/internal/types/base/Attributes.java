@@ -88,6 +88,14 @@ public record Attributes(
         return this.mode != null ? this : new Attributes(owner, group, mode);
     }
 
+    /** Returns these attributes, with those of {@code others} in place of the missing ones. */
+    public Attributes or(Attributes others) {
+        return new Attributes(
+                owner != null ? owner : others.owner,
+                group != null ? group : others.group,
+                mode != null ? mode : others.mode);
+    }
+
     /**
      * The differences from {@code state}. The mode must be in octal digits. For a missing path, every attribute
      * differs.

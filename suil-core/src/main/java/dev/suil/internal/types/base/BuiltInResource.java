@@ -1,5 +1,6 @@
 package dev.suil.internal.types.base;
 
+import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.text.Message;
@@ -12,6 +13,7 @@ import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceType;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -54,6 +56,30 @@ public interface BuiltInResource extends Resource {
     /** What keeps it from being in force, although suil has done its part. Every run shows these. */
     default List<String> warnings(Facts facts) {
         return List.of();
+    }
+
+    /** The folder that has other content after a step with these changes. A forced step has none. */
+    default Optional<Replaced> replaced(List<StepChange> changes) {
+        return Optional.empty();
+    }
+
+    /** The target of each link that it makes. */
+    default Map<String, String> links() {
+        return Map.of();
+    }
+
+    /** Its fields that no reading of the host can judge. */
+    default Optional<OnceFields> onceFields() {
+        return Optional.empty();
+    }
+
+    /** Returns a copy that gives a new path the attributes that later declarations will set. */
+    default Resource creatingWith(Attributes later) {
+        return this;
+    }
+
+    static Resource creatingWith(Resource resource, Attributes later) {
+        return resource instanceof BuiltInResource own ? own.creatingWith(later) : resource;
     }
 
     /** The questions that decide whether it has anything to do, each with the answer that says so. */

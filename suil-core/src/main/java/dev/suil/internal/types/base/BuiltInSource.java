@@ -1,6 +1,7 @@
 package dev.suil.internal.types.base;
 
 import dev.suil.resource.FactSource;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A source of suil itself. Its answers are shown as they are, unless it overrides {@link #shown}. */
@@ -14,6 +15,11 @@ public abstract class BuiltInSource<K, V> implements FactSource<K, V> {
     @Override
     public final String name() {
         return name;
+    }
+
+    /** The answer for a path that a step has {@link Replaced}; empty if a plan keeps the last one. */
+    public Optional<V> unknown(V last) {
+        return Optional.empty();
     }
 
     @Override

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface CommandCheck {
 
     /** Asks if an absolute path exists. Links are followed. */
-    record Exists(String path) implements CommandCheck {
+    record Exists(String path) implements CommandCheck, PathKey {
         @Override
         public String toString() {
             return Messages.text("CommandCheck.exists", path);

@@ -76,6 +76,16 @@ public record Fetched(String url, String checksum) implements FileContent {
         return checksum.isEmpty() && source() == null;
     }
 
+    /** Whether its checksum is the address of a list. */
+    public boolean isListed() {
+        return !checksum.isEmpty() && Checksum.of(checksum).isListed();
+    }
+
+    /** Differs for sources that can have other content. With a digest, another address is only a mirror. */
+    public String identity() {
+        return checksum.isEmpty() || isListed() ? url + " " + checksum : checksum;
+    }
+
     /** The path of the file, if it is on the node already. */
     private @Nullable String source() {
         return url.startsWith("file://") ? url.substring("file://".length()) : null;

@@ -2,6 +2,7 @@ package dev.suil.internal.types.base;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Bytes;
+import java.util.Optional;
 
 /** A change to a part of a text file. The node gets its result; see {@link NewContent.Edited}. */
 public interface FileEdit {
@@ -15,9 +16,9 @@ public interface FileEdit {
      * @throws dev.suil.resource.PlanException if the file cannot be edited
      */
     default Bytes apply(Bytes old) {
-        TextLines lines = TextLines.of(old);
-        TextLines then = apply(lines);
-        return then.equals(lines) ? old : then.bytes();
+        TextFile file = new TextFile(old);
+        TextLines then = apply(file.lines());
+        return then.equals(file.lines()) ? old : file.with(then);
     }
 
     /** Applies the edit to the file's lines. */
@@ -25,6 +26,11 @@ public interface FileEdit {
 
     /** True if the edit removes something from the file; then a missing file is OK. */
     boolean removes();
+
+    /** @see BuiltInResource#onceFields */
+    default Optional<OnceFields> onceFields() {
+        return Optional.empty();
+    }
 
     /** The resource type that makes this kind of edit, such as {@code line}. */
     String type();

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param digest true if the content of a regular file matters; only then is its digest computed
  * @param known the SHA-256, in hex, of content that need not be sent; {@code *} for any, null for none
  */
-public record FileKey(String path, boolean digest, @Nullable String known) {
+public record FileKey(String path, boolean digest, @Nullable String known) implements PathKey {
 
     /** Asks for everything except the content. */
     public static FileKey attributes(String path) {

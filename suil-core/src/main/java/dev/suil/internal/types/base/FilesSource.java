@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
@@ -69,17 +70,6 @@ public final class FilesSource extends BuiltInSource<FileKey, FileState> {
         Map<Fact<?, ?>, Object> unsettled = new HashMap<>();
         for (Fact<?, ?> fact : facts.all()) {
             if (facts.get(fact) instanceof FileState state && !state.exists()) {
-                unsettled.put(fact, FileState.UNKNOWN);
-            }
-        }
-        return unsettled;
-    }
-
-    /** Predicts the paths under {@code path} after new content is put there. That content may include any of them. */
-    public static Map<Fact<?, ?>, Object> unsettled(String path, Facts facts) {
-        Map<Fact<?, ?>, Object> unsettled = new HashMap<>();
-        for (Fact<?, ?> fact : facts.all()) {
-            if (fact.key() instanceof FileKey key && key.path().startsWith(path + "/")) {
                 unsettled.put(fact, FileState.UNKNOWN);
             }
         }
@@ -195,6 +185,11 @@ public final class FilesSource extends BuiltInSource<FileKey, FileState> {
             }
         }
         return refused;
+    }
+
+    @Override
+    public Optional<FileState> unknown(FileState last) {
+        return Optional.of(FileState.UNKNOWN);
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.suil.resource.Sh;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Reads files, following links. A state's {@code target} is the resolved path. Links that another user can change are
@@ -73,6 +74,11 @@ public final class FollowedFiles extends BuiltInSource<FileKey, FileState> {
             throw answer.wrong();
         }
         return state.at(path);
+    }
+
+    @Override
+    public Optional<FileState> unknown(FileState last) {
+        return Optional.of(FileState.UNKNOWN);
     }
 
     @Override

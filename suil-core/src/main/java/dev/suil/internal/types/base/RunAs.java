@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -103,6 +104,20 @@ public record RunAs(Resource resource, String user) implements BuiltInResource {
     @Override
     public Resource confidential() {
         return new RunAs(resource.confidential(), user);
+    }
+
+    @Override
+    public Resource creatingWith(Attributes later) {
+        // The user could not give the file away.
+        return later.owner() == null && later.group() == null
+                ? new RunAs(BuiltInResource.creatingWith(resource, later), user)
+                : this;
+    }
+
+    /** The user of a command is a part of what it does. */
+    @Override
+    public Optional<OnceFields> onceFields() {
+        return OnceFields.of(resource).map(own -> own.with("as", id().type().equals("command") ? user : null));
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The content of directories, at any depth. Links and other file systems are not entered. */
@@ -44,7 +45,7 @@ public final class Trees extends BuiltInSource<Trees.Key, Trees.Entries> {
             @Nullable String owner,
             @Nullable String group,
             @Nullable String mode,
-            boolean deep) {
+            boolean deep) implements PathKey {
 
         /** The entries at any depth that differ in owner, group or mode. */
         public Key(String path, @Nullable String owner, @Nullable String group, @Nullable String mode) {
@@ -131,7 +132,7 @@ public final class Trees extends BuiltInSource<Trees.Key, Trees.Entries> {
             if (fact.key() instanceof Key tree
                     && overlap(tree.path(), path)
                     && facts.get(fact) instanceof Entries entries) {
-                unsettled.put(fact, new Entries(entries.paths(), false, entries.privileged()));
+                INSTANCE.unknown(entries).ifPresent(open -> unsettled.put(fact, open));
             }
         }
         return unsettled;
@@ -185,6 +186,11 @@ public final class Trees extends BuiltInSource<Trees.Key, Trees.Entries> {
             throw answer.wrong();
         }
         return names.stream().map(name -> key.path() + name.substring(1)).toList();
+    }
+
+    @Override
+    public Optional<Entries> unknown(Entries last) {
+        return Optional.of(new Entries(last.paths(), false, last.privileged()));
     }
 
     @Override

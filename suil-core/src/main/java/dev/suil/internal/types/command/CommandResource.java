@@ -11,6 +11,7 @@ import dev.suil.internal.types.base.CommandCheck;
 import dev.suil.internal.types.base.CommandChecks;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.Trees;
 import dev.suil.internal.types.base.Triggers;
 import dev.suil.resource.Bytes;
@@ -27,6 +28,7 @@ import dev.suil.resource.Sh;
 import dev.suil.resource.Trigger;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -238,6 +240,29 @@ public record CommandResource(
                 "done");
         Work plan = new Work(due ? List.of(change) : List.of(), List.of(operation), predicted, true);
         return irreversible == null ? plan : plan.withRisk(risks().get(0));
+    }
+
+    /** It may be a migration, so it does not run again for other words. */
+    @Override
+    public Optional<OnceFields> onceFields() {
+        String conditions = String.valueOf(Arrays.asList(
+                when.creates(),
+                when.removes(),
+                when.unless() == null ? null : when.unless().words(),
+                when.onlyIf() == null ? null : when.onlyIf().words(),
+                when.triggers() == null ? null : name));
+        return Optional.of(OnceFields.atAnyStep(Message.of("CommandResource.once"), when)
+                        .about(conditions)
+                        .with("command", run.command().words())
+                        .with("chdir", run.folder())
+                        .with("environment", run.environment().isEmpty() ? null : run.environment())
+                        .with("stdin", run.input()))
+                .filter(any -> !when.isEmpty());
+    }
+
+    /** The same command under another name, with triggers of its own. */
+    public CommandResource named(String other) {
+        return new CommandResource(other, run, when, timeout, irreversible);
     }
 
     private CommandCheck.Succeeds condition(Command command) {

@@ -1,6 +1,8 @@
 package dev.suil.internal.types.edit;
 
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.function.Predicate;
@@ -30,6 +32,13 @@ public record Anchor(@Nullable String after, @Nullable String before) {
         if (before != null && !before.equals(TOP)) {
             Ere.compile("before", before);
         }
+    }
+
+    /** The position counts only for lines that the file does not have yet. */
+    OnceFields onceFields() {
+        return OnceFields.atAnyStep(Message.of("Anchor.once"), "")
+                .with("after", after)
+                .with("before", before);
     }
 
     /**

@@ -2,12 +2,14 @@ package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.FileEdit;
+import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,6 +78,12 @@ public record BlockEdit(String marker, @Nullable Bytes content, Anchor anchor, b
     @Override
     public boolean removes() {
         return content == null;
+    }
+
+    @Override
+    public Optional<OnceFields> onceFields() {
+        return Optional.of(
+                anchor.onceFields().enforcing("prepend_newline", emptyBefore).enforcing("append_newline", emptyAfter));
     }
 
     @Override

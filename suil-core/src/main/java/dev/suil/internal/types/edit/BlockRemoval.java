@@ -1,7 +1,7 @@
 package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.TextLines;
+import dev.suil.internal.types.base.TextFile;
 import dev.suil.internal.types.file.AccessFiles;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Precious;
@@ -22,8 +22,8 @@ record BlockRemoval(String path, BlockEdit absent) implements EditRemoval {
 
     private List<String> lines(Facts facts) {
         Bytes content = content(facts);
-        List<String> all = TextLines.of(content).all();
-        List<String> others = TextLines.of(absent.apply(content)).all();
+        List<String> all = new TextFile(content).lines().all();
+        List<String> others = new TextFile(absent.apply(content)).lines().all();
         int from = 0;
         while (from < others.size() && all.get(from).equals(others.get(from))) {
             from++;

@@ -1,9 +1,11 @@
 package dev.suil.internal.types.edit;
 
 import dev.suil.internal.step.Work;
+import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.FileEdit;
 import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.Partial;
 import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.resource.Bytes;
@@ -17,6 +19,7 @@ import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -77,6 +80,16 @@ public interface EditResource extends BuiltInResource, Partial {
     @Override
     default Resource among(Set<Fact<?, ?>> asked) {
         return in(file().among(asked));
+    }
+
+    @Override
+    default Resource creatingWith(Attributes later) {
+        return in(file().creatingWith(later));
+    }
+
+    @Override
+    default Optional<OnceFields> onceFields() {
+        return edit().removes() ? Optional.empty() : edit().onceFields();
     }
 
     @Override

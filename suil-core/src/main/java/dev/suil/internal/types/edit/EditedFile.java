@@ -25,6 +25,7 @@ import dev.suil.resource.Facts;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.PlanException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +56,10 @@ public record EditedFile(
     /** See {@link dev.suil.resource.Resource#among}. */
     EditedFile among(Set<Fact<?, ?>> asked) {
         return new EditedFile(path, create, validate, secret, owners.in(path, asked));
+    }
+
+    EditedFile creatingWith(Attributes later) {
+        return new EditedFile(path, create, validate, secret, owners.or(later));
     }
 
     /** @param removes true if something is removed from the file; then the file may be missing */
@@ -111,10 +116,11 @@ public record EditedFile(
         } else if (is.content() == null) {
             throw new PlanException(Messages.text("EditedFile.tooLarge", path, FilesSource.CONTENT_LIMIT / 1024));
         }
-        for (byte b : is.content().toArray()) {
-            if (b == 0) {
-                throw new PlanException(Messages.text("EditedFile.binary", path));
-            }
+        String text = new String(is.content().toArray(), StandardCharsets.ISO_8859_1);
+        if (text.contains("\0")) {
+            throw new PlanException(Messages.text("EditedFile.binary", path));
+        } else if (text.contains("\r") && !text.contains("\n")) {
+            throw new PlanException(Messages.text("EditedFile.onlyReturns", path));
         }
         return is.content();
     }

@@ -2,29 +2,29 @@ package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.ResourceType.BadResource;
-import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 
 /**
  * A POSIX extended regular expression. suil and {@code grep -E} on every node must interpret it in the same way, so
- * syntax that only one of them supports is an error. Both match bytes.
+ * syntax that only one of them supports is an error. It matches {@link Characters}.
  */
 public final class Ere {
 
     private static final Map<String, String> CLASSES = Map.ofEntries(
-            Map.entry("alpha", "\\p{Alpha}"),
+            Map.entry("alpha", "\\p{IsAlphabetic}"),
             Map.entry("digit", "0-9"),
-            Map.entry("alnum", "\\p{Alnum}"),
-            Map.entry("upper", "A-Z"),
-            Map.entry("lower", "a-z"),
+            Map.entry("alnum", "\\p{IsAlphabetic}0-9"),
+            Map.entry("upper", "\\p{Lu}"),
+            Map.entry("lower", "\\p{Ll}"),
             Map.entry("space", "\\t\\n\\x0B\\f\\r "),
             Map.entry("blank", "\\t "),
-            Map.entry("punct", "\\p{Punct}"),
-            Map.entry("print", "\\x20-\\x7e"),
-            Map.entry("graph", "\\x21-\\x7e"),
+            Map.entry("punct", "\\p{Punct}\\p{P}\\p{S}"),
+            Map.entry("print", "\\P{C}"),
+            Map.entry("graph", "\\p{L}\\p{M}\\p{N}\\p{P}\\p{S}"),
             Map.entry("cntrl", "\\x00-\\x1f\\x7f"),
             Map.entry("xdigit", "0-9A-Fa-f"));
 
@@ -36,12 +36,11 @@ public final class Ere {
 
     private Ere(String field, String text) {
         this.field = field;
-        // One character for each byte, as in the lines to match.
-        this.text = new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+        this.text = text;
     }
 
     /**
-     * Compiles the expression, for lines in which each character is a byte.
+     * Compiles the expression, for lines of characters.
      *
      * @param field the name of the field, for errors
      */
@@ -50,8 +49,9 @@ public final class Ere {
     }
 
     /** Tests whether the expression matches anywhere in a line in which each character is a byte. */
-    static Predicate<String> finding(String field, String text) {
-        return compile(field, text).asPredicate();
+    public static Predicate<String> finding(String field, String text) {
+        Predicate<String> finds = compile(field, text).asPredicate();
+        return line -> LargeStack.ifNeeded(() -> finds.test(Characters.of(line)));
     }
 
     private Pattern compile() {
@@ -86,7 +86,11 @@ public final class Ere {
         if (depth > 0) {
             throw wrong(Messages.text("Ere.unclosedParenthesis"));
         }
-        return Pattern.compile(translated.toString(), Pattern.DOTALL);
+        try {
+            return Pattern.compile(translated.toString(), Pattern.DOTALL);
+        } catch (PatternSyntaxException e) {
+            throw wrong(Messages.text("Ere.backwardRange"));
+        }
     }
 
     private void plain(String part, boolean canBeRepeated) {

@@ -1,10 +1,12 @@
 package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -49,9 +51,18 @@ public record LineEdit(@Nullable String text, @Nullable String match, Search sea
                     Messages.text("LineEdit.lineNeedsText", absent ? Messages.text("LineEdit.orMatchFields") : ""));
         } else if (text != null && match != null && absent) {
             throw new BadResource(Messages.text("LineEdit.ambiguousRemoval", search.field()));
-        } else if (text != null && !matching.test(TextLines.bytesOf(checked("text", text)))) {
+        } else if (text != null
+                && !matching.test(TextLines.bytesOf(checked("text", text)))
+                && !matchesBytes(match, search, text)) {
             throw new BadResource(Messages.text("LineEdit.mustAlsoMatchText", search.field()));
         }
+    }
+
+    /** Released workspaces can have a dot for each byte of a character. The line is then found by its text. */
+    private static boolean matchesBytes(@Nullable String match, Search search, String text) {
+        return match != null
+                && !search.plain()
+                && Ere.compile("match", TextLines.bytesOf(match)).asPredicate().test(TextLines.bytesOf(text));
     }
 
     /** Checks a field that takes a line, or a part of one. */
@@ -80,6 +91,11 @@ public record LineEdit(@Nullable String text, @Nullable String match, Search sea
     @Override
     public boolean removes() {
         return absent;
+    }
+
+    @Override
+    public Optional<OnceFields> onceFields() {
+        return Optional.of(anchor.onceFields());
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.TextFile;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.internal.types.file.AccessFiles;
 import dev.suil.internal.types.file.Originals;
@@ -41,7 +42,7 @@ record LineRemoval(
     private static final String NO_SECTION = "no section";
 
     private TextLines lines(Bytes content) {
-        return section == null ? TextLines.of(content) : section.lines(TextLines.of(content));
+        return section == null ? new TextFile(content).lines() : section.lines(new TextFile(content).lines());
     }
 
     private Optional<String> marked(Bytes content, String mark) {
@@ -71,7 +72,8 @@ record LineRemoval(
     public Optional<String> identity(Facts facts) {
         return note(facts)
                 .map(mark -> section == null
-                                || TextLines.of(content(facts))
+                                || new TextFile(content(facts))
+                                                .lines()
                                                 .count(line ->
                                                         AccessFiles.mark(line).equals(mark))
                                         == 1
@@ -81,7 +83,10 @@ record LineRemoval(
 
     @Override
     public String absence(Facts facts) {
-        return section != null && section.bodies(TextLines.of(content(facts))).isEmpty() ? NO_SECTION : "";
+        return section != null
+                        && section.bodies(new TextFile(content(facts)).lines()).isEmpty()
+                ? NO_SECTION
+                : "";
     }
 
     @Override

@@ -4,7 +4,7 @@ import dev.suil.internal.types.base.FileEdit;
 import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
-import dev.suil.internal.types.base.TextLines;
+import dev.suil.internal.types.base.TextFile;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -36,10 +36,10 @@ public record LineResource(EditedFile file, FileEdit edit) implements EditResour
         Fact<FileKey, FileState> fact = FilesSource.content(file.path(), null);
         Bytes content = facts.has(fact) ? facts.get(fact).content() : null;
         if (content != null && edit instanceof SectionEdit confined) {
-            return LineMatches.warnings(confined, TextLines.of(content));
+            return LineMatches.warnings(confined, new TextFile(content).lines());
         }
         return content != null && edit instanceof LineEdit line
-                ? LineMatches.warnings(line, TextLines.of(content))
+                ? LineMatches.warnings(line, new TextFile(content).lines())
                 : List.of();
     }
 }

@@ -1,7 +1,9 @@
 package dev.suil.internal.types.edit;
 
+import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.TextLines;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -32,6 +34,11 @@ public record LineRewrite(String match, String text, boolean first) implements O
     @Override
     public boolean removes() {
         return false;
+    }
+
+    @Override
+    public Optional<OnceFields> onceFields() {
+        return new Substitution(match, text).onceFields();
     }
 
     @Override

@@ -2,9 +2,11 @@ package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.FileEdit;
+import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +64,11 @@ public record ReplaceEdit(
     @Override
     public boolean removes() {
         return false;
+    }
+
+    @Override
+    public Optional<OnceFields> onceFields() {
+        return new Substitution(match, text).onceFields();
     }
 
     @Override

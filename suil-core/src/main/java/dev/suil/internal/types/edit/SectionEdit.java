@@ -2,10 +2,12 @@ package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.FileEdit;
+import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.internal.types.edit.IniSection.SectionBody;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Confines the edit of a line to a section, and adds a missing section at the end of the file.
@@ -64,6 +66,11 @@ public record SectionEdit(IniSection section, OneLineEdit line, boolean dropsHea
     @Override
     public boolean removes() {
         return line.removes();
+    }
+
+    @Override
+    public Optional<OnceFields> onceFields() {
+        return line.onceFields();
     }
 
     @Override

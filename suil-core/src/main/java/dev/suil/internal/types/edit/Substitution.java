@@ -1,13 +1,15 @@
 package dev.suil.internal.types.edit;
 
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.TextLines;
+import dev.suil.internal.types.base.OnceFields;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -29,7 +31,7 @@ final class Substitution {
     Substitution(String match, String text) {
         this.pattern = Ere.compile("match", match);
 
-        this.text = TextLines.bytesOf(text);
+        this.text = text;
         List<Boolean> repeated = repeatedGroups(pattern.pattern());
         GROUP.matcher(text).results().map(group -> group.group(1)).forEach(number -> {
             int group = Integer.parseInt(number) - 1;
@@ -64,13 +66,26 @@ final class Substitution {
         return GROUP.matcher(text).find();
     }
 
+    /** Another text arrives only if the expression still finds the last one. With groups, only the host can tell. */
+    Optional<OnceFields> onceFields() {
+        return !usesGroups() && pattern.matcher(text).find()
+                ? Optional.empty()
+                : Optional.of(OnceFields.atAnyStep(Message.of("Substitution.once"), usesGroups() ? text : "")
+                        .about("replacement")
+                        .with("text", text));
+    }
+
     /** Returns {@code line} with every match replaced. */
     String all(String line) {
+        return Characters.bytes(LargeStack.ifNeeded(() -> replaceAll(Characters.of(line))));
+    }
+
+    private String replaceAll(String line) {
         Matcher matcher = pattern.matcher(line);
         StringBuilder changed = new StringBuilder();
         int done = 0;
         int last = -1;
-        for (int from = 0; find(matcher, from, line.length()); from = Math.max(matcher.end(), from + 1)) {
+        for (int from = 0; find(matcher, from, line.length()); from = Math.max(matcher.end(), next(line, from))) {
             // An empty match at the end of another one does not count.
             if (matcher.end() > last) {
                 changed.append(line, done, matcher.start()).append(filled(matcher));
@@ -83,8 +98,14 @@ final class Substitution {
 
     /** The replacement text for the first match in {@code line}. */
     String first(String line) {
-        Matcher matcher = pattern.matcher(line);
-        return find(matcher, 0, line.length()) ? filled(matcher) : line;
+        String characters = Characters.of(line);
+        Matcher matcher = pattern.matcher(characters);
+        return LargeStack.ifNeeded(
+                () -> find(matcher, 0, characters.length()) ? Characters.bytes(filled(matcher)) : line);
+    }
+
+    private static int next(String line, int at) {
+        return at < line.length() ? line.offsetByCodePoints(at, 1) : at + 1;
     }
 
     /** Finds the leftmost longest match, as POSIX requires. Java's leftmost match is not always the longest. */

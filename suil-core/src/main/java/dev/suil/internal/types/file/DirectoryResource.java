@@ -149,6 +149,11 @@ public record DirectoryResource(
         return new DirectoryResource(path, attributes, absent, recurse, purge, kept, below);
     }
 
+    @Override
+    public Resource creatingWith(Attributes later) {
+        return recurse ? this : new DirectoryResource(path, attributes.or(later), absent, false, purge, kept, nearer);
+    }
+
     /** The folder in which {@code resource} sets the attributes of everything; empty for any other resource. */
     public static Optional<String> recursive(Resource resource) {
         return BuiltInResource.innermost(resource) instanceof DirectoryResource folder

@@ -2,11 +2,13 @@ package dev.suil.internal.types.file;
 
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
+import dev.suil.internal.support.data.DigestedIfSet;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.EditedFields;
 import dev.suil.internal.types.base.Effect.PlacedFile;
 import dev.suil.internal.types.base.Fetched;
 import dev.suil.internal.types.base.FileContent;
@@ -19,6 +21,7 @@ import dev.suil.internal.types.base.FollowedFiles;
 import dev.suil.internal.types.base.Locks;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.NewContent;
+import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.Partial;
 import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.internal.types.base.Validators;
@@ -42,6 +45,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,8 +76,17 @@ public record FileResource(
      * @param keep true if it keeps its content
      * @param follow true to manage the file that a link at the path points to
      * @param precious true if pruning must leave the file
+     * @param anySource true if a download without a checksum is kept even after its address has changed; null for no
      */
-    public record Existing(boolean keep, boolean follow, boolean precious) {
+    public record Existing(
+            boolean keep,
+            boolean follow,
+            boolean precious,
+            @DigestedIfSet @Nullable Boolean anySource) {
+
+        public Existing(boolean keep, boolean follow, boolean precious) {
+            this(keep, follow, precious, null);
+        }
 
         public Existing(boolean keep, boolean follow) {
             this(keep, follow, false);
@@ -122,6 +135,17 @@ public record FileResource(
         return new FileResource(Check.pathBelowRoot(path), null, Attributes.ANY, true, null, false);
     }
 
+    /** The content that one of {@code resources} gives {@code path} in every apply. */
+    public static Optional<Bytes> declaredContent(String path, Stream<Resource> resources) {
+        return resources
+                .flatMap(one -> BuiltInResource.innermost(one) instanceof FileResource file
+                                && file.path.equals(path)
+                                && !file.existing.keep()
+                        ? Stream.ofNullable(file.content())
+                        : Stream.empty())
+                .findFirst();
+    }
+
     /** The desired content, if it comes from the workspace. */
     public @Nullable Bytes content() {
         return wanted instanceof GivenContent given ? given.bytes() : null;
@@ -167,6 +191,26 @@ public record FileResource(
         return wanted instanceof GivenContent given
                 ? given.scriptWarning().stream().toList()
                 : List.of();
+    }
+
+    @Override
+    public Optional<OnceFields> onceFields() {
+        if (wanted == null || !existing.keep()) {
+            return Optional.empty();
+        }
+        OnceFields kept = OnceFields.atCreation(Message.of("FileResource.once")).about("force: no");
+        if (wanted instanceof Fetched source) {
+            return Optional.of(
+                    source.isFetchedOnce() && existing.anySource() == null
+                            ? OnceFields.fetching(source)
+                            : kept.with(OnceFields.URL, source.identity()));
+        }
+        return Optional.of(kept.with("content", content()));
+    }
+
+    @Override
+    public Resource creatingWith(Attributes later) {
+        return new FileResource(path, wanted, attributes.or(later), absent, validate, secret, existing);
     }
 
     private Fact<FileKey, FileState> fact() {
@@ -257,7 +301,8 @@ public record FileResource(
     }
 
     private Work planPresent(FileState state, Facts facts, boolean force) {
-        FileContent content = existing.keep() && state.type() == Type.FILE ? null : wanted;
+        boolean keeps = existing.keep() && !EditedFields.has(id(), OnceFields.URL, facts);
+        FileContent content = keeps && state.type() == Type.FILE ? null : wanted;
         refuse(state, content);
         FileState before = state.type() == Type.FILE ? state : FileState.ABSENT;
         String newMode = secret ? "0600" : wanted == null ? "0644" : wanted.newMode(facts);

@@ -86,7 +86,8 @@ public record FileType(
             throw new BadResource(
                     Messages.text("FileType.missingContent", validate.isPresent() ? "validate" : "force"));
         }
-        boolean keep = !force.orElse(true) || fetched != null && fetched.isFetchedOnce();
+        boolean keep = !force.orElse(true);
+        boolean once = fetched != null && fetched.isFetchedOnce();
         return new FileResource(
                 path,
                 wanted,
@@ -94,6 +95,6 @@ public record FileType(
                 false,
                 validate.orElse(null),
                 false,
-                new Existing(keep, follow, !prune.orElse(true)));
+                new Existing(keep || once, follow, !prune.orElse(true), keep && once ? true : null));
     }
 }

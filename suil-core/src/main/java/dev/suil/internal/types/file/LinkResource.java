@@ -15,6 +15,7 @@ import dev.suil.internal.types.base.Locks;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.Partial;
 import dev.suil.internal.types.base.PathAttributes;
+import dev.suil.internal.types.base.Replaced;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -28,6 +29,7 @@ import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -125,6 +127,17 @@ public record LinkResource(String path, @Nullable String target, boolean force, 
                         FilesSource.predict(path, attributes.over(FileState.link(target))),
                         false,
                         FileRisks.ofLosing(path, state));
+    }
+
+    @Override
+    public Optional<Replaced> replaced(List<StepChange> changes) {
+        return Optional.of(new Replaced(path, false))
+                .filter(any -> changes.stream().anyMatch(change -> change.aspect() != StepChange.Aspect.OWNER));
+    }
+
+    @Override
+    public Map<String, String> links() {
+        return target == null ? Map.of() : Map.of(path, target);
     }
 
     private void refuse(FileState state) {

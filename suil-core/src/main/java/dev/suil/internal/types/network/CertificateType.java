@@ -26,7 +26,8 @@ record CertificateType(
         @Description("Create the certificate, for these names and IP addresses, and renew it in time.")
         Optional<List<String>> selfSigned,
 
-        @Description("The path of the key that suil creates. Required with `self_signed`.")
+        @Description(
+                "The path of the private key, which must belong to the certificate. Required with `self_signed`, which creates it.")
         Optional<String> key,
 
         @Description("The lifetime in days of a certificate that suil creates. Default: 365.")
@@ -45,8 +46,7 @@ record CertificateType(
     CertificateType {
         path = Check.pathBelowRoot(path);
         key = key.map(Check::pathBelowRoot);
-        boolean makes =
-                key.isPresent() || validDays.isPresent() || owner.isPresent() || group.isPresent() || mode.isPresent();
+        boolean makes = validDays.isPresent() || owner.isPresent() || group.isPresent() || mode.isPresent();
         if (selfSigned.isEmpty() && makes) {
             throw new BadResource(Messages.text("CertificateType.onlySelfSigned"));
         } else if (selfSigned.isPresent() && key.orElse(path).equals(path)) {
@@ -63,7 +63,7 @@ record CertificateType(
         long left = days.orElse(30L);
         return List.of(
                 selfSigned.isEmpty()
-                        ? new CertificateCheck(path, left)
+                        ? new CertificateCheck(path, left, key.orElse(null))
                         : new SelfSignedCertificate(
                                 path,
                                 key.orElseThrow(),

@@ -3,6 +3,7 @@ package dev.suil.internal.types.network;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
 import dev.suil.internal.types.base.BuiltInSource;
+import dev.suil.internal.types.base.PathKey;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Sh;
 import java.io.ByteArrayInputStream;
@@ -45,7 +46,7 @@ public final class Certificates extends BuiltInSource<Certificates.Key, Certific
      *
      * @param key the path of a key that may belong to it; empty for none
      */
-    public record Key(String path, String key) {
+    public record Key(String path, String key) implements PathKey {
         @Override
         public String toString() {
             return path;
@@ -59,14 +60,15 @@ public final class Certificates extends BuiltInSource<Certificates.Key, Certific
      * @param days the number of days until it expires; negative if it has expired
      * @param names the names and addresses that it covers. Addresses are in {@code InetAddress} format
      * @param hasKey whether the key belongs to it
+     * @param now the time on the host, in seconds since 1970; 0 if no host was read
      */
-    public record Certificate(String expires, long days, Set<String> names, boolean hasKey, Making making) {
+    public record Certificate(String expires, long days, Set<String> names, boolean hasKey, Making making, long now) {
 
         public static final Certificate NONE = new Certificate("", -1, Set.of(), false);
 
         /** A certificate that suil made, with no key of something else in the way. */
         public Certificate(String expires, long days, Set<String> names, boolean hasKey) {
-            this(expires, days, names, hasKey, new Making(Maker.SUIL, "", OtherKey.NONE));
+            this(expires, days, names, hasKey, new Making(Maker.SUIL, "", OtherKey.NONE), 0);
         }
     }
 
@@ -130,7 +132,7 @@ public final class Certificates extends BuiltInSource<Certificates.Key, Certific
         return found;
     }
 
-    private static Certificate certificate(byte[] bytes, long now, boolean hasKey, OtherKey other) {
+    static Certificate certificate(byte[] bytes, long now, boolean hasKey, OtherKey other) {
         try {
             X509Certificate read = (X509Certificate)
                     CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(bytes));
@@ -143,9 +145,10 @@ public final class Certificates extends BuiltInSource<Certificates.Key, Certific
                     Math.floorDiv(end.getEpochSecond() - now, SECONDS_OF_A_DAY),
                     names,
                     hasKey,
-                    new Making(issuer.isEmpty() ? maker(read, names) : Maker.OTHER, issuer, other));
+                    new Making(issuer.isEmpty() ? maker(read, names) : Maker.OTHER, issuer, other),
+                    now);
         } catch (CertificateException e) {
-            return new Certificate("", -1, Set.of(), false, new Making(Maker.SUIL, "", other));
+            return new Certificate("", -1, Set.of(), false, new Making(Maker.SUIL, "", other), now);
         }
     }
 

@@ -15,6 +15,7 @@ import dev.suil.internal.types.base.FileState.Type;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.NewContent;
+import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.internal.types.file.FileResource;
@@ -131,7 +132,7 @@ public record SelfSignedCertificate(
                         "")),
                 Map.of(
                         fact(),
-                        new Certificate("later", validDays, Set.copyOf(names), true, making),
+                        new Certificate("later", validDays, Set.copyOf(names), true, making, is.now()),
                         FilesSource.attributes(path),
                         Attributes.ANY.predict(Type.FILE, file, MODE),
                         FilesSource.attributes(key),
@@ -141,6 +142,12 @@ public record SelfSignedCertificate(
                         is,
                         file,
                         !keepsKey && (keyFile.size() > 0 || !is.expires().isEmpty())));
+    }
+
+    @Override
+    public Optional<OnceFields> onceFields() {
+        return Optional.of(OnceFields.atAnyStep(Message.of("SelfSignedCertificate.once"), List.of(names, key))
+                .with("valid_days", validDays));
     }
 
     /** Why the files must not be replaced. */

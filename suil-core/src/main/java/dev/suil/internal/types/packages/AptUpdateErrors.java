@@ -8,10 +8,11 @@ import dev.suil.resource.Facts;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Why apt cannot fetch a new index. It is asked only after that has failed. */
-final class AptUpdateErrors extends BuiltInSource<String, String> {
+public final class AptUpdateErrors extends BuiltInSource<String, String> {
 
     static final Fact<String, String> FACT = new Fact<>(new AptUpdateErrors(), "errors");
 
@@ -31,13 +32,19 @@ final class AptUpdateErrors extends BuiltInSource<String, String> {
                                 && !upgrades.known());
     }
 
+    /** What to read for the reason, if apt could not answer. */
+    public static Set<Fact<?, ?>> reads(Facts facts) {
+        return occurred(facts) ? Set.of(FACT) : Set.of();
+    }
+
     /** The end of a message; empty if the errors were not read. */
     static String explanation(Facts facts) {
         String said = facts.has(FACT) ? facts.get(FACT) : "";
         return said.isEmpty()
                 ? ""
                 : Messages.text("AptUpdateErrors.said", said)
-                        + (OF_KEY.matcher(said).find() ? Messages.text("AptUpdateErrors.key") : "");
+                        + (OF_KEY.matcher(said).find() ? Messages.text("AptUpdateErrors.key") : "")
+                        + (said.contains(" changed its '") ? Messages.text("AptUpdateErrors.release") : "");
     }
 
     @Override

@@ -16,8 +16,8 @@ record PackageOptions(
         Optional<String> defaultRelease,
 
         @Description(
-                value = "For apt: the URL of a `.deb` file. It is installed if the package is missing, or does not"
-                        + " have the `version`. `file:///...` is a file on the node.",
+                value = "For apt: the URL of a `.deb` file. It is installed if the package is missing, does not"
+                        + " have the `version`, or came from another file. `file:///...` is a file on the node.",
                 single = true)
         Optional<String> url,
 

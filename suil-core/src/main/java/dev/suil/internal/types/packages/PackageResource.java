@@ -6,8 +6,10 @@ import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.EditedFields;
 import dev.suil.internal.types.base.Fetched;
 import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.Trees;
 import dev.suil.internal.types.database.DatabaseEntries;
 import dev.suil.internal.types.packages.PackageTransaction.Kind;
@@ -170,7 +172,7 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
         Map<String, UnaryOperator<PackageStatus>> then = new HashMap<>();
         for (String name : names) {
             PackageStatus is = facts.get(fact(name));
-            boolean differs = !isAsWanted(is);
+            boolean differs = !isAsWanted(is) || EditedFields.has(id(), OnceFields.URL, facts);
             if (differs && is.installed() && is.held() && options.hold().isEmpty()) {
                 throw new PlanException(Messages.text(
                         "PackageResource.held",
@@ -229,6 +231,24 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
             predicted.putAll(DatabaseEntries.unsettled(facts));
         }
         return new Work(changes, operations, predicted, unforeseen, risks(then.keySet(), facts));
+    }
+
+    @Override
+    public Optional<OnceFields> onceFields() {
+        Optional<String> source = options.file().map(Fetched::identity);
+        boolean anyVersion = wanted instanceof PackageState.Present;
+        return Optional.of(OnceFields.atAnyStep(Message.of("PackageResource.once"), List.of(wanted, source))
+                        .enforcing(OnceFields.URL, source.orElse(null))
+                        .with("debconf", options.debconf().orElse(null))
+                        .with(
+                                "install_recommends",
+                                options.installRecommends().map(String::valueOf).orElse(null))
+                        .with(
+                                "default_release",
+                                options.defaultRelease()
+                                        .filter(any -> anyVersion)
+                                        .orElse(null)))
+                .filter(any -> !isAbsent());
     }
 
     /** @param changed the packages that change, including those that are removed with the declared ones */
@@ -337,7 +357,9 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
         String version = is.candidate();
         if (wanted instanceof PackageState.Version exact) {
             version = exact.version().endsWith("*") ? null : exact.version();
-        } else if (is.installed() && wanted instanceof PackageState.Present) {
+        } else if (is.installed()
+                && wanted instanceof PackageState.Present
+                && options.url().isEmpty()) {
             version = is.version();
         }
         boolean held = options.hold().orElse(false);
@@ -358,6 +380,9 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
             return gone();
         }
         String version = wanted instanceof PackageState.Version exact ? exact.version() : is.candidate();
+        if (is.installed() && EditedFields.has(id(), OnceFields.URL, facts)) {
+            return Message.of("PackageResource.fromUrl", options.url().orElse(""));
+        }
         return Message.join(
                 version == null
                         ? INSTALLED

@@ -8,6 +8,7 @@ import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.EditedFields;
 import dev.suil.internal.types.base.Fetched;
 import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.FileState;
@@ -16,7 +17,9 @@ import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.FolderScripts;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.NewContent;
+import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.PathAttributes;
+import dev.suil.internal.types.base.Replaced;
 import dev.suil.internal.types.base.Trees;
 import dev.suil.internal.types.file.DirectoryPurge;
 import dev.suil.internal.types.file.DirectoryResource;
@@ -39,6 +42,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -172,6 +176,8 @@ public record ArchiveResource(
         List<StepChange> changes = new ArrayList<>();
         if (!text.sha256().equals(is.sha256())) {
             changes.add(StepChange.of("archive", unpacked(is), wanted));
+        } else if (EditedFields.has(id(), OnceFields.URL, facts)) {
+            changes.add(StepChange.of(OnceFields.URL, "another", url));
         }
         changes.addAll(ofFiles().changes(is));
         if (removesOld() && is.exists() && (!facts.get(old()).known() || !changes.isEmpty())) {
@@ -190,6 +196,24 @@ public record ArchiveResource(
             operations.add(OldFiles.removal(path, declared()));
         }
         return new Work(changes, operations, predict(folder, text, facts));
+    }
+
+    @Override
+    public Optional<Replaced> replaced(List<StepChange> changes) {
+        return Optional.of(new Replaced(path, false));
+    }
+
+    /** The stamp has the address of a list of digests, which can be the same for all versions. */
+    @Override
+    public Optional<OnceFields> onceFields() {
+        Optional<Fetched> listed = Optional.ofNullable(url)
+                .map(from -> new Fetched(from, checksum))
+                .filter(Fetched::isListed);
+        return Optional.of(OnceFields.atCreation(Message.join())
+                .enforcing(OnceFields.URL, listed.map(Fetched::identity).orElse(""))
+                .exceptFolders("owner", attributes.owner())
+                .exceptFolders("group", attributes.group())
+                .exceptFolders("mode", attributes.mode()));
     }
 
     private Work withoutOldFiles(Facts facts) {
@@ -225,8 +249,7 @@ public record ArchiveResource(
     }
 
     private Map<Fact<?, ?>, Object> predict(FileState folder, Bytes text, Facts facts) {
-        Map<Fact<?, ?>, Object> predicted = new HashMap<>(FilesSource.unsettled(path, facts));
-        predicted.putAll(Trees.unsettled(path, facts));
+        Map<Fact<?, ?>, Object> predicted = new HashMap<>(Trees.unsettled(path, facts));
         if (!folder.exists()) {
             predicted.putAll(DirectoryResource.above(path, facts));
             predicted.putAll(

@@ -26,7 +26,7 @@ record ArchiveType(
         Optional<String> source,
 
         @Description("The digest of the archive: `sha256:` or `sha512:` and hex digits. Without it, an archive on the"
-                + " node is unpacked again when it changes, and any other URL is downloaded only once.")
+                + " node is unpacked again when it changes, and any other URL is downloaded once for each address.")
         Optional<String> checksum,
 
         @Description("tar, tar.gz, tar.xz, tar.bz2, tar.zst or zip. Default: from the end of the file name.")

@@ -7,13 +7,16 @@ import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.EditedFields;
 import dev.suil.internal.types.base.FileScripts;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.FolderScripts;
 import dev.suil.internal.types.base.MountedBelow;
 import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.OtherUsers;
+import dev.suil.internal.types.base.Replaced;
 import dev.suil.internal.types.base.Trees;
 import dev.suil.internal.types.file.DirectoryPurge;
 import dev.suil.internal.types.file.DirectoryResource;
@@ -32,6 +35,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -68,6 +72,8 @@ public record GitResource(
 
     /** SSH URLs: {@code ssh://host/path} or {@code user@host:path}. */
     private static final Pattern SSH = Pattern.compile("ssh://|[^/:]+:(?!//)");
+
+    private static final String SUBMODULES = "submodules";
 
     public GitResource {
         kept = Set.copyOf(kept);
@@ -126,6 +132,9 @@ public record GitResource(
     public Work work(Facts facts, boolean forced) {
         Tree is = facts.get(fact());
         List<StepChange> changes = url.isEmpty() ? absence(is) : changes(is);
+        if (changes.isEmpty() && EditedFields.has(id(), SUBMODULES, facts)) {
+            changes = List.of(StepChange.flag(StepChange.Aspect.OTHER, SUBMODULES, true));
+        }
         if (changes.isEmpty() && !forced) {
             return Work.nothing();
         } else if (url.isEmpty()) {
@@ -137,8 +146,7 @@ public record GitResource(
             return is.exists() ? plan.withRisk(risks().get(0)) : plan;
         }
         String commit = wanted(is).isEmpty() ? version : wanted(is);
-        Map<Fact<?, ?>, Object> predicted = new HashMap<>(FilesSource.unsettled(path, facts));
-        predicted.putAll(Trees.unsettled(path, facts));
+        Map<Fact<?, ?>, Object> predicted = new HashMap<>(Trees.unsettled(path, facts));
         predicted.putAll(DirectoryResource.above(path + "/.git", facts));
         predicted.put(fact(), new Tree(url, commit, commit, commit, List.of()));
         return new Work(
@@ -149,6 +157,19 @@ public record GitResource(
                 force && !byHand(is).isEmpty()
                         ? List.of(Message.of("GitResource.discarded", path, DirectoryPurge.shown(path, byHand(is))))
                         : List.of());
+    }
+
+    @Override
+    public Optional<Replaced> replaced(List<StepChange> changes) {
+        return Optional.of(new Replaced(path, false)).filter(any -> !url.isEmpty());
+    }
+
+    @Override
+    public Optional<OnceFields> onceFields() {
+        return Optional.of(OnceFields.atAnyStep(Message.of("GitResource.once"), List.of(url, version, update))
+                        .with("depth", fetch.depth() == 0 ? null : fetch.depth())
+                        .enforcing(SUBMODULES, fetch.submodules()))
+                .filter(any -> !url.isEmpty());
     }
 
     private static List<StepChange> absence(Tree is) {

@@ -4,12 +4,14 @@ import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
 import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.internal.types.base.OtherUsers;
+import dev.suil.internal.types.base.PathKey;
 import dev.suil.internal.types.base.Trees;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +36,7 @@ public final class GitTrees extends BuiltInSource<GitTrees.Key, GitTrees.Tree> {
      * @param submodules true if a submodule at another commit counts as such a change
      */
     public record Key(String path, String version, @Nullable Remote remote, boolean changes, boolean submodules)
-            implements Trees.Filled {
+            implements Trees.Filled, PathKey {
         @Override
         public String toString() {
             return path + " " + version;
@@ -70,6 +72,9 @@ public final class GitTrees extends BuiltInSource<GitTrees.Key, GitTrees.Tree> {
 
         /** No work tree. */
         public static final Tree ABSENT = new Tree("", "", "", "", List.of());
+
+        /** Any work tree or none. No commit has this name. */
+        static final Tree UNKNOWN = new Tree("", "", "?", "", List.of());
 
         public Tree {
             changed = List.copyOf(changed);
@@ -117,6 +122,16 @@ public final class GitTrees extends BuiltInSource<GitTrees.Key, GitTrees.Tree> {
         }
         answer.end();
         return trees;
+    }
+
+    @Override
+    public Optional<Tree> unknown(Tree last) {
+        return Optional.of(Tree.UNKNOWN);
+    }
+
+    @Override
+    public boolean isKnown(Tree tree) {
+        return !tree.equals(Tree.UNKNOWN);
     }
 
     @Override

@@ -8,14 +8,15 @@ import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AllOrNothing;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.CommandCheck;
 import dev.suil.internal.types.base.CommandChecks;
-import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.FolderScripts;
 import dev.suil.internal.types.base.Mounts;
 import dev.suil.internal.types.base.Mounts.State;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.Parts;
+import dev.suil.internal.types.base.Replaced;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.internal.types.base.Trees;
 import dev.suil.internal.types.base.Validators;
@@ -42,7 +43,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -99,6 +102,9 @@ public record MountResource(
             reads.addAll(fstab(entry, match()).reads());
         }
         reads.add(fact());
+        if (Boolean.TRUE.equals(mounted)) {
+            reads.add(hidesFiles());
+        }
         return reads;
     }
 
@@ -189,7 +195,10 @@ public record MountResource(
         String summary = mounted == null
                 ? Messages.text("MountResource.setEntry", path)
                 : mounted ? Messages.text("MountResource.mount", path) : Messages.text("MountResource.unmount", path);
-        return AllOrNothing.of(summary, parts.plan(), List.of(FSTAB), undo(is != State.NOTHING));
+        Work work = AllOrNothing.of(summary, parts.plan(), List.of(FSTAB), undo(is != State.NOTHING));
+        return is == State.NOTHING && Boolean.TRUE.equals(mounted) && facts.get(hidesFiles())
+                ? work.withRisk(Message.of("MountResource.hides", path))
+                : work;
     }
 
     /** True if there is an entry, and the declaration does not say whether it is mounted. */
@@ -225,14 +234,29 @@ public record MountResource(
                         .noneMatch(option -> OPTIONAL.matcher(option).matches());
     }
 
-    /** Predicts the mount: the file system decides the content and the attributes of the directory. */
     private Map<Fact<?, ?>, Object> mountedThen(Facts facts) {
-        Map<Fact<?, ?>, Object> then = new HashMap<>(FilesSource.unsettled(path, facts));
-        then.putAll(DirectoryResource.above(path, facts));
-        then.putAll(FilesSource.known(path, facts, before -> FileState.UNKNOWN));
+        Map<Fact<?, ?>, Object> then = new HashMap<>(DirectoryResource.above(path, facts));
         then.putAll(Trees.unsettled(path, facts));
         then.put(fact(), State.AS_DECLARED);
         return then;
+    }
+
+    /** The file system decides the content and the attributes of the directory. A remount keeps both. */
+    @Override
+    public Optional<Replaced> replaced(List<StepChange> changes) {
+        return changes.stream()
+                .filter(change -> change.aspect() == Aspect.ACTIVITY)
+                .filter(change -> !Message.of("MountResource.asBefore").equals(change.from()))
+                .findAny()
+                .map(any -> new Replaced(path, true));
+    }
+
+    /** It does not look into a file system that is mounted, whose server may be gone. */
+    private Fact<CommandCheck, Boolean> hidesFiles() {
+        return CommandChecks.holds(
+                Messages.text("MountResource.hasFiles", path),
+                "path=" + Sh.quote(path) + " field=" + Sh.quote(Mounts.field(path)) + "\n"
+                        + Bundled.script(MountResource.class, "mount-hides.sh") + "suil_hides");
     }
 
     /** True if {@code /etc/fstab} has the entry, perhaps with different whitespace or without trailing zeros. */
@@ -320,10 +344,10 @@ public record MountResource(
     /** The lines of {@code /etc/fstab} that match, with single spaces. */
     static List<String> lines(String match, Facts facts) {
         Bytes fstab = facts.get(FilesSource.content(FSTAB, null)).content();
-        Pattern ours = Ere.compile("match", match);
+        Predicate<String> ours = Ere.finding("match", match);
         return new String(fstab == null ? new byte[0] : fstab.toArray(), StandardCharsets.ISO_8859_1)
                 .lines()
-                .filter(line -> ours.matcher(line).find())
+                .filter(ours)
                 .map(line -> line.strip().replaceAll("[ \t]+", " "))
                 .toList();
     }

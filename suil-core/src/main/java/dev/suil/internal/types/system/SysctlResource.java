@@ -37,7 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -206,10 +206,10 @@ public record SysctlResource(String path, @Nullable String value, String file) i
     /** The value in the file; empty if it has none. */
     String written(Facts facts) {
         Bytes lines = facts.get(FilesSource.content(file, null)).bytes().orElse(Bytes.of(""));
-        Pattern ours = Ere.compile("match", match());
+        Predicate<String> ours = Ere.finding("match", match());
         return new String(lines.toArray(), StandardCharsets.ISO_8859_1)
                 .lines()
-                .filter(line -> ours.matcher(line).find())
+                .filter(ours)
                 .reduce("", (first, last) -> last)
                 .replaceFirst("[^=]*=", "")
                 .strip()

@@ -26,7 +26,7 @@ suil_fetch() {
   cp -l /var/lib/apt/lists/*_* "$lists" 2>/dev/null
   use=$lists
   # shellcheck disable=SC2034 # apt-update-errors.sh prints it
-  fetch_log=$(suil_with apt-get update -o Acquire::Retries=0 -o Acquire::http::Timeout=15 \
-    -o Acquire::https::Timeout=15 -o APT::Update::Error-Mode=any)
+  fetch_log=$(suil_with_errors apt-get update -o Acquire::Retries=0 -o Acquire::http::Timeout=15 \
+    -o Acquire::https::Timeout=15 -o APT::Update::Error-Mode=any 2>&1)
   fetched=$?
 }

@@ -3,4 +3,5 @@
 # shellcheck shell=sh
 LC_ALL=C; export LC_ALL
 suil_fetch
-printf '%s\n' "${fetch_log:-}" | sed -n '/^Err:[0-9]* /{s///;N;s/\n */: /p;}'
+printf '%s\n' "${fetch_log:-}" | sed -n '/^Err:[0-9]* /{s///;N;s/\n */: /p;}' | grep . ||
+  printf '%s\n' "${fetch_log:-}" | sed -n 's/^E: //p'

@@ -10,6 +10,8 @@ suil_update() {
     # shellcheck disable=SC2154 # set earlier: $log
     ! key=$(grep -E '^[WE]: .*(NO_PUBKEY|EXPKEYSIG|REVKEYSIG|Missing key)' "$log") ||
       echo "$key; if the vendor has replaced its key, verify the new key and set 'key_checksum' of the 'repository' to its digest"
+    ! other=$(grep -m 1 "^E: .* changed its '" "$log") ||
+      echo "$other; if the vendor has announced that, run 'apt-get update --allow-releaseinfo-change' on the host once"
     return 1
   }
   [ ! -d /run/suil ] || : >/run/suil/apt-renewed

@@ -7,6 +7,8 @@ suil_since=$(suil_time)
 suil_said() {
   : "${crashed:=$(suil_watch 0 "$unit")}"
   printf '%s\n' "${crashed:-- $unit}" | while read -r _ part; do suil_reason "$part"; done
+  # systemd has logged the bad lines when it read the unit.
+  [ "$(suil_property LoadState "$unit")" != bad-setting ] || systemd-analyze verify -- "$unit" 2>&1 </dev/null | grep -F "$unit" || :
   # It did not run before, and would be started again and again.
   case ${verb:-}:${known:-} in
     *=active*) ;;

@@ -64,7 +64,8 @@ final class LeftoversTest {
 
     private static LedgerEntry holding(String key, Removal removal, LedgerEntry.Beginning beginning) {
         Applied applied = new Applied("web", "ours", ReferenceTest.DEBIAN.name(), List.of(), List.of(), List.of());
-        return new LedgerEntry(key, key, key, removal, List.of(), applied, beginning, "", "", List.of(), "", false);
+        return new LedgerEntry(
+                key, key, key, removal, List.of(), applied, beginning, "", "", List.of(), "", false, null);
     }
 
     private static class Pruning implements Circumstances {

@@ -10,7 +10,7 @@ import dev.suil.resource.Operation;
 import dev.suil.resource.ResourceType.BadResource;
 import dev.suil.resource.Sh;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.function.Predicate;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -63,14 +63,21 @@ class EreTest {
 
     @OnEveryNode
     void hostAndJavaMatchTheSameLines(LocalNode node) {
+        // BusyBox can be built without locales.
+        boolean characters = node.run(Operation.of("ask", "echo é | LC_ALL=C.UTF-8 grep -x . || :\n"))
+                        .out()
+                        .length
+                > 0;
+        List<String> lines =
+                LINES.stream().filter(line -> characters || !line.equals("é")).toList();
         for (String expression : EXPRESSIONS) {
-            Pattern pattern = Ere.compile("match", expression);
-            List<String> here = LINES.stream()
-                    .filter(line -> pattern.matcher(TextLines.bytesOf(line)).find())
+            Predicate<String> finding = Ere.finding("match", expression);
+            List<String> here = lines.stream()
+                    .filter(line -> finding.test(TextLines.bytesOf(line)))
                     .toList();
-            String script = "grep -E -e " + Sh.quote(expression) + " || :\n";
+            String script = "LC_ALL=C.UTF-8 grep -E -e " + Sh.quote(expression) + " || :\n";
             LocalNode.Output output = node.run(Operation.of("match", script)
-                    .withInput((String.join("\n", LINES) + "\n").getBytes(java.nio.charset.StandardCharsets.UTF_8)));
+                    .withInput((String.join("\n", lines) + "\n").getBytes(java.nio.charset.StandardCharsets.UTF_8)));
             List<String> there = output.out().length == 0
                     ? List.of()
                     : List.of(new String(output.out(), java.nio.charset.StandardCharsets.UTF_8)
@@ -93,6 +100,8 @@ class EreTest {
                 "a{",
                 "a{x}",
                 "[a",
+                "[z-a]",
+                "a{3,2}",
                 "(a",
                 "a)",
                 "a\\",

@@ -61,7 +61,7 @@ final class CertificateCases implements TypeCases {
     @Override
     public List<Bad> bad() {
         return List.of(
-                new Bad("certificate", "/a", Map.of("key", "/b"), "only for a self_signed certificate"),
+                new Bad("certificate", "/a", Map.of("owner", "b"), "only for a self_signed certificate"),
                 new Bad("certificate", "/a", Map.of("self_signed", "x"), "needs a key"),
                 new Bad("certificate", "/a", Map.of("self_signed", "x", "key", "/a"), "in another file"),
                 new Bad("certificate", "/a", Map.of("self_signed", "a b", "key", "/b"), "names such as"),
@@ -100,6 +100,7 @@ final class CertificateCases implements TypeCases {
 
     @Override
     public List<Sample<?, ?>> samples() {
+        Certificate none = new Certificate("", -1, Set.of(), false, Certificate.NONE.making(), 1829447515);
         return List.of(new Sample<>(
                 Certificates.INSTANCE,
                 List.of(
@@ -114,11 +115,12 @@ final class CertificateCases implements TypeCases {
                                 0,
                                 Set.of("site.example.com", "192.0.2.1", "2001:db8:0:0:0:0:0:1"),
                                 true,
-                                new Making(Maker.OTHER, "", OtherKey.NONE)),
+                                new Making(Maker.OTHER, "", OtherKey.NONE),
+                                1829447515),
                         new Certificates.Key("/c", ""),
-                        Certificates.Certificate.NONE,
+                        none,
                         new Certificates.Key("/d", ""),
-                        Certificates.Certificate.NONE)));
+                        none)));
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.report;
 import dev.suil.diff.Difference;
 import dev.suil.diff.WorkspaceDiff;
 import dev.suil.internal.check.diff.DifferenceList;
+import dev.suil.internal.support.data.ListOrder;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -30,6 +31,8 @@ public final class DiffReport {
 
     private final Layout layout;
     private final ReportBlocks blocks;
+    private final Map<ReportedStep, List<String>> handlers = new LinkedHashMap<>();
+    private final ListOrder<ReportedStep> order = new ListOrder<>();
 
     /** The steps of each new node that its row stands for. */
     private final Map<String, Integer> folded = new HashMap<>();
@@ -86,6 +89,8 @@ public final class DiffReport {
         diff.differences().stream()
                 .filter(one -> !(DiffSteps.isOfNode(one) && one.kind() == Difference.Kind.ADDED && layout.folds()))
                 .forEach(this::add);
+        order.sorted(List.copyOf(handlers.keySet()), step -> step)
+                .forEach(step -> blocks.step(handlers.getOrDefault(step, List.of()), step));
         // Without the firewall's own item, its rules decide nothing.
         Set<String> open = diff.differences().stream()
                 .filter(one -> one.subject().equals(Access.FIREWALL) && one.kind() == Difference.Kind.REMOVED)
@@ -133,7 +138,12 @@ public final class DiffReport {
         blocks.step(nodes, step);
         List<String> old =
                 all.stream().filter(node -> !folded.containsKey(node)).toList();
-        difference.handlers().forEach(handler -> blocks.step(old, ReportedStep.running(step.module(), handler)));
+        List<ReportedStep> notified = difference.handlers().stream()
+                .map(handler -> ReportedStep.running(step.module(), handler))
+                .toList();
+        order.add(notified);
+        notified.forEach(handler ->
+                handlers.computeIfAbsent(handler, any -> new ArrayList<>()).addAll(old));
     }
 
     private static String warning(Problem warning) {

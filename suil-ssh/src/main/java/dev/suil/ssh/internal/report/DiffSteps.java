@@ -1,6 +1,7 @@
 package dev.suil.ssh.internal.report;
 
 import dev.suil.diff.Difference;
+import dev.suil.internal.check.diff.EditsWithoutEffect;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.internal.report.ChangeWords.Items;
@@ -54,7 +55,14 @@ final class DiffSteps {
                             ? Messages.text("DiffSteps.nodeGone")
                             : Messages.text("LeftoverText.undeclared")));
         }
-        return step;
+        return step.withRemarks(difference.details().stream()
+                .filter(DiffSteps::isNote)
+                .map(note -> String.valueOf(note.to()))
+                .toList());
+    }
+
+    private static boolean isNote(Difference.Detail detail) {
+        return detail.what().equals(EditsWithoutEffect.DETAIL);
     }
 
     /** The changed fields, in the form that they have in a plan. */
@@ -84,7 +92,8 @@ final class DiffSteps {
                         one.diff(),
                         false,
                         Messages.text("ShownChanges.copy", source.get())));
-            } else if (!(one.what().equals("absent") && difference.kind() == Difference.Kind.REMOVED)
+            } else if (!isNote(one)
+                    && !(one.what().equals("absent") && difference.kind() == Difference.Kind.REMOVED)
                     && !(one.what().equals("source") && source.isPresent())) {
                 changes.add(change);
             }

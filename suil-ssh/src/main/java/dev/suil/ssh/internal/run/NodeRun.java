@@ -39,6 +39,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Takes one node through the stages of a run. Use each instance only once. */
@@ -53,13 +54,22 @@ final class NodeRun {
     private final Journal journal = new Journal();
     private final NodeRecorder record;
     private final @Nullable EarlyReading early;
+    private final Supplier<List<String>> unreachable;
     private boolean complete;
 
     /** Whether the node has got to its changes. */
     private boolean changing;
 
-    NodeRun(RunContext run, ReadAhead.Turn turn, CommandHosts commandHosts, NodeSteps steps, Node node) {
+    /** @param unreachable tells which later nodes cannot be reached */
+    NodeRun(
+            RunContext run,
+            ReadAhead.Turn turn,
+            Supplier<List<String>> unreachable,
+            CommandHosts commandHosts,
+            NodeSteps steps,
+            Node node) {
         this.node = node;
+        this.unreachable = unreachable;
         this.prepared = turn.prepared();
         this.early = turn.early();
         this.commandHosts = commandHosts;
@@ -108,6 +118,7 @@ final class NodeRun {
     /** Makes the changes between the phase's {@code before} and {@code after} commands. */
     private NodeResult onLockedHost(CheckedPlan plan, Changes changes)
             throws NodeFailure, TransportException, ApplyRefusedException {
+        unreachable.get().forEach(text -> session.notice(NoticeCode.MAY_FAIL, text));
         changing = true;
         try (OperationRunner runner = new OperationRunner(session, plan.found(), journal)) {
             AroundChange around = new AroundChange(context, commandHosts, plan, journal);

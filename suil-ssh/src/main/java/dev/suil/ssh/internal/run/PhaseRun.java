@@ -98,6 +98,12 @@ final class PhaseRun {
             }
             turn = new ReadAhead.Turn(turn.prepared().withFailure(invalid), null);
         }
-        return new NodeRun(own, turn, shared.commandHosts(), shared.once().of(node.name()), node);
+        return new NodeRun(
+                own,
+                turn,
+                ahead::unreachable,
+                shared.commandHosts(),
+                shared.once().of(node.name()),
+                node);
     }
 }

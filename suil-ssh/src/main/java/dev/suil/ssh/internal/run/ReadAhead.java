@@ -1,16 +1,22 @@
 package dev.suil.ssh.internal.run;
 
 import dev.suil.Node;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.internal.node.Interruption;
 import dev.suil.ssh.internal.node.NodeLinks;
 import dev.suil.ssh.internal.node.NodeStart;
 import dev.suil.ssh.internal.node.RunContext;
 import dev.suil.ssh.internal.node.inspect.EarlyReading;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +33,9 @@ final class ReadAhead implements AutoCloseable {
     private final LongSupplier clock;
     private final Set<String> waiting;
     private final Map<String, Turn> started = new HashMap<>();
+    private final Set<String> named = ConcurrentHashMap.newKeySet();
     private Interruption.@Nullable Hook onStop;
+    private boolean asked;
 
     /** @param early null if the node was not read ahead */
     record Turn(NodeStart prepared, @Nullable EarlyReading early) {}
@@ -80,6 +88,32 @@ final class ReadAhead implements AutoCloseable {
                 action.accept(early);
             }
         }
+    }
+
+    /**
+     * Says once why each waiting node could not be reached. Only the first call waits for the logins, so that a rollout
+     * does not slow down.
+     */
+    List<String> unreachable() {
+        Map<String, Turn> turns;
+        boolean first;
+        List<String> found = new ArrayList<>();
+        synchronized (this) {
+            turns = new TreeMap<>(started);
+            first = !asked;
+            asked = true;
+            waiting.stream()
+                    .filter(name -> first && prepared.failures().containsKey(name))
+                    .forEach(name -> Optional.ofNullable(prepared.failures().get(name))
+                            .filter(failure -> failure.code() == FailureCode.UNREACHABLE)
+                            .ifPresent(failure ->
+                                    found.add(Messages.text("ReadAhead.unreachable", name, failure.getMessage()))));
+        }
+        turns.forEach((name, turn) -> Optional.ofNullable(turn.early())
+                .flatMap(early -> early.unreachable(first))
+                .filter(reason -> named.add(name))
+                .ifPresent(reason -> found.add(Messages.text("ReadAhead.unreachable", name, reason))));
+        return found;
     }
 
     private synchronized void cancel() {

@@ -6,7 +6,7 @@ import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedResource;
-import dev.suil.plan.Titles;
+import dev.suil.resource.Facts;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.NoticeCode;
@@ -15,29 +15,32 @@ import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.node.journal.Journal;
 import dev.suil.ssh.internal.node.journal.JournalEntry;
+import dev.suil.ssh.internal.node.plan.LaterSteps;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Sorts what differs after a round of an apply: new work, and resources that have had their turn. */
+/** Sorts what differs after a round of an apply: new work, resources that have had their turn, and those that cannot be read. */
 final class AfterApply {
     private final NodePlan left;
     private final Set<ResourceId> givenUp;
     private final List<NodeRecord.Remaining> remaining = new ArrayList<>();
-    private final List<String> texts = new ArrayList<>();
+    private final List<String> unread = new ArrayList<>();
+    private final List<String> notices = new ArrayList<>();
     private final List<String> failures = new ArrayList<>();
     private final List<ResourceId> changedBack = new ArrayList<>();
 
-    /** The optional resources that differ again. */
+    /** The optional resources that differ again, or cannot be read. */
     private final Set<ResourceId> passed = new LinkedHashSet<>();
 
     private String hint = Messages.text("NodeApply.stillDiffersHint");
 
     /** @param left the plan from the facts that were read again */
-    AfterApply(NodePlan left, Journal journal) {
+    AfterApply(NodePlan left, Facts facts, Journal journal) {
         this.left = left;
         this.givenUp = journal.with(ChangeStatus.FAILED);
         Set<ResourceId> tried = journal.entries()
@@ -49,7 +52,9 @@ final class AfterApply {
                 .collect(Collectors.toSet());
         for (ModulePlan module : left.modules()) {
             for (PlannedResource resource : module.resources()) {
-                if (!resource.undecided()) {
+                if (!Unread.of(resource, facts).isEmpty()) {
+                    addUnread(resource, Unread.text(resource, facts));
+                } else if (!resource.undecided()) {
                     add(module.module(), resource, tried.contains(resource.id()));
                 }
             }
@@ -66,20 +71,27 @@ final class AfterApply {
                         || journal.entries().anyMatch(later -> later.isDone() && later.number() > entry.number()));
     }
 
+    private void addUnread(PlannedResource resource, String text) {
+        if (resource.declared().optional()) {
+            passed.add(resource.id());
+            notices.add(Messages.text("Applier.optionalFailed", text));
+        } else {
+            unread.add(text);
+        }
+    }
+
     private void add(String module, PlannedResource resource, boolean tried) {
         if (tried && resource.declared().optional()) {
             passed.add(resource.id());
+            if (!givenUp.contains(resource.id())) {
+                notices.add(Messages.text("NodeApply.optionalStillDiffers", resource.id()));
+            }
             return;
         } else if (tried) {
             changedBack.add(resource.id());
         }
-        List<String> differs = resource.changes().stream()
-                .map(change -> change.change().what())
-                .toList();
-        remaining.add(new NodeRecord.Remaining(module, resource.id().toString(), differs));
-        String text =
-                Titles.beside(resource.id(), resource.declared().title()) + " (" + String.join(", ", differs) + ")";
-        texts.add(text);
+        remaining.add(new NodeRecord.Remaining(module, resource.id().toString(), LaterSteps.differences(resource)));
+        String text = LaterSteps.described(resource);
         failures.add(resource.place() == null ? text : Messages.text("AfterApply.at", text, resource.place()));
         if (tried && resource.id().type().equals("command")) {
             @Nullable Object creates = resource.declared().fields().get("creates");
@@ -107,11 +119,15 @@ final class AfterApply {
     }
 
     void report(NodeSession session) {
-        passed.stream()
-                .filter(id -> !givenUp.contains(id))
-                .forEach(id -> session.notice(
-                        NoticeCode.OPTIONAL_FAILED, Messages.text("NodeApply.optionalStillDiffers", id)));
-        texts.forEach(text -> session.notice(NoticeCode.NEWLY_NEEDED, Messages.text("NodeApply.newlyNeeded", text)));
+        notices.forEach(text -> session.notice(NoticeCode.OPTIONAL_FAILED, text));
+    }
+
+    /** Why the result is not known. No change is to blame for that, and no work follows from it. */
+    Optional<NodeFailure> unreadable() {
+        return unread.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new NodeFailure(
+                        FailureCode.UNREADABLE, String.join("\n", unread), Messages.text("Unread.hint")));
     }
 
     /** The plan of the next round. */

@@ -12,12 +12,14 @@ import dev.suil.internal.state.undo.Undo;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedHandler;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
 import dev.suil.resource.Removal;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.NoticeCode;
@@ -27,6 +29,8 @@ import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.node.journal.Journal;
 import dev.suil.ssh.internal.node.journal.JournalEntry;
 import dev.suil.ssh.internal.node.once.NodeSteps;
+import dev.suil.ssh.internal.node.plan.CheckedPlan;
+import dev.suil.ssh.internal.node.plan.LaterSteps;
 import dev.suil.ssh.internal.remote.ApplyRefusedException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -41,6 +45,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Applies one round of a node's plan, in order, up to the first failure. If earlier operations may have changed a
@@ -54,6 +59,9 @@ final class Applier {
     private final HandlerUnits units;
     private final ServiceWatch watch;
     private final LateTurns late;
+    private final Turns turns;
+    private final LaterSteps laterSteps;
+    private final CheckedPlan checked;
     private LedgerChanges ledger;
 
     /** The resources that wait for their turn and whose plan still holds, each with the facts that it rests on. */
@@ -65,7 +73,7 @@ final class Applier {
     /** The starts that have failed once, and were moved behind the changes that may repair their service. */
     private final Set<ResourceId> secondStarts = new HashSet<>();
 
-    Applier(ServiceWatch watch, NodeSteps steps, LateTurns late) {
+    Applier(ServiceWatch watch, NodeSteps steps, LateTurns late, Turns turns) {
         this.session = watch.session();
         this.runner = watch.runner();
         this.journal = runner.journal();
@@ -73,6 +81,9 @@ final class Applier {
         this.units = watch.units();
         this.watch = watch;
         this.late = late;
+        this.turns = turns;
+        this.checked = watch.plan();
+        this.laterSteps = new LaterSteps(session, checked, journal);
         this.ledger = late.ledger();
     }
 
@@ -87,10 +98,9 @@ final class Applier {
         runner.confirmation().protect(runner.channel());
         runner.channel().forget(plan.forgotten());
         steps.starting(runner.channel());
-        List<ModulePlan> parts = plan.modules();
-        while (!parts.isEmpty()) {
-            ModulePlan module = parts.get(0);
-            Optional<ApplyFailure> failure = resources(module);
+        while (!turns.isOver()) {
+            Optional<ApplyFailure> failure = resources();
+            ModulePlan module = turns.current();
             if (failure.isEmpty() && !session.isInterrupted()) {
                 failure = handlers(late.into(module));
             }
@@ -101,15 +111,15 @@ final class Applier {
             if (session.isInterrupted()) {
                 return failure;
             } else if (failure.isEmpty()) {
-                parts = parts.subList(1, parts.size());
+                turns.advance();
                 continue;
             }
             Optional<List<ModulePlan>> reordered = withSecondStart(
-                    failure.get(), parts.stream().map(late::into).toList());
+                    failure.get(), turns.rest().stream().map(late::into).toList());
             if (reordered.isEmpty()) {
                 return failure;
             }
-            parts = reordered.get();
+            turns.reorder(reordered.get());
         }
         for (ModulePlan module : postponed) {
             rebootAndCheck(module);
@@ -158,10 +168,15 @@ final class Applier {
                 .anyMatch(claim -> claim.removal().equals(Removal.CLEARED) && claim.backup() != Backup.Copy.NOTHING);
     }
 
-    private Optional<ApplyFailure> resources(ModulePlan module) throws TransportException, NodeFailure {
-        Deque<PlannedResource> left = new ArrayDeque<>(module.resources());
-        while (!left.isEmpty() && !session.isInterrupted()) {
+    private Optional<ApplyFailure> resources() throws TransportException, NodeFailure {
+        ModulePlan module = turns.current();
+        Deque<PlannedResource> left = turns.queue();
+        while (!session.isInterrupted()
+                && (!left.isEmpty() || handlersAreDue() && left.addAll(turns.beforeHandlers()))) {
             List<PlannedResource> next = next(left);
+            if (next.isEmpty()) {
+                continue;
+            }
             Optional<ApplyFailure> unread =
                     next.stream().anyMatch(SystemdReload::controlsUnit) ? reloadSystemd(module) : Optional.empty();
             if (unread.isPresent()) {
@@ -174,10 +189,13 @@ final class Applier {
                 if (crash.isPresent()) {
                     return crash;
                 }
-                Optional<NodeFailure> failure = change(module.module(), next);
+                Optional<NodeFailure> failure =
+                        change(journal.entry(next.get(0).id()).module(), next);
                 if (failure.isPresent()) {
                     return Optional.of(blame(failure.get(), next, module));
-                } else if (runner.replans().takeDue()) {
+                }
+                new ArrayDeque<>(turns.after(next, left)).descendingIterator().forEachRemaining(left::addFirst);
+                if (runner.replans().takeDue()) {
                     runner.channel().resume();
                     new ArrayDeque<>(next).descendingIterator().forEachRemaining(resource -> {
                         if (journal.entry(resource.id()).status() == ChangeStatus.PLANNED) {
@@ -190,7 +208,7 @@ final class Applier {
                     new ArrayDeque<>(
                                     late.waits(module.module(), next.get(0))
                                             ? planLate(module.module(), next.get(0))
-                                            : planAgain(next))
+                                            : planAgain(next, left))
                             .descendingIterator()
                             .forEachRemaining(left::addFirst);
                 } catch (NodeFailure | SuilException e) {
@@ -205,23 +223,20 @@ final class Applier {
         return runner.reloadSystemd().map(cause -> ApplyFailure.ofResources(cause, List.of(), false, module));
     }
 
-    /** Takes the next resources that can be changed together, or read again together. */
+    private boolean handlersAreDue() {
+        return !turns.current().due(journal.doneInThisRound()).isEmpty();
+    }
+
+    /** Takes the next resources that can be changed together, or read again together. It drops needless looks. */
     private List<PlannedResource> next(Deque<PlannedResource> left) {
-        List<PlannedResource> next = new ArrayList<>(List.of(left.remove()));
-        Set<Fact<?, ?>> unsettled = new HashSet<>(next.get(0).unsettles());
-        boolean first = isSettled(next.get(0));
+        List<PlannedResource> next = new ArrayList<>();
+        Set<Fact<?, ?>> unsettled = new HashSet<>();
         while (!left.isEmpty()) {
             PlannedResource resource = left.element();
-            if (resource.with() == null
-                    && (isSettled(resource) != first
-                            || goesAlone(resource)
-                            || goesAlone(next.get(0))
-                            || first
-                                    && SystemdReload.controlsUnit(resource)
-                                    && next.stream().anyMatch(SystemdReload::mayChangeFiles)
-                            || !Collections.disjoint(resource.reads(), unsettled)
-                            || first && !ledger.readsAtItsTurn(resource).isEmpty()
-                            || first && ledger.isUnpredictable(next.get(next.size() - 1)))) {
+            if (Turns.isLook(resource) && !turns.isInDoubt(resource, unsettled, this::handlersAreDue)) {
+                left.remove();
+                continue;
+            } else if (!next.isEmpty() && resource.with() == null && !joins(resource, next, unsettled)) {
                 break;
             }
             unsettled.addAll(resource.unsettles());
@@ -230,8 +245,28 @@ final class Applier {
         return next;
     }
 
+    private boolean joins(PlannedResource resource, List<PlannedResource> group, Set<Fact<?, ?>> unsettled) {
+        PlannedResource first = group.get(0);
+        PlannedResource last = group.get(group.size() - 1);
+        if (isSettled(resource) != isSettled(first)
+                || goesAlone(resource)
+                || goesAlone(first)
+                || !turns.moduleOf(resource).equals(turns.moduleOf(first))
+                || !Collections.disjoint(resource.reads(), unsettled)
+                || turns.reopens(last)) {
+            return false;
+        } else if (!isSettled(first)) {
+            // What follows a check may be readable only once it holds.
+            return !Turns.isLook(last)
+                    || !last.declared().resource().footprint().claims().isEmpty();
+        }
+        return !(SystemdReload.controlsUnit(resource) && group.stream().anyMatch(SystemdReload::mayChangeFiles))
+                && ledger.readsAtItsTurn(resource).isEmpty()
+                && !ledger.isUnpredictable(last);
+    }
+
     private boolean isSettled(PlannedResource resource) {
-        return settled.containsKey(resource.id());
+        return !Turns.isLook(resource) && settled.containsKey(resource.id());
     }
 
     private boolean goesAlone(PlannedResource resource) {
@@ -247,19 +282,57 @@ final class Applier {
         return planned;
     }
 
-    /** Reads the resources again, and returns the plans of those that still differ. */
-    private List<PlannedResource> planAgain(List<PlannedResource> resources) throws TransportException, NodeFailure {
+    /** Reads the resources again, and returns the plans of those that differ. */
+    private List<PlannedResource> planAgain(List<PlannedResource> resources, Deque<PlannedResource> left)
+            throws TransportException, NodeFailure {
         Set<Fact<?, ?>> asked = new LinkedHashSet<>();
         resources.forEach(resource -> asked.addAll(resource.reads()));
-        Set<ResourceId> ids =
-                resources.stream().map(PlannedResource::id).collect(Collectors.toCollection(HashSet::new));
-        List<PlannedResource> again = Planner.again(current(), session.reader().again(asked, runner.channel()), ids);
-        for (PlannedResource resource : again) {
-            settled.put(resource.id(), resource.reads());
-            ids.remove(resource.id());
+        turns.reading(resources);
+        List<Desired> desired = current();
+        Facts facts = checked.withEdits(session.reader().again(asked, runner.channel()), desired, journal);
+        Set<ResourceId> ids = ids(resources.stream());
+        Set<ResourceId> looks = ids(resources.stream().filter(Turns::isLook));
+        NodePlan again = Planner.again(desired, facts, ids);
+        if (!again.problems().isEmpty() || !Collections.disjoint(looks, ids(again.resources().stream()))) {
+            Set<ResourceId> waiting = ids(resources.stream()
+                    .filter(one -> looks.contains(one.id())
+                            && !(turns.isFixed(one) && Unread.of(one, facts).isEmpty())));
+            if (ids.removeAll(waiting)) {
+                turns.stopLooking(left);
+                again = Planner.again(desired, facts, ids);
+            }
         }
-        ids.forEach(id -> journal.set(id, ChangeStatus.SKIPPED));
-        return again;
+        List<PlannedResource> steps = again.orThrow().resources();
+        for (PlannedResource step : steps) {
+            if (looks.contains(step.id())) {
+                found(step, desired);
+            }
+            settled.put(step.id(), step.reads());
+            ids.remove(step.id());
+        }
+        ids.stream().filter(id -> !looks.contains(id)).forEach(id -> journal.set(id, ChangeStatus.SKIPPED));
+        return steps;
+    }
+
+    private static Set<ResourceId> ids(Stream<PlannedResource> resources) {
+        return resources.map(PlannedResource::id).collect(Collectors.toCollection(HashSet::new));
+    }
+
+    /** Makes a step of the apply from what a look has found. */
+    private void found(PlannedResource step, List<Desired> desired) throws TransportException {
+        Set<HandlerRef> announced = turns.handlers();
+        turns.found(step);
+        laterSteps.report(
+                desired,
+                List.of(new ModulePlan(
+                        turns.moduleOf(step),
+                        List.of(step),
+                        turns.rest().stream()
+                                .flatMap(part -> part.handlers().stream())
+                                .filter(handler -> !announced.contains(handler.handler()))
+                                .toList())));
+        journal.planned(turns.moduleOf(step), List.of(step));
+        session.reader().tryAgain(ledger.moreReads(Stream.of(step)), runner.channel());
     }
 
     /** The declarations of this round, with its late items. */
@@ -317,6 +390,7 @@ final class Applier {
                 && failed.stream()
                         .allMatch(entry -> entry.isCheck()
                                 && entry.round() == 0
+                                && checked.work().resources().contains(entry.resource())
                                 && !entry.resource().changes().isEmpty());
         return ApplyFailure.ofResources(
                 cause, failed.stream().map(JournalEntry::id).toList(), before, module);
@@ -325,7 +399,7 @@ final class Applier {
     /** Runs the handlers that the changed resources have notified. Those that do not run stay pending. */
     private Optional<ApplyFailure> handlers(ModulePlan module)
             throws TransportException, ApplyRefusedException, NodeFailure {
-        Set<ResourceId> done = journal.done();
+        Set<ResourceId> done = journal.doneInThisRound();
         Set<ResourceId> givenUp = new HashSet<>(journal.with(ChangeStatus.FAILED));
         givenUp.addAll(runner.replans().resources());
         runner.channel()
@@ -336,6 +410,7 @@ final class Applier {
         List<PlannedHandler> due = module.due(done);
         for (PlannedHandler planned : due) {
             settled.clear();
+            turns.handlerRuns();
             PlannedHandler handler;
             try {
                 handler = late.handler(planned);
@@ -371,7 +446,7 @@ final class Applier {
     }
 
     private void rebootAndCheck(ModulePlan module) throws TransportException, ApplyRefusedException, NodeFailure {
-        List<PlannedHandler> due = module.due(journal.done());
+        List<PlannedHandler> due = module.due(journal.doneInThisRound());
         List<PlannedHandler> checks = due.stream()
                 .filter(handler -> Desired.isCheck(units.desired(), handler.handler()))
                 .toList();

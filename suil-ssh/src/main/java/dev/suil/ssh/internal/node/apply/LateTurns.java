@@ -101,9 +101,11 @@ final class LateTurns {
         Set<Fact<?, ?>> reads = new LinkedHashSet<>();
         items.forEach(one -> reads.addAll(one.declared().resource().reads()));
         List<PlannedResource> planned = Planner.again(
-                desired,
-                session.reader().again(reads, runner.channel()),
-                items.stream().map(Desired.Item::id).collect(Collectors.toSet()));
+                        desired,
+                        plan.withEdits(session.reader().again(reads, runner.channel()), desired, runner.journal()),
+                        items.stream().map(Desired.Item::id).collect(Collectors.toSet()))
+                .orThrow()
+                .resources();
         session.reader().tryAgain(ledger().moreReads(planned.stream()), runner.channel());
 
         Journal journal = runner.journal();

@@ -15,6 +15,7 @@ import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.command.CommandResource;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.packages.AptForecast;
+import dev.suil.internal.types.packages.AptUpdateErrors;
 import dev.suil.internal.types.service.UnitWatch;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedResource;
@@ -34,6 +35,7 @@ import dev.suil.ssh.internal.node.journal.JournalEntry;
 import dev.suil.ssh.internal.node.once.NodeSteps;
 import dev.suil.ssh.internal.node.plan.Assertions;
 import dev.suil.ssh.internal.node.plan.CheckedPlan;
+import dev.suil.ssh.internal.node.plan.LaterSteps;
 import dev.suil.ssh.internal.remote.ApplyRefusedException;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -133,7 +135,7 @@ public final class NodeApply {
         while (!due.isEmpty()) {
             int round = rounds++;
             int before = journal.operations().size();
-            Optional<ApplyFailure> failure = send(due, wanted);
+            Optional<ApplyFailure> failure = send(due, wanted, round == 0 && !cleaningUp);
             if (failure.isPresent()) {
                 return failed(failure.get(), List.of());
             } else if (session.isInterrupted()) {
@@ -152,26 +154,45 @@ public final class NodeApply {
             // A package or a command has started these, maybe before their files were ready. The next round starts
             // them.
             List<Desired> checked = crashes.isEmpty() ? read : readAgain(applied, round, crashes);
-            NodePlan left = session.timeline()
-                    .step(
-                            Step.CHECK,
-                            () -> Planner.afterApply(checked, session.reader().known()));
-            AfterApply check = new AfterApply(left, journal);
+            AfterApply check = session.timeline().step(Step.CHECK, () -> check(checked));
+            Optional<NodeFailure> unread = check.unreadable();
+            if (unread.isPresent()) {
+                throw unread.get();
+            }
             if (!check.changedBack().isEmpty()) {
                 return failed(check.failure(), check.remaining());
             }
             check.report(session);
+            new LaterSteps(session, plan, journal).report(checked, check.next().modules());
             due = sendable(check.next());
             wanted = checked;
         }
         return judged();
     }
 
-    private Optional<ApplyFailure> send(NodePlan due, List<Desired> wanted) throws NodeFailure, TransportException {
+    /** A fact that cannot be read gets a second try, with the question for the reason: a host may just have booted. */
+    private AfterApply check(List<Desired> modules) throws NodeFailure, TransportException {
+        Facts facts = plan.withEdits(session.reader().known(), modules, journal);
+        NodePlan left = Planner.afterApply(modules, facts);
+        Set<Fact<?, ?>> unread = new HashSet<>(Unread.of(left, facts));
+        if (!unread.isEmpty()) {
+            unread.addAll(AptUpdateErrors.reads(facts));
+            facts = plan.withEdits(session.reader().again(unread), modules, journal);
+            left = Planner.afterApply(modules, facts);
+        }
+        return new AfterApply(left, facts, journal);
+    }
+
+    private Optional<ApplyFailure> send(NodePlan due, List<Desired> wanted, boolean first)
+            throws NodeFailure, TransportException {
+        Turns turns = first
+                ? Turns.ofFirstRound(due, plan, !session.context().settings().handlersLater())
+                : Turns.ofPlan(due);
         return session.timeline().step(Step.APPLY, () -> {
             LateTurns late = new LateTurns(session, plan, runner, declared, desired);
             try {
-                return new Applier(new ServiceWatch(session, plan, runner, new HandlerUnits(wanted)), steps, late)
+                return new Applier(
+                                new ServiceWatch(session, plan, runner, new HandlerUnits(wanted)), steps, late, turns)
                         .apply(due);
             } catch (ApplyRefusedException e) {
                 throw NodeFailure.of(e);

@@ -15,6 +15,7 @@ import dev.suil.ssh.internal.node.NodeStart;
 import dev.suil.ssh.internal.node.RunContext;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -44,6 +45,7 @@ public final class EarlyReading {
     private volatile boolean cancelled;
     private volatile @Nullable Probe probe;
     private volatile @Nullable TransportException rejection;
+    private volatile @Nullable String unreachable;
 
     private EarlyReading(RunContext context, Node node, NodeStart prepared, LongSupplier clock) {
         @Nullable NodeLink open = prepared.link();
@@ -77,6 +79,7 @@ public final class EarlyReading {
                 probe = read.os().equals(node.os()) && isHealthy(read) ? read : null;
             }
         } catch (TransportException e) {
+            unreachable = e.kind() == TransportException.Kind.UNREACHABLE ? e.getMessage() : null;
             rejection = link.hasRejectedPassword() ? e : null;
             link.close();
         } catch (NodeFailure | RuntimeException | Error e) {
@@ -121,6 +124,11 @@ public final class EarlyReading {
     /** Notes that the state on a machine was written. Several nodes can be one machine. */
     public void outdate(String hostname) {
         written.add(hostname);
+    }
+
+    /** Why the host could not be reached; empty if it could. Unless it {@code waits}, a login under way counts as good. */
+    public Optional<String> unreachable(boolean waits) {
+        return (waits ? loggedIn.join() : loggedIn.getNow(true)) ? Optional.empty() : Optional.ofNullable(unreachable);
     }
 
     /** Waits for the login, and returns whether it has worked. */

@@ -32,6 +32,7 @@ public final class Journal {
     private final Map<ResourceId, Integer> latest = new HashMap<>();
     private final List<HandlerRun> handlers = new ArrayList<>();
     private final List<NodeRecord.Operation> operations = new ArrayList<>();
+    private final List<NodeRecord.Planned> laterSteps = new ArrayList<>();
 
     /** What the host no longer has copies of: these entries, and this many handlers. */
     private final Set<Integer> confirmed = new HashSet<>();
@@ -136,6 +137,23 @@ public final class Journal {
     /** The resources that are changed, and were not taken back. */
     public Set<ResourceId> done() {
         return with(ChangeStatus.DONE);
+    }
+
+    /** Those of {@link #done} whose handlers this round runs. */
+    public Set<ResourceId> doneInThisRound() {
+        return entries()
+                .filter(entry -> entry.isDone() && entry.round() == rounds - 1)
+                .map(JournalEntry::id)
+                .collect(Collectors.toSet());
+    }
+
+    /** Notes steps that were not in the node's plan, as the record shows them. */
+    public void reported(List<NodeRecord.Planned> steps) {
+        laterSteps.addAll(steps);
+    }
+
+    public List<NodeRecord.Planned> laterSteps() {
+        return List.copyOf(laterSteps);
     }
 
     /** The entries that are done or have failed, and of which the host still has copies. */

@@ -5,9 +5,12 @@ import dev.suil.internal.plan.node.DeclaredNode;
 import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.state.prune.Bookkeeper;
 import dev.suil.internal.state.prune.LedgerChanges;
+import dev.suil.internal.state.prune.RecordedFields;
 import dev.suil.plan.NodePlan;
+import dev.suil.resource.Facts;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.inspect.Inspection;
+import dev.suil.ssh.internal.node.journal.Journal;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,6 +45,11 @@ public record CheckedPlan(
             throw refusal;
         }
         return this;
+    }
+
+    /** Adds to {@code facts} which fields differ from the ledger, as the changes so far have left that. */
+    public Facts withEdits(Facts facts, List<Desired> desired, Journal journal) {
+        return new RecordedFields(found.probe().ledger().after(journal.effects(), List.of()), desired).into(facts);
     }
 
     public Bookkeeper bookkeeper(DeclaredNode declared) {

@@ -71,15 +71,7 @@ public final class PlanReporter {
             risks.add(CHECKOUT + ": " + risk);
             context.listener().on(new RunEvent.RiskPlanned(node.name(), CHECKOUT, risk));
         });
-        plan.modules()
-                .forEach(module -> module.resources().stream()
-                        .flatMap(resource -> Step.of(resource).risks().stream())
-                        .map(risk -> risk.in(wording))
-                        .distinct()
-                        .forEach(risk -> {
-                            risks.add(module.module() + ": " + risk);
-                            context.listener().on(new RunEvent.RiskPlanned(node.name(), module.module(), risk));
-                        }));
+        risks.addAll(risks(node.name(), plan));
         List<PlannedLeftover> leftovers =
                 plan.leftovers().stream().map(PlanReporter::shown).toList();
         leftovers.forEach(leftover -> context.listener().on(new RunEvent.LeftoverFound(node.name(), leftover)));
@@ -121,6 +113,28 @@ public final class PlanReporter {
         notChecked(node, result.desired(), result.due());
         run.after(node).filter(command -> changes || afterPending).ifPresent(command -> report(node, "after", command));
         return new Reported(List.copyOf(planned), List.copyOf(risks), leftovers);
+    }
+
+    /** Reports only the risks, resources and handlers of {@code plan}. */
+    List<NodeRecord.Planned> steps(String node, NodePlan plan) {
+        List<NodeRecord.Planned> planned = new ArrayList<>();
+        risks(node, plan);
+        plan.modules().forEach(part -> report(node, part, plan.certain(), planned));
+        return planned;
+    }
+
+    private List<String> risks(String node, NodePlan plan) {
+        List<String> risks = new ArrayList<>();
+        plan.modules()
+                .forEach(module -> module.resources().stream()
+                        .flatMap(resource -> Step.of(resource).risks().stream())
+                        .map(risk -> risk.in(wording))
+                        .distinct()
+                        .forEach(risk -> {
+                            risks.add(module.module() + ": " + risk);
+                            context.listener().on(new RunEvent.RiskPlanned(node, module.module(), risk));
+                        }));
+        return risks;
     }
 
     static PlannedLeftover shown(NodePlan.Leftover one) {

@@ -2,6 +2,7 @@ package dev.suil.ssh.internal.node.plan;
 
 import dev.suil.SuilException;
 import dev.suil.internal.host.SimulatedHost;
+import dev.suil.internal.plan.HandlerOrder;
 import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.released.UpgradeWarnings;
 import dev.suil.internal.resolve.ResolvedRun;
@@ -57,7 +58,13 @@ public final class Planning {
         PlanReporter.Reported reported = new PlanReporter(
                         review.context(),
                         new ShownChanges(
-                                context, session.safe(), found.probe().memory().secrets(), planned, review::wording),
+                                context,
+                                session.safe(),
+                                found.probe().memory().secrets(),
+                                planned.desired(),
+                                planned.plan(),
+                                planned.due(),
+                                review::wording),
                         review::wording)
                 .report(found, planned, consent.risks(), !work.isEmpty(), afterPending);
         Assertions assertions = new Assertions(session, found, planned);
@@ -106,6 +113,9 @@ public final class Planning {
                             context.declarer().touched(found.node()), planned.desired(), planned.facts(), firstFormat)
                     .forEach(warning -> session.notice(NoticeCode.WORKSPACE, warning.toString()));
         }
+        new HandlerOrder(planned.desired())
+                .warnings()
+                .forEach(warning -> session.notice(NoticeCode.WORKSPACE, warning.toString()));
         HostObstacles.warnings(planned.desired(), planned.facts())
                 .forEach(text -> session.notice(NoticeCode.NOT_IN_FORCE, text));
         HostObstacles.nullFacts(planned.desired(), work, planned.facts())

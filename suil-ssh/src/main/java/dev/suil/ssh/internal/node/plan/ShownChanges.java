@@ -1,14 +1,15 @@
 package dev.suil.ssh.internal.node.plan;
 
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.plan.ContentDiff;
 import dev.suil.internal.plan.node.MaskedDiff;
-import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.plan.node.OldSecrets;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.account.AuthorizedKeyResource;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Change;
 import dev.suil.resource.Resource;
@@ -45,14 +46,16 @@ final class ShownChanges {
             RunContext context,
             SafeText safe,
             Set<String> hadSecret,
-            NodePlanner.Result result,
+            List<Desired> desired,
+            NodePlan plan,
+            NodePlan due,
             UnaryOperator<String> wording) {
         this.safe = safe;
         this.wording = wording;
         this.hadSecret = ReleasedPlan.isBefore040(context.settings().plan())
                 ? hadSecret
-                : OldSecrets.withNeighbours(hadSecret, result.desired(), result.plan());
-        this.due = result.due().resources().stream().map(PlannedResource::id).collect(Collectors.toSet());
+                : OldSecrets.withNeighbours(hadSecret, desired, plan);
+        this.due = due.resources().stream().map(PlannedResource::id).collect(Collectors.toSet());
         this.allDiffs = context.settings().allDiffs() || context.settings().plan() != null;
     }
 

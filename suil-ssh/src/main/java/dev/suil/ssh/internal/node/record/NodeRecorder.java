@@ -257,7 +257,7 @@ public final class NodeRecorder {
         return digests;
     }
 
-    /** Leaves out the undecided changes that were never sent. */
+    /** Adds the steps that the apply found, and leaves out the undecided changes that were never sent. */
     private List<NodeRecord.Planned> needed(List<NodeRecord.Planned> planned) {
         Stream<ResourceId> sent = journal.entries()
                 .filter(entry -> entry.status() != ChangeStatus.PLANNED && entry.status() != ChangeStatus.SKIPPED)
@@ -265,6 +265,10 @@ public final class NodeRecorder {
         Set<String> ids = Stream.concat(sent, plan == null ? Stream.empty() : plan.work().certain().stream())
                 .map(ResourceId::toString)
                 .collect(Collectors.toSet());
-        return planned.stream().filter(one -> ids.contains(one.resource())).toList();
+        Map<String, NodeRecord.Planned> steps = new LinkedHashMap<>();
+        Stream.concat(planned.stream(), journal.laterSteps().stream())
+                .filter(one -> ids.contains(one.resource()))
+                .forEach(one -> steps.put(one.resource(), one));
+        return List.copyOf(steps.values());
     }
 }

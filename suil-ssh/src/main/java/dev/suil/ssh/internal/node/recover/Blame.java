@@ -9,6 +9,7 @@ import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.state.undo.Undo;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.FileCheck;
 import dev.suil.internal.types.service.SystemdUnit;
 import dev.suil.internal.types.service.SystemdUnits;
 import dev.suil.plan.HandlerRef;
@@ -100,7 +101,7 @@ record Blame(Journal journal, HandlerUnits units, Node node, List<StepItem> irre
 
     /**
      * Whether a step that has failed, or was not reached, notifies the same service as {@code handler}. An earlier handler
-     * of the same change, such as a build, is such a step too.
+     * of the same change, such as a build, is such a step too, and so is a change that a check rejects.
      */
     boolean isIncomplete(PlannedHandler handler, ModulePlan part) {
         boolean step = part.resources().stream()
@@ -112,7 +113,26 @@ record Blame(Journal journal, HandlerUnits units, Node node, List<StepItem> irre
                 .map(run -> run.handler().handler())
                 .filter(other -> !units.serves(other))
                 .toList();
-        return units.serves(handler.handler()) && (step || waitsFor(handler, failed));
+        return units.serves(handler.handler()) && (step || waitsFor(handler, failed))
+                || rejectedByCheck().stream().anyMatch(entry -> notifiesAny(entry, List.of(handler.handler())));
+    }
+
+    /** The changes that wrote the files of a failed {@link FileCheck}. If none says so, any command may have. */
+    List<JournalEntry> rejectedByCheck() {
+        List<String> files = journal.entries()
+                .filter(entry -> entry.status() == ChangeStatus.FAILED && entry.isUnfinished())
+                .flatMap(entry -> FileCheck.of(entry.resource().declared().resource()).stream())
+                .flatMap(check -> check.files().stream())
+                .toList();
+        List<JournalEntry> writers = changed()
+                .filter(entry -> entry.removal().isEmpty()
+                        && !entry.id().type().equals("directory")
+                        && paths(entry).stream()
+                                .anyMatch(path -> files.stream().anyMatch(file -> (file + "/").startsWith(path + "/"))))
+                .toList();
+        return files.isEmpty() || !writers.isEmpty()
+                ? writers
+                : changed().filter(entry -> entry.id().type().equals("command")).toList();
     }
 
     /** Whether the host can restore it from its copies: files, or a thing that a custom type saves with its own script. */

@@ -124,14 +124,19 @@ record GoingBack(NodeSession session, CheckedPlan plan, OperationRunner runner, 
      */
     NodeFailure insteadOf(List<HandlerRef> withheld, ModulePlan part, @Nullable String hint) {
         Set<ResourceId> ids = part.resources().stream().map(PlannedResource::id).collect(Collectors.toSet());
+        List<JournalEntry> rejected = blame.rejectedByCheck();
         List<JournalEntry> changes = blame.changed()
-                .filter(entry -> ids.contains(entry.id()) && blame.notifiesAny(entry, withheld))
+                .filter(entry ->
+                        ids.contains(entry.id()) && (blame.notifiesAny(entry, withheld) || rejected.contains(entry)))
                 .toList();
         RollbackScope scope = new RollbackScope(
                 runner.journal(), changes.stream().filter(Blame::canGoBack).toList(), Set.of());
         WentBack report = new WentBack(false, false);
-        report.add(Messages.text("GoingBack.withheld", names(withheld)));
-        Optional<String> obstacle = obstacle(withheld, changes, scope);
+        if (!withheld.isEmpty()) {
+            report.add(Messages.text("GoingBack.withheld", names(withheld)));
+        }
+        // A key that a check rejects goes back with its certificate, as it would if the service had rejected it.
+        Optional<String> obstacle = obstacle(withheld, changes, scope, rejected.isEmpty() ? secretPaths() : Set.of());
         obstacle.ifPresent(report::add);
         if (obstacle.isEmpty() && !scope.entries().isEmpty()) {
             try {
@@ -151,13 +156,13 @@ record GoingBack(NodeSession session, CheckedPlan plan, OperationRunner runner, 
         return report.failure(blame.staying(), hint);
     }
 
-    private Optional<String> obstacle(List<HandlerRef> withheld, List<JournalEntry> changes, RollbackScope scope) {
+    private Optional<String> obstacle(
+            List<HandlerRef> withheld, List<JournalEntry> changes, RollbackScope scope, Set<String> secret) {
         if (changes.isEmpty()) {
             return Optional.empty();
         } else if (!plan.found().deployment().goesBack() || !withheld.stream().allMatch(blame.units()::goesBack)) {
             return Optional.of(Messages.text("GoingBack.turnedOff"));
         }
-        Set<String> secret = secretPaths();
         Stream<String> access = scope.entries().stream()
                 .flatMap(entry -> Blame.paths(entry).stream()
                         .filter(path -> WentBack.decidesAccess(path)

@@ -112,7 +112,7 @@ final class Repair {
                 .filter(handler -> blame.isStillDue(handler) && blame.isIncomplete(handler, part))
                 .map(PlannedHandler::handler)
                 .toList();
-        if (!withheld.isEmpty()) {
+        if (!withheld.isEmpty() || blame.rejectedByCheck().stream().anyMatch(Blame::canGoBack)) {
             add(goingBack.insteadOf(withheld, part, failure.hint()));
         }
         // Each handler waits for the one before, because going back can make it unnecessary.

@@ -1,0 +1,183 @@
+package dev.suil.internal.state.prune;
+
+import dev.suil.data.Origin;
+import dev.suil.internal.declared.Desired;
+import dev.suil.internal.step.Step;
+import dev.suil.internal.support.data.ValueDigest;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.EditedFields;
+import dev.suil.internal.types.base.OnceFields;
+import dev.suil.internal.workspace.ReadyModules;
+import dev.suil.plan.NodePlan;
+import dev.suil.plan.PlannedResource;
+import dev.suil.resource.DeclaredResource;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.ResourceId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Compares the {@link OnceFields} of a node's items with the digests in its ledger. */
+public final class RecordedFields {
+
+    /** The name of the digest of {@link OnceFields#subject}. No field has it. */
+    private static final String SUBJECT = "_";
+
+    private static final int DIGITS = 16;
+
+    private final List<Edit> edits = new ArrayList<>();
+
+    /** @param comparable whether the fields were about the same subject */
+    private record Edit(Desired.Item item, OnceFields now, List<String> fields, boolean comparable) {}
+
+    public RecordedFields(Ledger ledger, List<Desired> desired) {
+        Set<String> declared = new HashSet<>();
+        desired.forEach(module ->
+                module.resources().forEach(item -> declared.add(item.id().toString())));
+        Map<String, List<Map<String, String>>> recorded = new HashMap<>();
+        for (LedgerEntry holding : ledger.holdings()) {
+            Map<String, String> fields = holding.fields();
+            if (fields != null) {
+                recorded.computeIfAbsent(holding.resource(), any -> new ArrayList<>())
+                        .add(fields);
+                if (!declared.contains(holding.resource()) && fields.containsKey(SUBJECT)) {
+                    recorded.computeIfAbsent(renamed(holding.applied().module(), fields), any -> new ArrayList<>())
+                            .add(fields);
+                }
+            }
+        }
+        for (Desired module : desired) {
+            for (Desired.Item item : module.touched() ? module.resources() : List.<Desired.Item>of()) {
+                OnceFields.of(item.applied()).ifPresent(now -> compare(module, item, now, recorded));
+            }
+        }
+    }
+
+    /** The words of a command are its name, so an edited one is known only by its subject. */
+    private static String renamed(String module, Map<String, String> fields) {
+        return module + "\0" + fields.get(SUBJECT);
+    }
+
+    /** An item can have several things, and some of them from earlier applies. It is edited if none has its values. */
+    private void compare(
+            Desired module, Desired.Item item, OnceFields now, Map<String, List<Map<String, String>>> recorded) {
+        List<Map<String, String>> all = recorded.get(item.id().toString());
+        if (all == null && item.id().type().equals("command")) {
+            all = recorded.get(renamed(module.module(), of(item)));
+        }
+        Stream.ofNullable(all)
+                .flatMap(List::stream)
+                .map(old -> new Edit(
+                        item,
+                        now,
+                        now.edited(
+                                        old.keySet(),
+                                        field -> matches(
+                                                old.get(field), now.values().get(field)))
+                                .filter(field -> !field.equals(SUBJECT))
+                                .toList(),
+                        matches(old.get(SUBJECT), now.subject().isEmpty() ? null : now.subject())))
+                .min(Comparator.comparingInt(edit -> edit.fields().size()))
+                .filter(edit -> !edit.fields().isEmpty())
+                .ifPresent(edits::add);
+    }
+
+    /** The digests for the ledger. That of a secret is salted with its public form. */
+    static Map<String, String> of(Desired.Item item) {
+        Optional<OnceFields> applied = OnceFields.of(item.applied());
+        if (applied.isEmpty()) {
+            return Map.of();
+        }
+        OnceFields shown = OnceFields.of(item.declared().resource()).orElseGet(applied::get);
+        Map<String, String> digests = new TreeMap<>();
+        applied.get().values().forEach((field, value) -> {
+            Object open = shown.values().getOrDefault(field, "");
+            digests.put(field, value.equals(open) ? digest(value) : salted(digest(open), value));
+        });
+        if (!shown.subject().isEmpty()) {
+            digests.put(SUBJECT, digest(shown.subject()));
+        }
+        return digests;
+    }
+
+    /** Like {@link #of}, for an item that has not acted on its enforced fields. */
+    static Map<String, String> keepingSource(Map<String, String> old, Desired.Item item) {
+        Map<String, String> digests = new TreeMap<>(of(item));
+        OnceFields.of(item.applied())
+                .ifPresent(now ->
+                        now.enforced().forEach(field -> digests.compute(field, (same, any) -> old.get(field))));
+        return digests;
+    }
+
+    private static boolean matches(@Nullable String stored, @Nullable Object value) {
+        if (stored == null || value == null) {
+            return stored == null && value == null;
+        }
+        int colon = stored.indexOf(':');
+        return stored.equals(colon < 0 ? digest(value) : salted(stored.substring(0, colon), value));
+    }
+
+    private static String salted(String salt, Object value) {
+        return salt + ":" + digest(List.of(salt, value));
+    }
+
+    private static String digest(Object value) {
+        return ValueDigest.EXACT.of(value).substring(0, DIGITS);
+    }
+
+    /** Adds the {@link EditedFields} to the facts of a host. */
+    public Facts into(Facts facts) {
+        Map<Fact<?, ?>, Object> edited = new HashMap<>();
+        for (Edit edit : edits) {
+            edited.put(
+                    EditedFields.of(
+                            BuiltInResource.innermost(edit.item().applied()).id()),
+                    edit.fields().stream()
+                            .filter(edit.now().enforced()::contains)
+                            .toList());
+        }
+        return facts.with(edited);
+    }
+
+    /** A sentence for each item whose edit {@code plan} does not make. */
+    public List<String> withoutEffect(NodePlan plan) {
+        Map<ResourceId, PlannedResource> steps = new HashMap<>();
+        if (!edits.isEmpty()) {
+            plan.resources().forEach(step -> steps.put(step.id(), step));
+        }
+        List<String> notes = new ArrayList<>();
+        for (Edit edit : edits) {
+            PlannedResource step = steps.get(edit.item().id());
+            Origin place = edit.item().declared().place();
+            List<String> idle = edit.fields().stream()
+                    .filter(field -> !edit.now().enforced().contains(field))
+                    .filter(field -> step != null || !edit.now().notOnFolders().contains(field))
+                    .toList();
+            if (edit.comparable()
+                    && !idle.isEmpty()
+                    && !isReadyCommand(edit.item().declared())
+                    && (step == null || !edit.now().actIn(Step.of(step).changes()))) {
+                notes.add(edit.item().id() + (place == null ? "" : " (" + place + ")") + ": "
+                        + edit.now().noEffect(idle));
+            }
+        }
+        return notes;
+    }
+
+    /** Users do not write the commands of ready modules, so their edits are not named. */
+    public static boolean isReadyCommand(DeclaredResource declared) {
+        Origin place = declared.place();
+        return place != null
+                && place.file().startsWith(ReadyModules.PLACE)
+                && declared.resource().id().type().equals("command");
+    }
+}

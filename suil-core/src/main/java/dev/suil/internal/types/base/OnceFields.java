@@ -1,0 +1,126 @@
+package dev.suil.internal.types.base;
+
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.support.text.Message;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.resource.Resource;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The fields of a resource that leave no trace on the host from which suil could tell their values. The ledger keeps
+ * their digests, so that an edit is either made, or named as having no effect.
+ *
+ * @param subject what the fields are about, apart from the resource's id. With another one, they are not compared
+ * @param values by the names of the fields that are set. They can be secrets
+ * @param enforced the fields for whose new value the resource acts. Only their removal has no effect
+ * @param notOnFolders the fields whose edit reaches everything but the folders that exist
+ * @param renewal what makes all fields act again if it changes; null if only the creation of the thing does
+ * @param advice why an edit has no effect, and what to do
+ */
+public record OnceFields(
+        String subject,
+        Map<String, Object> values,
+        Set<String> enforced,
+        Set<String> notOnFolders,
+        @Nullable Object renewal,
+        Message advice) {
+
+    /** Stands for the source of a download, with its checksum. */
+    public static final String URL = "url";
+
+    public static OnceFields atCreation(Message advice) {
+        return new OnceFields("", Map.of(), Set.of(), Set.of(), null, advice);
+    }
+
+    public static OnceFields atAnyStep(Message advice, Object renewal) {
+        return new OnceFields("", Map.of(), Set.of(), Set.of(), renewal, advice);
+    }
+
+    /** For a resource that fetches again from a new source. */
+    public static OnceFields fetching(Fetched source) {
+        return atAnyStep(Message.join(), "").enforcing(URL, source.identity());
+    }
+
+    public static Optional<OnceFields> of(Resource resource) {
+        return resource instanceof BuiltInResource own ? own.onceFields() : Optional.empty();
+    }
+
+    public OnceFields about(String other) {
+        return new OnceFields(other, values, enforced, notOnFolders, renewal, advice);
+    }
+
+    /** @param value null or false if the field is not set */
+    public OnceFields with(String field, @Nullable Object value) {
+        if (value == null || value.equals(false)) {
+            return this;
+        }
+        Map<String, Object> all = new TreeMap<>(values);
+        all.put(field, value);
+        return new OnceFields(subject, all, enforced, notOnFolders, renewal, advice);
+    }
+
+    /** Like {@link #with}, for an {@link #enforced} field. */
+    public OnceFields enforcing(String field, @Nullable Object value) {
+        Map<String, Object> all = with(field, value).values;
+        Set<String> names = new HashSet<>(enforced);
+        names.add(field);
+        names.retainAll(all.keySet());
+        return new OnceFields(subject, all, names, notOnFolders, renewal, advice);
+    }
+
+    /** Like {@link #with}, for a field of {@link #notOnFolders}. */
+    public OnceFields exceptFolders(String field, @Nullable Object value) {
+        Set<String> names = new HashSet<>(notOnFolders);
+        names.add(field);
+        return new OnceFields(subject, with(field, value).values, enforced, names, renewal, advice);
+    }
+
+    /** Whether a step with these changes uses all the fields. */
+    public boolean actIn(List<StepChange> changes) {
+        return renewal != null || changes.stream().anyMatch(change -> change.aspect() == StepChange.Aspect.CREATION);
+    }
+
+    /** The fields whose edit has no effect on a host that has {@code before}. */
+    public List<String> idleSince(OnceFields before) {
+        return !subject.equals(before.subject) || !Objects.equals(renewal, before.renewal)
+                ? List.of()
+                : edited(before.values.keySet(), field -> Objects.equals(values.get(field), before.values.get(field)))
+                        .filter(field -> !enforced.contains(field))
+                        .toList();
+    }
+
+    /** The fields that are set now or were set {@code before}, and are not the same. */
+    public Stream<String> edited(Set<String> before, Predicate<String> isSame) {
+        return Stream.concat(before.stream(), values.keySet().stream())
+                .distinct()
+                .sorted()
+                .filter(isSame.negate());
+    }
+
+    public String noEffect(List<String> fields) {
+        Map<Boolean, String> named = fields.stream()
+                .collect(Collectors.groupingBy(
+                        notOnFolders::contains, TreeMap::new, Collectors.joining("', '", "'", "'")));
+        return named.entrySet().stream()
+                .map(kind -> kind.getKey()
+                        ? Messages.text("OnceFields.notOnFolders", kind.getValue())
+                        : Messages.text("OnceFields.noEffect", kind.getValue(), advice))
+                .collect(Collectors.joining("; "));
+    }
+
+    /** Omits the values. */
+    @Override
+    public String toString() {
+        return values.keySet().toString();
+    }
+}

@@ -1,0 +1,6 @@
+package dev.suil.internal.types.base;
+
+/** The key of a fact about what is at a path. */
+public interface PathKey {
+    String path();
+}

@@ -1,0 +1,20 @@
+package dev.suil.internal.types.base;
+
+import dev.suil.internal.step.StepChange;
+import dev.suil.resource.Resource;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A folder that has other content after a step, as after a new link, a mount or a checkout.
+ *
+ * @param itself whether its own owner and mode are others too
+ */
+public record Replaced(String path, boolean itself) {
+
+    public static Optional<Replaced> by(Resource resource, List<StepChange> changes) {
+        return BuiltInResource.innermost(resource) instanceof BuiltInResource own
+                ? own.replaced(changes)
+                : Optional.empty();
+    }
+}

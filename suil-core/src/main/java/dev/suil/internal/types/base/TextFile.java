@@ -1,0 +1,72 @@
+package dev.suil.internal.types.base;
+
+import dev.suil.resource.Bytes;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** A file that is edited by lines. Its byte order mark and the ending of each line are not part of them, and are kept. */
+public final class TextFile {
+
+    private static final String ORDER_MARK = TextLines.bytesOf("\uFEFF");
+
+    private final String mark;
+    private final TextLines stored;
+    private final TextLines lines;
+
+    public TextFile(Bytes bytes) {
+        String text = new String(bytes.toArray(), StandardCharsets.ISO_8859_1);
+        mark = text.startsWith(ORDER_MARK) ? ORDER_MARK : "";
+        stored = TextLines.of(Bytes.of(text.substring(mark.length()).getBytes(StandardCharsets.ISO_8859_1)));
+        lines = stored.end().equals("\n") && text.contains("\r\n")
+                ? new TextLines(stored.lines().stream().map(TextFile::bare).toList(), "\n")
+                : stored;
+    }
+
+    private static String bare(String line) {
+        return line.endsWith("\r") ? line.substring(0, line.length() - 1) : line;
+    }
+
+    public TextLines lines() {
+        return lines;
+    }
+
+    /** Whether it has no byte order mark, and one kind of line ending. */
+    public boolean isPlain() {
+        return mark.isEmpty() && lines.equals(stored);
+    }
+
+    /** The file with these lines in place of its own. */
+    public Bytes with(TextLines edited) {
+        TextLines all = lines.equals(stored) ? edited : new TextLines(withEndings(edited.lines()), "\n");
+        String text = new String(all.bytes().toArray(), StandardCharsets.ISO_8859_1);
+        return Bytes.of((text.startsWith(mark) ? text : mark + text).getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    /** Gives the lines that stay their carriage returns back. */
+    private List<String> withEndings(List<String> edited) {
+        List<String> old = lines.lines();
+        int shift = edited.size() - old.size();
+        int end = edited.size();
+        List<String> result = new ArrayList<>(edited);
+        for (; end > Math.max(0, shift) && edited.get(end - 1).equals(old.get(end - 1 - shift)); end--) {
+            result.set(end - 1, stored.lines().get(end - 1 - shift));
+        }
+        Map<String, Deque<String>> forms = new HashMap<>();
+        for (int at = 0; at < end - shift; at++) {
+            forms.computeIfAbsent(old.get(at), any -> new ArrayDeque<>())
+                    .add(stored.lines().get(at));
+        }
+        for (int at = 0; at < end; at++) {
+            Deque<String> same = forms.get(edited.get(at));
+            if (same != null && !same.isEmpty()) {
+                result.set(at, same.remove());
+            }
+        }
+        return result;
+    }
+}
