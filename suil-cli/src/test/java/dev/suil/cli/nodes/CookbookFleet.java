@@ -16,6 +16,21 @@ record CookbookFleet(RealNodes nodes, FollowedPage page, SuilCommand suil) {
 
     /** Writes the workspace and the ssh settings into {@code home}, and applies the workspace. */
     static CookbookFleet in(Path home, RealNodes nodes) throws IOException {
+        CookbookFleet fleet = unapplied(home, nodes);
+        fleet.follow("The example fleet");
+        fleet.awaitServers(ONE + " UP", TWO + " UP");
+        return fleet;
+    }
+
+    /** Only what {@code suil init} writes. */
+    static CookbookFleet withoutNodes(Path home, RealNodes nodes) throws IOException {
+        CookbookFleet fleet = unapplied(home, nodes);
+        String start = fleet.page.section("The example fleet").text();
+        new FollowedPage(start.substring(0, start.indexOf("`data/nodes/"))).follow(fleet.suil, true);
+        return fleet;
+    }
+
+    private static CookbookFleet unapplied(Path home, RealNodes nodes) throws IOException {
         Path knownHosts = Files.copy(Path.of(nodes.host(LB).knownHosts()), home.resolve("known_hosts"));
         Path config = Files.writeString(
                 home.resolve("ssh_config"),
@@ -32,11 +47,7 @@ record CookbookFleet(RealNodes nodes, FollowedPage page, SuilCommand suil) {
                 .with(Map.of(
                         init,
                         init + "$ sed -i '/^deployment:/a\\  ssh_config_file: " + config + "' data/common.yaml\n"));
-        CookbookFleet fleet =
-                new CookbookFleet(nodes, page, SuilCommand.in(Files.createDirectory(home.resolve("workspace")), home));
-        fleet.follow("The example fleet");
-        fleet.awaitServers(ONE + " UP", TWO + " UP");
-        return fleet;
+        return new CookbookFleet(nodes, page, SuilCommand.in(Files.createDirectory(home.resolve("workspace")), home));
     }
 
     /** Returns a copy of the fleet with more words replaced on its page. */

@@ -39,7 +39,7 @@ public record BuiltSuil(Path checkout, ClassLoader classes) {
         return commit.isEmpty() ? new BuiltSuil(Path.of(".."), Main.class.getClassLoader()) : of(commit);
     }
 
-    private static BuiltSuil of(String revision) {
+    public static BuiltSuil of(String revision) {
         return LOADED.computeIfAbsent(revision, unknown -> {
             try {
                 Path checkout = build(revision);
