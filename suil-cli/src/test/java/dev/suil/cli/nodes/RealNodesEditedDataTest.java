@@ -158,7 +158,7 @@ final class RealNodesEditedDataTest {
     }
 
     @Test
-    void unreachableLaterNodeIsNamedBeforeTheFirstChange() {
+    void unreachableLaterNodeIsNamedBeforeTheFirstChange() throws IOException {
         RealNodes.Host up = nodes.host(HOST);
         RealNodes.Host down = new RealNodes.Host("web-09.example.com", up.address(), "", up.identityFile(), "");
         site.node(down, "server", "deploy", "  ssh_port: 9");
