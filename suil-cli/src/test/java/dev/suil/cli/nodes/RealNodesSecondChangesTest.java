@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag(Subject.HISTORY)
 @Needs(
         hosts = {"web-01", "web-02", "lb-01"},
+        packages = "python3-venv etcd-server etcd-client apt-utils gpg gpg-agent",
         programs = {"curl", "git", "openssl"})
 final class RealNodesSecondChangesTest {
 
@@ -182,7 +183,7 @@ final class RealNodesSecondChangesTest {
         assertThat(restarts.get().subList(0, 4)).isEqualTo(before.subList(0, 4));
         assertThat(nodes.shell(ONE, "etcdctl put greeting again")).isEqualTo("OK");
 
-        sh("cp ~/up data/nodes/etcd-03.example.com.yaml && " + change + "2000 --node etcd-03.example.com");
+        sh("cp ~/up data/nodes/etcd-03.example.com.yaml && " + change + "2000 --limit etcd-03.example.com");
         sh(change + 2000);
         assertThat(members)
                 .allSatisfy(host -> assertThat(nodes.shell(
