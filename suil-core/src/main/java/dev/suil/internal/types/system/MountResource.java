@@ -15,6 +15,7 @@ import dev.suil.internal.types.base.FolderScripts;
 import dev.suil.internal.types.base.Mounts;
 import dev.suil.internal.types.base.Mounts.State;
 import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.base.Replaced;
 import dev.suil.internal.types.base.TextLines;
@@ -47,6 +48,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -78,6 +80,9 @@ public record MountResource(
 
     /** Options that mark an entry as not required at boot. Without them, systemd waits and enters emergency mode. */
     private static final Pattern OPTIONAL = Pattern.compile("noauto|nofail|_netdev");
+
+    /** An option of the file system with a value, and its name. */
+    private static final Pattern WITH_VALUE = Pattern.compile("(?:^|,)(?!comment=)([a-z_]+)=");
 
     public MountResource {
         if (Boolean.FALSE.equals(mounted) && isOfSystem(path)) {
@@ -249,6 +254,21 @@ public record MountResource(
                 .filter(change -> !Message.of("MountResource.asBefore").equals(change.from()))
                 .findAny()
                 .map(any -> new Replaced(path, true));
+    }
+
+    /** A remount keeps the value of an option that it does not name. */
+    @Override
+    public Optional<OnceFields> onceFields() {
+        String[] fields = entry == null ? new String[0] : entry.split(" ", -1);
+        if (fields.length < 4 || !Boolean.TRUE.equals(mounted)) {
+            return Optional.empty();
+        }
+        OnceFields named =
+                OnceFields.atCreation(Message.of("MountResource.once")).about(fields[0] + " " + fields[2]);
+        for (Matcher option = WITH_VALUE.matcher(fields[3]); option.find(); ) {
+            named = named.enforcing(option.group(1), true);
+        }
+        return Optional.of(named);
     }
 
     /** It does not look into a file system that is mounted, whose server may be gone. */
