@@ -54,7 +54,7 @@ public final class EditsWithoutEffect {
         }
         boolean acts = whole.details().stream()
                 .map(detail -> NAMES.getOrDefault(detail.what(), detail.what()).split("\\.", 2)[0])
-                .anyMatch(field -> !idle.contains(field) || now.notOnFolders().contains(field));
+                .anyMatch(field -> !idle.contains(field) || now.partly().containsKey(field));
         List<Difference.Detail> details = new ArrayList<>(whole.details());
         details.add(new Difference.Detail(DETAIL, null, now.noEffect(idle), null));
         return new Difference(

@@ -160,7 +160,7 @@ public final class RecordedFields {
             Origin place = edit.item().declared().place();
             List<String> idle = edit.fields().stream()
                     .filter(field -> !edit.now().enforced().contains(field))
-                    .filter(field -> step != null || !edit.now().notOnFolders().contains(field))
+                    .filter(field -> step != null || !edit.now().partly().containsKey(field))
                     .toList();
             if (edit.comparable()
                     && !idle.isEmpty()

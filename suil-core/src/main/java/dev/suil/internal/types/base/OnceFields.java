@@ -4,7 +4,9 @@ import dev.suil.internal.step.StepChange;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Resource;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param subject what the fields are about, apart from the resource's id. With another one, they are not compared
  * @param values by the names of the fields that are set. They can be secrets
  * @param enforced the fields for whose new value the resource acts. Only their removal has no effect
- * @param notOnFolders the fields whose edit reaches everything but the folders that exist
+ * @param partly the fields whose edit arrives only in part, each with what it misses and what to do
  * @param renewal what makes all fields act again if it changes; null if only the creation of the thing does
  * @param advice why an edit has no effect, and what to do
  */
@@ -31,7 +33,7 @@ public record OnceFields(
         String subject,
         Map<String, Object> values,
         Set<String> enforced,
-        Set<String> notOnFolders,
+        Map<String, Message> partly,
         @Nullable Object renewal,
         Message advice) {
 
@@ -39,11 +41,11 @@ public record OnceFields(
     public static final String URL = "url";
 
     public static OnceFields atCreation(Message advice) {
-        return new OnceFields("", Map.of(), Set.of(), Set.of(), null, advice);
+        return new OnceFields("", Map.of(), Set.of(), Map.of(), null, advice);
     }
 
     public static OnceFields atAnyStep(Message advice, Object renewal) {
-        return new OnceFields("", Map.of(), Set.of(), Set.of(), renewal, advice);
+        return new OnceFields("", Map.of(), Set.of(), Map.of(), renewal, advice);
     }
 
     /** For a resource that fetches again from a new source. */
@@ -56,7 +58,7 @@ public record OnceFields(
     }
 
     public OnceFields about(String other) {
-        return new OnceFields(other, values, enforced, notOnFolders, renewal, advice);
+        return new OnceFields(other, values, enforced, partly, renewal, advice);
     }
 
     /** @param value null or false if the field is not set */
@@ -66,7 +68,7 @@ public record OnceFields(
         }
         Map<String, Object> all = new TreeMap<>(values);
         all.put(field, value);
-        return new OnceFields(subject, all, enforced, notOnFolders, renewal, advice);
+        return new OnceFields(subject, all, enforced, partly, renewal, advice);
     }
 
     /** Like {@link #with}, for an {@link #enforced} field. */
@@ -75,14 +77,18 @@ public record OnceFields(
         Set<String> names = new HashSet<>(enforced);
         names.add(field);
         names.retainAll(all.keySet());
-        return new OnceFields(subject, all, names, notOnFolders, renewal, advice);
+        return new OnceFields(subject, all, names, partly, renewal, advice);
     }
 
-    /** Like {@link #with}, for a field of {@link #notOnFolders}. */
+    /** Like {@link #with}, for a field that arrives {@link #partly}. */
+    public OnceFields missing(Message missed, String field, @Nullable Object value) {
+        Map<String, Message> all = new HashMap<>(partly);
+        all.put(field, missed);
+        return new OnceFields(subject, with(field, value).values, enforced, all, renewal, advice);
+    }
+
     public OnceFields exceptFolders(String field, @Nullable Object value) {
-        Set<String> names = new HashSet<>(notOnFolders);
-        names.add(field);
-        return new OnceFields(subject, with(field, value).values, enforced, names, renewal, advice);
+        return missing(Message.of("OnceFields.folders"), field, value);
     }
 
     /** Whether a step with these changes uses all the fields. */
@@ -108,13 +114,15 @@ public record OnceFields(
     }
 
     public String noEffect(List<String> fields) {
-        Map<Boolean, String> named = fields.stream()
+        Map<Optional<Message>, String> named = fields.stream()
                 .collect(Collectors.groupingBy(
-                        notOnFolders::contains, TreeMap::new, Collectors.joining("', '", "'", "'")));
+                        field -> Optional.ofNullable(partly.get(field)),
+                        LinkedHashMap::new,
+                        Collectors.joining("', '", "'", "'")));
         return named.entrySet().stream()
                 .map(kind -> kind.getKey()
-                        ? Messages.text("OnceFields.notOnFolders", kind.getValue())
-                        : Messages.text("OnceFields.noEffect", kind.getValue(), advice))
+                        .map(missed -> Messages.text("OnceFields.noEffectOn", kind.getValue(), missed))
+                        .orElseGet(() -> Messages.text("OnceFields.noEffect", kind.getValue(), advice)))
                 .collect(Collectors.joining("; "));
     }
 

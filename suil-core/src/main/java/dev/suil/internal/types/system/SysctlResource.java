@@ -3,12 +3,14 @@ package dev.suil.internal.types.system;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.FolderScripts;
+import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.internal.types.edit.Anchor;
@@ -82,6 +84,13 @@ public record SysctlResource(String path, @Nullable String value, String file) i
         }
         module().ifPresent(module -> reads.addAll(module.reads()));
         return reads;
+    }
+
+    @Override
+    public Optional<OnceFields> onceFields() {
+        return Optional.of(OnceFields.atCreation(Message.join())
+                        .missing(Message.of("SysctlResource.oldFile"), "file", file))
+                .filter(any -> value != null);
     }
 
     @Override
