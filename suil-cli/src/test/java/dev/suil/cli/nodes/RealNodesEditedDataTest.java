@@ -121,6 +121,56 @@ final class RealNodesEditedDataTest {
         assertThat(nodes.shell(HOST, "cat /srv/tool")).isEqualTo("two");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"file", "archive"})
+    void newAddressWithTheOldChecksumIsNamed(String type) throws IOException {
+        String sum = nodes.shell(
+                HOST,
+                "cd /srv; tar -cf 1.tar /etc/hosts 2>&-; tar -cf 2.tar /etc/group 2>&-; sha256sum 1.tar | cut -c -64");
+        String item = "{" + type + ": /srv/tool, url: 'file:///srv/%d.tar', checksum: 'sha256:" + sum + "'}";
+        module("a", item.formatted(1));
+        apply();
+        assertThat(commit()).isEmpty();
+        module("a", item.formatted(2));
+
+        assertThat(List.of(site.suil().run("diff", "HEAD").all(), apply()))
+                .allSatisfy(text -> assertThat(text).contains("'url' has no effect", "'checksum' is the same"));
+    }
+
+    @Test
+    void restartWaitsForAFailedBuildAlthoughAnotherChangeNotifiesIt() {
+        nodes.shell(
+                HOST,
+                "printf '[Service]\\nType=oneshot\\nRemainAfterExit=yes\\nExecStart=/bin/cp /srv/code /srv/live\\n' >/etc/systemd/system/shop.service");
+        String items =
+                "{file: /srv/code, content: %s, notify: [build, restart shop]}, {file: /srv/env, content: %<s, notify: restart shop}";
+        String handler = "handlers: {build: {command: '! grep bad /srv/code'}}";
+        module("a", items.formatted("good"), handler);
+        apply();
+        module("a", items.formatted("bad"), handler);
+
+        assertThat(failing()).doesNotContain("still ran");
+        assertThat(nodes.shell(HOST, "cat /srv/live /srv/code /srv/env")).isEqualTo("good".repeat(3));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "file: /srv/current/conf, content: level=own",
+                "line: /srv/current/conf, match: ^level, text: level=own"
+            })
+    void pruningPutsNothingOfTheOldReleaseIntoTheNewOne(String item) {
+        nodes.shell(HOST, "for n in 1 2; do mkdir /srv/r$n; echo level=$n >/srv/r$n/conf; done");
+        for (String release : List.of("r1", "r2")) {
+            module("a", "{link: /srv/current, target: " + release + "}, {" + item + "}");
+            apply();
+        }
+        module("a", "{link: /srv/current, target: r2}");
+
+        assertThat(site.apply("--all", "--prune").all()).contains("stays");
+        assertThat(nodes.shell(HOST, "cat /srv/current/conf")).isEqualTo("level=own");
+    }
+
     @Test
     void mountOverFilesIsARisk() {
         nodes.shell(HOST, "mkdir /srv/empty /srv/full; touch /srv/full/.kept");

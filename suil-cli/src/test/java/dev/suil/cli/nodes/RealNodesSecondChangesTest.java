@@ -60,7 +60,9 @@ final class RealNodesSecondChangesTest {
         fleet.follow(recipe);
         assertThat(pages()).containsOnly("v1 words-1 News v1");
 
-        assertThat(sh(release.formatted("v2") + APPLY)).doesNotContain("Warning", "no effect");
+        assertThat(sh(release.formatted("v2") + "suil apply --role web --dry-run"))
+                .contains("migrate");
+        assertThat(sh(APPLY)).doesNotContain("warning", "no effect");
         assertThat(pages()).containsOnly("v2 words-2 News v1,v2");
 
         assertThat(sh(release.formatted("unmigratable") + "! " + APPLY)).contains("no such column", "1 not reached");
@@ -72,6 +74,13 @@ final class RealNodesSecondChangesTest {
         sh("sed -i s/News/Stories/ " + data + " && " + release.formatted("v3") + APPLY);
         assertThat(pages()).containsExactly("v3 words-3 Stories v1,v2,broken,v3", "v3 words-3 Stories v1,v2,v3");
         assertThat(sh(APPLY)).contains("nothing to do");
+
+        if (data.endsWith("app.yaml")) {
+            sh("! " + APPLY + " --set 'app.apps.blog.build=rm -r venv; false' && " + APPLY);
+            assertThat(sh(APPLY + " --set app.apps.blog.environment.TITLE=Tales"))
+                    .doesNotContain("no effect");
+            assertThat(pages()).allMatch(page -> page.startsWith("v3 words-3"));
+        }
     }
 
     private List<String> pages() throws IOException {

@@ -41,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  * @param touched true if the module is planned; other modules can notify its handlers even if not
  * @param force true to plan operations as if the state were unknown
  * @param fixed accepts the items that no fact decides about
+ * @param ready true for a module that comes with suil, which users cannot edit
  */
 public record Desired(
         String module,
@@ -49,10 +50,11 @@ public record Desired(
         boolean touched,
         boolean force,
         List<LateItem> late,
-        Predicate<DeclaredResource> fixed) {
+        Predicate<DeclaredResource> fixed,
+        boolean ready) {
 
     public Desired(String module, List<Item> resources, Map<String, Handler> handlers, boolean touched, boolean force) {
-        this(module, resources, handlers, touched, force, List.of(), item -> true);
+        this(module, resources, handlers, touched, force, List.of(), item -> true, false);
     }
 
     public Desired {
@@ -175,7 +177,7 @@ public record Desired(
                             shown.goesBack().getOrDefault(name, BuiltInHandlers.goesBack(name)),
                             shown.handlerFields().get(name)));
         });
-        return new Desired(module, items, handlers, true, false, shown.late(), item -> true);
+        return new Desired(module, items, handlers, true, false, shown.late(), item -> true, ready);
     }
 
     /** The question of a risk is asked later, so it is not among its reads. */
@@ -196,16 +198,16 @@ public record Desired(
 
     /** Returns a copy with the given {@code touched} and {@code force} values. */
     public Desired with(boolean touched, boolean force) {
-        return new Desired(module, resources, handlers, touched, force, late, fixed);
+        return new Desired(module, resources, handlers, touched, force, late, fixed, ready);
     }
 
     /** Returns a copy with other resources and handlers. */
     public Desired with(List<Item> items, Map<String, Handler> defined) {
-        return new Desired(module, items, defined, touched, force, late, fixed);
+        return new Desired(module, items, defined, touched, force, late, fixed, ready);
     }
 
     public Desired withFixed(Predicate<DeclaredResource> items) {
-        return new Desired(module, resources, handlers, touched, force, late, items);
+        return new Desired(module, resources, handlers, touched, force, late, items, ready);
     }
 
     /** Whether one of its items must hold after every apply. */
@@ -234,7 +236,8 @@ public record Desired(
                 touched,
                 force,
                 late,
-                fixed);
+                fixed,
+                ready);
     }
 
     /** The definition of {@code handler}; empty for a built-in one. */

@@ -67,7 +67,7 @@ resources:
         strip: "{{ item.strip }}"
         mode: "0755"
       - when: item.build
-        command: 'sh -ec "$BUILD" && rm -f .built-* && touch .built-{{ item.build | hash("sha256") }}'
+        command: 'rm -f .built-* && sh -ec "$BUILD" && touch .built-{{ item.build | hash("sha256") }}'
         name: "build {{ key }}"
         environment: {BUILD: "{{ item.build }}"}
         chdir: "/opt/{{ key }}/releases/{{ item.version }}"

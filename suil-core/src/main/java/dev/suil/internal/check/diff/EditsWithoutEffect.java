@@ -1,7 +1,6 @@
 package dev.suil.internal.check.diff;
 
 import dev.suil.diff.Difference;
-import dev.suil.internal.state.prune.RecordedFields;
 import dev.suil.internal.types.base.OnceFields;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Resource;
@@ -44,11 +43,10 @@ public final class EditsWithoutEffect {
     }
 
     /** No handler runs if nothing else was edited. */
-    static Difference named(Difference whole, DeclaredResource before, DeclaredResource after) {
-        OnceFields now = OnceFields.of(after.resource()).orElse(null);
+    static Difference named(Difference whole, DeclaredResource before, DeclaredResource after, boolean ready) {
+        OnceFields now = OnceFields.toName(after.resource(), ready).orElse(null);
         OnceFields old = OnceFields.of(before.resource()).orElse(null);
-        List<String> idle =
-                now == null || old == null || RecordedFields.isReadyCommand(after) ? List.of() : now.idleSince(old);
+        List<String> idle = now == null || old == null ? List.of() : now.idleSince(old);
         if (now == null || idle.isEmpty()) {
             return whole;
         }

@@ -337,12 +337,17 @@ final class ModuleComparison {
                 || after.reads().isIncomplete()) {
             doubt = after.unknown() != null ? after.unknown() : before.unknown();
         }
+        LoadedModule loaded = any.code().loaded();
         Declarations from = before.declarations();
         Declarations to = after.declarations();
         return new Outcome(
                 wasBroken || from == null || to == null
                         ? List.of()
-                        : traces.judge(module, new ResourceComparison(module, Side.context(any.node())).of(from, to)),
+                        : traces.judge(
+                                module,
+                                new ResourceComparison(
+                                                module, Side.context(any.node()), loaded != null && loaded.isReady())
+                                        .of(from, to)),
                 doubt,
                 before,
                 after,

@@ -54,7 +54,7 @@ final class Removals {
                 settled.removeIf(other ->
                         other.kind() == Difference.Kind.ADDED && other.subject().equals(removal.subject()));
                 List<DeclaredResource> now = declared.getOrDefault(removal.subject(), List.of());
-                new ResourceComparison(heir, host)
+                new ResourceComparison(heir, host, false)
                         .of(new Declarations(was, Map.of()), new Declarations(now, Map.of())).stream()
                                 .filter(change -> change.kind() != Difference.Kind.ADDED)
                                 .forEach(change ->

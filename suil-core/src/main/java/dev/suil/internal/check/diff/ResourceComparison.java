@@ -34,10 +34,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Compares two versions of what one module declares for a host. The differences have no causes and no nodes yet. */
-record ResourceComparison(String module, NodeContext host, Set<String> newUsers) {
+record ResourceComparison(String module, NodeContext host, boolean ready, Set<String> newUsers) {
 
-    ResourceComparison(String module, NodeContext host) {
-        this(module, host, new HashSet<>());
+    ResourceComparison(String module, NodeContext host, boolean ready) {
+        this(module, host, ready, new HashSet<>());
     }
 
     private static final List<Difference.Detail> UNDECLARED =
@@ -247,7 +247,8 @@ record ResourceComparison(String module, NodeContext host, Set<String> newUsers)
         Difference.Kind kind =
                 goes ? Difference.Kind.REMOVED : before == null ? Difference.Kind.ADDED : Difference.Kind.CHANGED;
         Difference whole = difference(kind, id.toString(), details, after.notifies(), risk(before, after, kept));
-        return byCertainty(before == null || goes ? whole : EditsWithoutEffect.named(whole, before, after), old, now);
+        return byCertainty(
+                before == null || goes ? whole : EditsWithoutEffect.named(whole, before, after, ready), old, now);
     }
 
     private @Nullable String risk(

@@ -347,7 +347,7 @@ public final class Declarer {
                 || module.ownSecrets().isEmpty()
                         && module.secretFacts(config, context).isEmpty()
                         && Secrets.find(node.name(), config, KeyPath.ROOT).isEmpty()) {
-            return Desired.open(module.name(), shown);
+            return Desired.of(module.name(), shown, shown, module.isReady());
         }
         return Desired.of(
                 module.name(),

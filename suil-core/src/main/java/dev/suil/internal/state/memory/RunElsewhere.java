@@ -54,7 +54,14 @@ public record RunElsewhere(Resource resource) implements Resource {
                 .filter(item -> Collections.disjoint(item.ids(), elsewhere))
                 .toList();
         return new Desired(
-                module.module(), items, module.handlers(), module.touched(), module.force(), late, module.fixed());
+                module.module(),
+                items,
+                module.handlers(),
+                module.touched(),
+                module.force(),
+                late,
+                module.fixed(),
+                module.ready());
     }
 
     private static Desired.Item skipped(Desired.Item item) {

@@ -3,6 +3,7 @@ package dev.suil.internal.state.prune;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.state.prune.LedgerChange.Before;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Replaced;
 import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.removal.Removable;
@@ -77,10 +78,21 @@ public final class Bookkeeper {
         Map<String, Claims.Tracked> declared = claims.tracked();
         Map<String, Optional<LedgerEntry>> outcome = leftovers.outcome();
         skipped.forEach(kept -> outcome.put(kept.key(), Optional.of(kept.undeclared())));
+        List<String> replaced = declared.values().stream()
+                .filter(claim -> seen.containsKey(claim.key()))
+                .map(claim -> claim.item().id())
+                .filter(id -> Replaced.TYPES.contains(id.type()))
+                .map(id -> id.name() + "/")
+                .toList();
         Map<String, LedgerEntry> holdings = new LinkedHashMap<>();
         for (Claims.Tracked claim : declared.values()) {
             if (claim.module().touched()) {
                 LedgerEntry holding = holding(claim, seen.get(claim.key()));
+                Before was = seen.get(claim.key());
+                if (was != null && holding.beginning() == LedgerEntry.Beginning.CHANGED && isBelow(replaced, claim)) {
+                    // What suil found first belongs to the old folder, and must not come back into this one.
+                    holding = holding.begun(was.how(), was.note());
+                }
                 holdings.put(
                         claim.key(), holding.leaving(left(claim, seen.get(claim.key()), holding.left(), facts, own)));
             } else if (before.containsKey(claim.key())) {
@@ -100,6 +112,14 @@ public final class Bookkeeper {
         return applied(ledger(
                         shared ? before.keySet().stream().map(holdings::get).toList() : holdings.values(), desired)
                 .withAccess(new EndedAccess(stored, desired, claims, run).recorded(leftovers.stillOpen(), true)));
+    }
+
+    private boolean isBelow(List<String> folders, Claims.Tracked claim) {
+        List<String> arguments = claim.removal().arguments();
+        return !arguments.isEmpty()
+                && folders.stream().anyMatch(arguments.get(0)::startsWith)
+                && !claim.removal().access()
+                && !thing(claim).givesAccess();
     }
 
     /** The stored ledger with the access that the apply is about to end, so that a failed or killed apply leaves that too. */

@@ -7,10 +7,8 @@ import dev.suil.internal.support.data.ValueDigest;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.EditedFields;
 import dev.suil.internal.types.base.OnceFields;
-import dev.suil.internal.workspace.ReadyModules;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedResource;
-import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.ResourceId;
@@ -57,7 +55,8 @@ public final class RecordedFields {
         }
         for (Desired module : desired) {
             for (Desired.Item item : module.touched() ? module.resources() : List.<Desired.Item>of()) {
-                OnceFields.of(item.applied()).ifPresent(now -> compare(module, item, now, recorded));
+                OnceFields.toName(item.applied(), module.ready())
+                        .ifPresent(now -> compare(module, item, now, recorded));
             }
         }
     }
@@ -158,26 +157,17 @@ public final class RecordedFields {
         for (Edit edit : edits) {
             PlannedResource step = steps.get(edit.item().id());
             Origin place = edit.item().declared().place();
-            List<String> idle = edit.fields().stream()
-                    .filter(field -> !edit.now().enforced().contains(field))
-                    .filter(field -> step != null || !edit.now().partly().containsKey(field))
+            OnceFields now = edit.now();
+            List<String> idle = now.idle(edit.fields()).stream()
+                    .filter(field -> step == null
+                            ? !now.partly().containsKey(field)
+                            : !now.actsIn(Step.of(step).changes(), field))
                     .toList();
-            if (edit.comparable()
-                    && !idle.isEmpty()
-                    && !isReadyCommand(edit.item().declared())
-                    && (step == null || !edit.now().actIn(Step.of(step).changes()))) {
+            if (edit.comparable() && !idle.isEmpty()) {
                 notes.add(edit.item().id() + (place == null ? "" : " (" + place + ")") + ": "
                         + edit.now().noEffect(idle));
             }
         }
         return notes;
-    }
-
-    /** Users do not write the commands of ready modules, so their edits are not named. */
-    public static boolean isReadyCommand(DeclaredResource declared) {
-        Origin place = declared.place();
-        return place != null
-                && place.file().startsWith(ReadyModules.PLACE)
-                && declared.resource().id().type().equals("command");
     }
 }

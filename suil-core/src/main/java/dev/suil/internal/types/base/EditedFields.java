@@ -23,6 +23,11 @@ public final class EditedFields extends BuiltInSource<ResourceId, List<String>> 
         return facts.has(of(resource)) && facts.get(of(resource)).contains(field);
     }
 
+    /** Whether a download has another source. */
+    public static boolean hasSource(ResourceId resource, Facts facts) {
+        return has(resource, OnceFields.URL, facts) || has(resource, OnceFields.CHECKSUM, facts);
+    }
+
     @Override
     public String script(List<ResourceId> keys) {
         throw new UnsupportedOperationException();

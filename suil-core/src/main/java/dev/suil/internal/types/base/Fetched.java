@@ -83,7 +83,7 @@ public record Fetched(String url, String checksum) implements FileContent {
 
     /** Differs for sources that can have other content. With a digest, another address is only a mirror. */
     public String identity() {
-        return checksum.isEmpty() || isListed() ? url + " " + checksum : checksum;
+        return checksum.isEmpty() || isListed() ? (url + " " + checksum).strip() : checksum;
     }
 
     /** The path of the file, if it is on the node already. */

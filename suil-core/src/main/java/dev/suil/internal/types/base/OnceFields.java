@@ -37,8 +37,8 @@ public record OnceFields(
         @Nullable Object renewal,
         Message advice) {
 
-    /** Stands for the source of a download, with its checksum. */
     public static final String URL = "url";
+    public static final String CHECKSUM = "checksum";
 
     public static OnceFields atCreation(Message advice) {
         return new OnceFields("", Map.of(), Set.of(), Map.of(), null, advice);
@@ -49,12 +49,18 @@ public record OnceFields(
     }
 
     /** For a resource that fetches again from a new source. */
-    public static OnceFields fetching(Fetched source) {
-        return atAnyStep(Message.join(), "").enforcing(URL, source.identity());
+    public static OnceFields fetching(@Nullable Fetched source) {
+        return atAnyStep(Message.join(), source == null ? "" : source.identity())
+                .from(source);
     }
 
     public static Optional<OnceFields> of(Resource resource) {
         return resource instanceof BuiltInResource own ? own.onceFields() : Optional.empty();
+    }
+
+    /** Like {@link #of}, without the commands of a ready module: users neither write those, nor can follow the advice. */
+    public static Optional<OnceFields> toName(Resource resource, boolean ofReadyModule) {
+        return ofReadyModule && resource.id().type().equals("command") ? Optional.empty() : of(resource);
     }
 
     public OnceFields about(String other) {
@@ -80,6 +86,16 @@ public record OnceFields(
         return new OnceFields(subject, all, names, partly, renewal, advice);
     }
 
+    /** Adds the source of a download. With a digest, its address does not decide the content. */
+    public OnceFields from(@Nullable Fetched source) {
+        if (source == null) {
+            return this;
+        }
+        return source.checksum().isEmpty() || source.isListed()
+                ? enforcing(URL, source.identity())
+                : enforcing(CHECKSUM, source.checksum()).with(URL, source.url());
+    }
+
     /** Like {@link #with}, for a field that arrives {@link #partly}. */
     public OnceFields missing(Message missed, String field, @Nullable Object value) {
         Map<String, Message> all = new HashMap<>(partly);
@@ -91,18 +107,27 @@ public record OnceFields(
         return missing(Message.of("OnceFields.folders"), field, value);
     }
 
-    /** Whether a step with these changes uses all the fields. */
-    public boolean actIn(List<StepChange> changes) {
-        return renewal != null || changes.stream().anyMatch(change -> change.aspect() == StepChange.Aspect.CREATION);
+    /** Whether a step with these changes uses the whole of a field. */
+    public boolean actsIn(List<StepChange> changes, String field) {
+        return (renewal != null && !partly.containsKey(field))
+                || changes.stream().anyMatch(change -> change.aspect() == StepChange.Aspect.CREATION);
+    }
+
+    /** Those of the {@code edited} fields that start no step. */
+    public List<String> idle(List<String> edited) {
+        return edited.stream()
+                .filter(field -> !enforced.contains(field) && !field.equals(CHECKSUM))
+                .filter(field -> !(field.equals(URL) && values.containsKey(CHECKSUM) && edited.contains(CHECKSUM)))
+                .toList();
     }
 
     /** The fields whose edit has no effect on a host that has {@code before}. */
     public List<String> idleSince(OnceFields before) {
-        return !subject.equals(before.subject) || !Objects.equals(renewal, before.renewal)
-                ? List.of()
-                : edited(before.values.keySet(), field -> Objects.equals(values.get(field), before.values.get(field)))
-                        .filter(field -> !enforced.contains(field))
-                        .toList();
+        List<String> edited = edited(
+                        before.values.keySet(), field -> Objects.equals(values.get(field), before.values.get(field)))
+                .filter(field -> Objects.equals(renewal, before.renewal) || partly.containsKey(field))
+                .toList();
+        return subject.equals(before.subject) ? idle(edited) : List.of();
     }
 
     /** The fields that are set now or were set {@code before}, and are not the same. */
@@ -115,15 +140,18 @@ public record OnceFields(
 
     public String noEffect(List<String> fields) {
         Map<Optional<Message>, String> named = fields.stream()
-                .collect(Collectors.groupingBy(
-                        field -> Optional.ofNullable(partly.get(field)),
-                        LinkedHashMap::new,
-                        Collectors.joining("', '", "'", "'")));
+                .collect(Collectors.groupingBy(this::missed, LinkedHashMap::new, Collectors.joining("', '", "'", "'")));
         return named.entrySet().stream()
                 .map(kind -> kind.getKey()
                         .map(missed -> Messages.text("OnceFields.noEffectOn", kind.getValue(), missed))
                         .orElseGet(() -> Messages.text("OnceFields.noEffect", kind.getValue(), advice)))
                 .collect(Collectors.joining("; "));
+    }
+
+    private Optional<Message> missed(String field) {
+        return field.equals(URL) && values.containsKey(CHECKSUM)
+                ? Optional.of(Message.of("OnceFields.sameChecksum"))
+                : Optional.ofNullable(partly.get(field));
     }
 
     /** Omits the values. */

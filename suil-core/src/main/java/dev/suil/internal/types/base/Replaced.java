@@ -4,6 +4,7 @@ import dev.suil.internal.step.StepChange;
 import dev.suil.resource.Resource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A folder that has other content after a step, as after a new link, a mount or a checkout.
@@ -11,6 +12,9 @@ import java.util.Optional;
  * @param itself whether its own owner and mode are others too
  */
 public record Replaced(String path, boolean itself) {
+
+    /** The types that can replace the folder which they are named after. */
+    public static final Set<String> TYPES = Set.of("archive", "git", "link", "mount");
 
     public static Optional<Replaced> by(Resource resource, List<StepChange> changes) {
         return BuiltInResource.innermost(resource) instanceof BuiltInResource own

@@ -47,7 +47,7 @@ public final class TextFile {
         return Bytes.of((text.startsWith(mark) ? text : mark + text).getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    /** Gives the lines that stay their carriage returns back. */
+    /** Gives the lines that stay, or are replaced one by one, their carriage returns back. */
     private List<String> withEndings(List<String> edited) {
         List<String> old = lines.lines();
         int shift = edited.size() - old.size();
@@ -65,6 +65,8 @@ public final class TextFile {
             Deque<String> same = forms.get(edited.get(at));
             if (same != null && !same.isEmpty()) {
                 result.set(at, same.remove());
+            } else if (shift == 0 && !old.get(at).equals(stored.lines().get(at))) {
+                result.set(at, bare(edited.get(at)) + "\r");
             }
         }
         return result;

@@ -196,7 +196,9 @@ public record FileResource(
     @Override
     public Optional<OnceFields> onceFields() {
         if (wanted == null || !existing.keep()) {
-            return Optional.empty();
+            return wanted instanceof Fetched source && !source.checksum().isEmpty() && !source.isListed()
+                    ? Optional.of(OnceFields.fetching(source))
+                    : Optional.empty();
         }
         OnceFields kept = OnceFields.atCreation(Message.of("FileResource.once")).about("force: no");
         if (wanted instanceof Fetched source) {

@@ -1,9 +1,9 @@
 package dev.suil.internal.types.network;
 
+import dev.suil.internal.types.base.TextFile;
 import dev.suil.resource.Bytes;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
@@ -119,6 +119,6 @@ final class PemFiles {
     }
 
     private static String text(Bytes file) {
-        return new String(file.toArray(), StandardCharsets.ISO_8859_1);
+        return String.join("\n", new TextFile(file).lines().lines());
     }
 }

@@ -172,7 +172,7 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
         Map<String, UnaryOperator<PackageStatus>> then = new HashMap<>();
         for (String name : names) {
             PackageStatus is = facts.get(fact(name));
-            boolean differs = !isAsWanted(is) || EditedFields.has(id(), OnceFields.URL, facts);
+            boolean differs = !isAsWanted(is) || EditedFields.hasSource(id(), facts);
             if (differs && is.installed() && is.held() && options.hold().isEmpty()) {
                 throw new PlanException(Messages.text(
                         "PackageResource.held",
@@ -238,7 +238,7 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
         Optional<String> source = options.file().map(Fetched::identity);
         boolean anyVersion = wanted instanceof PackageState.Present;
         return Optional.of(OnceFields.atAnyStep(Message.of("PackageResource.once"), List.of(wanted, source))
-                        .enforcing(OnceFields.URL, source.orElse(null))
+                        .from(options.file().orElse(null))
                         .with("debconf", options.debconf().orElse(null))
                         .with(
                                 "install_recommends",
@@ -380,7 +380,7 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
             return gone();
         }
         String version = wanted instanceof PackageState.Version exact ? exact.version() : is.candidate();
-        if (is.installed() && EditedFields.has(id(), OnceFields.URL, facts)) {
+        if (is.installed() && EditedFields.hasSource(id(), facts)) {
             return Message.of("PackageResource.fromUrl", options.url().orElse(""));
         }
         return Message.join(

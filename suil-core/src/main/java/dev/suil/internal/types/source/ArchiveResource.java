@@ -203,14 +203,12 @@ public record ArchiveResource(
         return Optional.of(new Replaced(path, false));
     }
 
-    /** The stamp has the address of a list of digests, which can be the same for all versions. */
+    /** With a checksum, the stamp lacks the address. A list of digests can be the same for all versions. */
     @Override
     public Optional<OnceFields> onceFields() {
-        Optional<Fetched> listed = Optional.ofNullable(url)
-                .map(from -> new Fetched(from, checksum))
-                .filter(Fetched::isListed);
-        return Optional.of(OnceFields.atCreation(Message.join())
-                .enforcing(OnceFields.URL, listed.map(Fetched::identity).orElse(""))
+        Optional<Fetched> source =
+                Optional.ofNullable(url).filter(any -> !checksum.isEmpty()).map(from -> new Fetched(from, checksum));
+        return Optional.of(OnceFields.fetching(source.orElse(null))
                 .exceptFolders("owner", attributes.owner())
                 .exceptFolders("group", attributes.group())
                 .exceptFolders("mode", attributes.mode()));

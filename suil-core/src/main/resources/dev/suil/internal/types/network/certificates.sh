@@ -7,7 +7,7 @@ suil_is_key() {
 }
 suil_certificate() {
   [ ! -f "$1" ] || head -c 1048576 "$1" 2>/dev/null | tr -d '\r' |
-    awk '/^-----END CERTIFICATE/ { exit } on { printf "%s", $1 } /^-----BEGIN CERTIFICATE/ { on = 1 }'
+    awk '/^-----END CERTIFICATE/ { exit } on { printf "%s", $1 } /^-----BEGIN CERTIFICATE/ || NR == 1 && /-----BEGIN CERTIFICATE/ { on = 1 }'
   echo
   if [ ! -f "$2" ] || ! command -v openssl >/dev/null; then
     echo no

@@ -67,6 +67,7 @@ final class TextEncodingsTest {
 
     @Test
     void mixedEndingsAreNotMatchedAndStay() {
+        assertThat(edited(LISTEN, "Listen 80\r\nb\n")).isEqualTo("Listen 81\r\nb\n");
         FileEdit block = new BlockEdit("{mark}", Bytes.of("x"), new Anchor("^Listen 80$", null), false, false);
 
         assertThat(edited(block, "\r\n\nListen 80\r\n\nb\r\n")).isEqualTo("\r\n\nListen 80\r\nBEGIN\nx\nEND\n\nb\r\n");

@@ -31,12 +31,14 @@ final class PemFilesTest {
                 openssl pkey -in other -aes128 -passout pass:secret -out locked
                 openssl genpkey -algorithm ec -pkeyopt ec_paramgen_curve:P-384 -out larger
                 cat own own.crt other.crt >bundle
+                { printf '\\357\\273\\277'; sed 's/$/\\r/' own.crt; } >marked
                 """, kind)
                 .directory(folder.toFile())
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         assertThat(openssl.waitFor()).isZero();
         byte[] certificate = PemFiles.certificate(read("bundle"));
+        assertThat(PemFiles.certificate(read("marked"))).isNotEmpty().isEqualTo(certificate);
 
         assertThat(List.of("own", "own.old", "bundle", "locked", "own.crt", "other", "other.old", "larger"))
                 .filteredOn(key -> PemFiles.areStrangers(certificate, read(key)))

@@ -73,9 +73,15 @@ final class ReadyRows {
                 || script && step.kind() == RowMark.REMOVED
                 || changes.isEmpty()
                         && (step.kind() == RowMark.CHANGED && !step.changes().isEmpty()
-                                || script && step.doubt() != null)
+                                || script && step.doubt() != null && !isDueCommand(step))
                 || step.type().equals("directory") && step.kind() == RowMark.NEW && step.doubt() != null;
         return inside ? Optional.empty() : Optional.of(effect);
+    }
+
+    /** It runs unless an earlier step does its work, and can be the user's migration. */
+    private static boolean isDueCommand(ReportedStep step) {
+        return step.type().equals("command")
+                && Messages.text("PlanSteps.undecided").equals(step.doubt());
     }
 
     private static Optional<ShownChange> withoutLogic(ShownChange change) {

@@ -113,7 +113,9 @@ record Blame(Journal journal, HandlerUnits units, Node node, List<StepItem> irre
                 .map(run -> run.handler().handler())
                 .filter(other -> !units.serves(other))
                 .toList();
-        return units.serves(handler.handler()) && (step || waitsFor(handler, failed))
+        boolean unbuilt = changed()
+                .anyMatch(entry -> notifiesAny(entry, List.of(handler.handler())) && notifiesAny(entry, failed));
+        return units.serves(handler.handler()) && (step || unbuilt || waitsFor(handler, failed))
                 || rejectedByCheck().stream().anyMatch(entry -> notifiesAny(entry, List.of(handler.handler())));
     }
 
