@@ -32,7 +32,7 @@ final class RealNodesEditedDataTest {
     void startFromAnUnknownHost(@TempDir Path scratch) {
         nodes.reset(HOST);
         site = ExampleSite.copy(FieldEdit.FILES.resolveSibling("ready/empty"), scratch, nodes.host(HOST))
-                .node(nodes.host(HOST), "server", "deploy")
+                .node(nodes.host(HOST), "server", "deploy", "  workspace: edits")
                 .file("data/roles/server.yaml", "modules: [a, b]\n");
         module("b", "");
     }
