@@ -36,7 +36,8 @@ final class ScreenshotTest {
 
     @Test
     void screenshotMatchesTheOutput() throws Exception {
-        Path root = Files.createDirectory(scratch.resolve("host")).toRealPath();
+        // A short path would be padded, by as much as its random part leaves.
+        Path root = Files.createDirectory(scratch.resolve("host".repeat(8))).toRealPath();
         Files.writeString(root.resolve("shop.conf"), "port = 8080\nworkers = 2\n");
         String screen;
         try (EmbeddedNode host = EmbeddedNode.builder().root(root).start()) {
