@@ -6,17 +6,13 @@ import dev.suil.data.Mapping;
 import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
-import dev.suil.internal.step.Work;
 import dev.suil.internal.support.data.Truth;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.Ident;
-import dev.suil.internal.types.base.PathFacts;
-import dev.suil.internal.types.base.Replaced;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
@@ -44,7 +40,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The facts for a simulated node. Anything that the test case does not specify is absent from the node. */
@@ -104,14 +99,7 @@ final class StubFacts {
         Facts facts = before;
         for (DeclaredResource declared : resources) {
             try {
-                Work work = BuiltInResource.workOf(declared.resource(), facts, false);
-                Optional<Replaced> folder = Replaced.by(declared.resource(), work.changes());
-                if (folder.isPresent()) {
-                    Set<Fact<?, ?>> replaced =
-                            new PathFacts(facts, Stream.empty()).in(folder.get(), declared.resource());
-                    work = PathFacts.forgetting(replaced, work, facts);
-                }
-                facts = facts.with(work.predicted());
+                facts = facts.with(declared.resource().plan(facts, false).predicted());
             } catch (RuntimeException e) {
                 // this cannot be applied to an empty node; planning reports it again, with its own message
                 return facts;

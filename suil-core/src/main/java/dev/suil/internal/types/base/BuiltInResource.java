@@ -28,7 +28,7 @@ public interface BuiltInResource extends Resource {
 
     @Override
     default Plan plan(Facts facts, boolean force) {
-        return work(facts, force).view();
+        return PathFacts.forgettingBelow(this, work(facts, force), facts).view();
     }
 
     static Work workOf(Resource resource, Facts facts, boolean force) {

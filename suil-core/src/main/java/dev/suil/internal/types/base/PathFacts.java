@@ -75,6 +75,14 @@ public final class PathFacts {
         return found;
     }
 
+    /** Like {@link #forgetting}, for the step of one resource alone. */
+    static Work forgettingBelow(Resource resource, Work work, Facts facts) {
+        return Replaced.by(resource, work.changes())
+                .filter(any -> !work.isNothing())
+                .map(folder -> forgetting(new PathFacts(facts, Stream.empty()).in(folder, resource), work, facts))
+                .orElse(work);
+    }
+
     /** Adds to the predictions of {@code work} that these facts are unknown. */
     public static Work forgetting(Set<Fact<?, ?>> replaced, Work work, Facts facts) {
         if (replaced.isEmpty() || work.isNothing()) {

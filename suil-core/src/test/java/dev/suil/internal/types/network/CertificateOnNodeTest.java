@@ -97,7 +97,10 @@ class CertificateOnNodeTest {
         Fact<Certificates.Key, Certificate> missing = Certificates.of(folder + "/missing", folder + "/missing");
 
         assertThat(node.read(Set.of(both)).get(both).names()).containsExactly("a");
-        assertThat(node.read(Set.of(missing)).get(missing)).isEqualTo(Certificate.NONE);
+        assertThat(node.read(Set.of(missing)).get(missing))
+                .usingRecursiveComparison()
+                .ignoringFields("now")
+                .isEqualTo(Certificate.NONE);
         String key = Files.readAllLines(folder.resolve("keys/a.key")).get(1);
         LocalNode.Output output = node.run(Operation.of("read", Certificates.INSTANCE.script(List.of(both.key()))));
         assertThat(new String(output.out())).doesNotContain(key);
