@@ -30,14 +30,7 @@ public record PlannedHandler(HandlerRef handler, Operation operation, Set<Resour
 
     /** Whether {@code other} is unnecessary if this handler runs: a restart also does what a reload would do. */
     public boolean covers(PlannedHandler other) {
-        String service = BuiltInHandlers.service(handler.name());
-        return service != null
-                && service.equals(BuiltInHandlers.service(other.handler.name()))
-                && (restarts() || !other.restarts());
-    }
-
-    private boolean restarts() {
-        return handler.name().startsWith("restart ");
+        return BuiltInHandlers.covers(handler.name(), other.handler.name());
     }
 
     PlannedHandler without(Set<ResourceId> left) {

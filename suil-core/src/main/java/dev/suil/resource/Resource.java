@@ -112,6 +112,16 @@ public interface Resource {
         return List.of();
     }
 
+    /**
+     * The access that this resource gives; if its field {@code absent} is set, the access that it ends. Reports show
+     * it when the resource is created or removed. {@code suil diff} also compares it between two revisions.
+     *
+     * @since 0.6.0
+     */
+    default List<Access> access() {
+        return List.of();
+    }
+
     /** Handlers to run after this resource changes, in addition to those that its declaration names. */
     default List<String> notifies() {
         return List.of();

@@ -1,5 +1,6 @@
 package dev.suil.ssh;
 
+import dev.suil.internal.check.diff.DifferenceList;
 import dev.suil.OpenWorkspace;
 import dev.suil.OsFacts;
 import dev.suil.Run;
@@ -9,7 +10,6 @@ import dev.suil.WorkspaceOptions;
 import dev.suil.data.Origin;
 import dev.suil.diff.Difference;
 import dev.suil.diff.WorkspaceDiff;
-import dev.suil.internal.check.diff.DifferenceCopies;
 import dev.suil.internal.check.diff.FleetComparison;
 import dev.suil.internal.check.diff.UnseenInput;
 import dev.suil.internal.open.WorkspaceFacade;
@@ -126,10 +126,8 @@ public final class GitDiff {
                 String message = Messages.text("GitDiff.otherFacts", Messages.count(facts.size(), "file"));
                 warnings.add(Problem.of(ProblemCode.WORKSPACE_UNUSED_FILE, Origin.file(facts.get(0)), message));
             }
-            List<Difference> differences = broken
-                    ? diff.differences().stream()
-                            .map(one -> DifferenceCopies.doubted(one, Messages.text("GitDiff.wasBroken")))
-                            .toList()
+            List<Difference> differences = broken && diff.differences() instanceof DifferenceList steps
+                    ? steps.doubted(Messages.text("GitDiff.wasBroken"))
                     : diff.differences();
             return new WorkspaceDiff(
                     diff.compared(),

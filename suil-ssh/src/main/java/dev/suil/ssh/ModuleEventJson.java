@@ -1,5 +1,7 @@
 package dev.suil.ssh;
 
+import dev.suil.internal.json.RecordJson;
+import dev.suil.plan.NodeInfo;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.suil.ssh.RunEvent.ShownChange;
 import java.io.IOException;
@@ -34,6 +36,10 @@ final class ModuleEventJson {
             module(e.node(), e.module(), json);
             json.writeStringField("handler", e.handler());
             json.writeBooleanField("undecided", e.undecided());
+        } else if (event instanceof RunEvent.StepsPlanned e) {
+            steps(e.node(), e.plan(), json);
+        } else if (event instanceof RunEvent.StepsEnded e) {
+            steps(e.node(), e.outcomes(), json);
         } else if (event instanceof RunEvent.NodePlanned e) {
             json.writeStringField("node", e.node());
             json.writeStringField("address", e.address());
@@ -91,6 +97,12 @@ final class ModuleEventJson {
         json.writeEndArray();
         ProgressJson.texts("operations", event.operations(), json);
         json.writeBooleanField("undecided", event.undecided());
+    }
+
+    private static void steps(String node, NodeInfo steps, JsonGenerator json) throws IOException {
+        json.writeStringField("node", node);
+        json.writeFieldName("steps");
+        RecordJson.write(steps.steps(), json);
     }
 
     private static void module(String node, String module, JsonGenerator json) throws IOException {

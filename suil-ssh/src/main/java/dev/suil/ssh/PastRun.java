@@ -1,5 +1,8 @@
 package dev.suil.ssh;
 
+import dev.suil.plan.NodeInfo;
+import dev.suil.ssh.internal.record.StoredSteps;
+import java.util.Objects;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.internal.json.JsonTrees;
 import dev.suil.ssh.internal.record.RecordReader;
@@ -60,12 +63,27 @@ public record PastRun(String name, List<Path> folders, RunRecord record) {
 
     /** The record for {@code node} in this run; empty if there is none. */
     public Optional<NodeRecord> node(String node) {
-        List<NodeRecord> attempts =
-                folders.stream().flatMap(folder -> read(folder, node).stream()).toList();
-        return attempts.stream()
-                .filter(attempt -> attempt.result().equals(record.nodes().get(node)))
+        return folders.size() == 1 ? read(folders.get(0), node) : folderOf(node).flatMap(folder -> read(folder, node));
+    }
+
+    /**
+     * The steps of {@code node} with their outcomes; empty if it has no record, or one that is older than 0.6.0.
+     *
+     * @since 0.6.0
+     */
+    public Optional<NodeInfo> outcomes(String node) {
+        return (folders.size() == 1 ? Optional.of(folders.get(0)) : folderOf(node))
+                .flatMap(folder -> StoredSteps.ofRecord(folder.resolve(node).resolve("record.json")));
+    }
+
+    /** Of several attempts, the one with the node's result counts. */
+    private Optional<Path> folderOf(String node) {
+        Map<Path, String> results = new LinkedHashMap<>();
+        folders.forEach(folder -> read(folder, node).ifPresent(attempt -> results.put(folder, attempt.result())));
+        return results.keySet().stream()
+                .filter(folder -> Objects.equals(results.get(folder), record.nodes().get(node)))
                 .findFirst()
-                .or(() -> attempts.stream().findFirst());
+                .or(() -> results.keySet().stream().findFirst());
     }
 
     private static Optional<NodeRecord> read(Path folder, String node) {

@@ -1,5 +1,8 @@
 package dev.suil.ssh;
 
+import dev.suil.internal.plan.NodeGroups;
+import dev.suil.internal.step.NodeFacts;
+import dev.suil.ssh.internal.record.PlannedNodes;
 import dev.suil.Directory;
 import dev.suil.PhaseRule;
 import dev.suil.Run;
@@ -12,7 +15,6 @@ import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.internal.git.WorkspaceCommit;
-import dev.suil.ssh.internal.node.NodeDigests;
 import dev.suil.ssh.internal.released.ReleasedPlan;
 import dev.suil.ssh.internal.run.PlannedRun;
 import java.nio.file.Path;
@@ -42,6 +44,7 @@ public final class PlanRecorder implements RunListener {
     private final RunListener inner;
     private final Map<String, List<RunEvent>> events = new HashMap<>();
     private final Map<String, PlannedNode> nodes = new LinkedHashMap<>();
+    private final Map<String, NodeFacts> steps = new HashMap<>();
     private final Map<String, String> messages = new HashMap<>();
     private final Set<String> warnings = new LinkedHashSet<>();
     private @Nullable Directory directory;
@@ -78,9 +81,9 @@ public final class PlanRecorder implements RunListener {
             keep(e.node(), e);
         } else if (event instanceof RunEvent.NodePlanned e) {
             keep(e.node(), e);
-            if (e.digests() instanceof NodeDigests digests) {
-                messages.putAll(digests.messages());
-            }
+        } else if (event instanceof RunEvent.StepsPlanned e && e.plan() instanceof NodeFacts plan) {
+            steps.put(e.node(), plan);
+            messages.putAll(Objects.requireNonNullElse(plan.messages(), Map.of()));
         } else if (event instanceof RunEvent.NodeEnded e) {
             keep(e.node(), e);
             nodes.put(e.node(), KeptCauses.keep(node(e), KeptCauses.of(e)));
@@ -143,9 +146,11 @@ public final class PlanRecorder implements RunListener {
                 settings.modules().stream().sorted().toList(),
                 settings.force(),
                 settings.handlersLater() ? "later" : "now",
-                whole.nodes().stream()
-                        .flatMap(node -> Optional.ofNullable(nodes.get(node.name())).stream())
-                        .toList(),
+                new PlannedNodes(
+                        whole.nodes().stream()
+                                .flatMap(node -> Optional.ofNullable(nodes.get(node.name())).stream())
+                                .toList(),
+                        facts(whole)),
                 whole.phases().stream()
                         .filter(phase -> !phase.nodes().isEmpty())
                         .map(phase -> planned(phase, whole.run().phases()))
@@ -156,6 +161,15 @@ public final class PlanRecorder implements RunListener {
                 settings.pruneAnyway(),
                 List.copyOf(warnings),
                 messages);
+    }
+
+    private Map<String, NodeFacts> facts(Directory whole) {
+        Map<String, NodeFacts> facts = new LinkedHashMap<>();
+        whole.nodes().stream()
+                .filter(node -> nodes.containsKey(node.name()))
+                .forEach(node -> facts.put(
+                        node.name(), steps.getOrDefault(node.name(), NodeFacts.NONE).stored(NodeGroups.of(whole, node))));
+        return facts;
     }
 
     /** A dry run may read many hosts at once, which is no reason to change that many at once. */

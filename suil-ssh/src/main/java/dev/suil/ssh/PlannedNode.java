@@ -1,5 +1,6 @@
 package dev.suil.ssh;
 
+import dev.suil.ssh.internal.text.ChangeMask;
 import dev.suil.internal.plan.review.StepDigest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunEvent.ShownChange;
@@ -125,12 +126,8 @@ public record PlannedNode(
         private Resource shown() {
             List<ShownChange> bound = changes.stream()
                     .map(one -> new ShownChange(
-                            one.what(),
-                            one.from(),
-                            one.to(),
-                            one.diff(),
-                            one.secret(),
-                            one.secret() ? one.preview() : null))
+                            one.what(), one.from(), one.to(), one.diff(), one.secret(), one.secret() ? one.preview() : null))
+                    .map(ChangeMask::forComparison)
                     .toList();
             return new Resource(module, resource, null, bound, List.of(), undecided, null);
         }

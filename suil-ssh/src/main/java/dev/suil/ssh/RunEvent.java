@@ -1,5 +1,6 @@
 package dev.suil.ssh;
 
+import dev.suil.plan.NodeInfo;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.Directory;
 import dev.suil.data.Origin;
@@ -132,6 +133,21 @@ public sealed interface RunEvent {
      * @param undecided whether it is needed only if an undecided resource is changed
      */
     record HandlerPlanned(String node, String module, String handler, boolean undecided) implements RunEvent {}
+
+    /**
+     * The steps of the {@link ResourcePlanned} and {@link HandlerPlanned} events since the last event of this kind, in
+     * the same order. It is not sent for a plan without steps and leftovers.
+     *
+     * @since 0.6.0
+     */
+    record StepsPlanned(String node, NodeInfo plan) implements RunEvent {}
+
+    /**
+     * Each step of an apply with its outcome. Sent before {@link NodeEnded}, if there were steps.
+     *
+     * @since 0.6.0
+     */
+    record StepsEnded(String node, NodeInfo outcomes) implements RunEvent {}
 
     /**
      * All planned changes for the node have been reported. Sent only in dry runs and when a reviewed plan is applied.

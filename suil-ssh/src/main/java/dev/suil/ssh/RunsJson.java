@@ -1,5 +1,7 @@
 package dev.suil.ssh;
 
+import dev.suil.plan.NodeInfo;
+import dev.suil.ssh.internal.record.StoredSteps;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.json.RecordJson;
@@ -37,7 +39,14 @@ public final class RunsJson {
             for (String node : nodes) {
                 Optional<NodeRecord> record = run.node(node);
                 if (record.isPresent()) {
-                    RecordJson.write(record.get(), json);
+                    json.writeStartObject();
+                    RecordJson.fields(record.get(), json);
+                    Optional<NodeInfo> outcomes = run.outcomes(node);
+                    if (outcomes.isPresent()) {
+                        json.writeFieldName(StoredSteps.OUTCOMES);
+                        RecordJson.write(outcomes.get(), json);
+                    }
+                    json.writeEndObject();
                 }
             }
             json.writeEndArray();

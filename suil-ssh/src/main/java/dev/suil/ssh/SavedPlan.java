@@ -1,5 +1,13 @@
 package dev.suil.ssh;
 
+import dev.suil.internal.json.JsonTrees;
+import dev.suil.internal.step.NodeFacts;
+import dev.suil.plan.NodeInfo;
+import dev.suil.ssh.internal.record.PlannedNodes;
+import dev.suil.ssh.internal.record.StoredSteps;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.suil.PhaseRule;
 import dev.suil.Run;
 import dev.suil.internal.json.JsonOutput;
@@ -47,6 +55,7 @@ import org.jspecify.annotations.Nullable;
  * @param warnings what the dry run warned of
  * @param messages the wording of suil's messages in the plan, by key, so that a suil with another wording can apply it
  */
+@JsonIgnoreProperties(value = PlannedNodes.KEY, allowGetters = true)
 public record SavedPlan(
         Map<String, Object> run,
         @Nullable String commit,
@@ -66,7 +75,7 @@ public record SavedPlan(
     public SavedPlan {
         format = Math.max(format, 1);
         modules = List.copyOf(modules);
-        nodes = List.copyOf(nodes);
+        nodes = nodes instanceof PlannedNodes ? nodes : List.copyOf(nodes);
         phases = phases == null ? List.of() : List.copyOf(phases); // a plan file may omit these fields
         pruneAnyway = pruneAnyway == null ? List.of() : List.copyOf(pruneAnyway);
         warnings = warnings == null ? List.of() : List.copyOf(warnings);
@@ -165,12 +174,54 @@ public record SavedPlan(
         } else if (!"now".equals(plan.handlers) && !"later".equals(plan.handlers)) {
             throw new IOException(Messages.text("SavedPlan.invalidHandlers"));
         }
-        return plan;
+        return new SavedPlan(
+                plan.run,
+                plan.commit,
+                plan.dirty,
+                plan.modules,
+                plan.force,
+                plan.handlers,
+                new PlannedNodes(plan.nodes, StoredSteps.ofPlan(json)),
+                plan.phases,
+                plan.format,
+                plan.suil,
+                plan.prune,
+                plan.pruneAnyway,
+                plan.warnings,
+                plan.messages);
     }
 
     /** Writes the plan as JSON and flushes {@code out}, but does not close it. */
     public void write(OutputStream out) throws IOException {
-        JsonOutput.document(out, json -> RecordJson.write(this, json));
+        JsonOutput.document(out, json -> {
+            json.writeStartObject();
+            RecordJson.fields(this, json);
+            if (!PlannedNodes.steps(this).isEmpty()) {
+                json.writeFieldName(PlannedNodes.KEY);
+                RecordJson.write(PlannedNodes.steps(this), json);
+            }
+            json.writeEndObject();
+        });
+    }
+
+    @JsonProperty(PlannedNodes.KEY)
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    Map<String, @Nullable Object> stepsAsJson() {
+        return JsonTrees.object(json -> {
+            for (Map.Entry<String, NodeFacts> node : PlannedNodes.steps(this).entrySet()) {
+                json.writeFieldName(node.getKey());
+                RecordJson.write(node.getValue(), json);
+            }
+        });
+    }
+
+    /**
+     * The steps of a node as data; empty if the plan is older than 0.6.0, or was made with a constructor.
+     *
+     * @since 0.6.0
+     */
+    public Optional<NodeInfo> steps(String node) {
+        return Optional.ofNullable(PlannedNodes.steps(this).get(node));
     }
 
     /** The run for which the plan was made. */

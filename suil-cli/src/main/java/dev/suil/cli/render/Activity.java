@@ -99,8 +99,10 @@ final class Activity {
             working.remove(e.node());
             // The operations of an apply speak for themselves.
             took(e.node(), step(e.step()), e.took(), e.step() != RunEvent.Step.APPLY && isSlow(e.took()));
-        } else if (event instanceof RunEvent.ResourcePlanned e && e.undecided() && !dryRun) {
-            if (!plans.isReady(e.module())) {
+        } else if (event instanceof RunEvent.ResourcePlanned e && !dryRun) {
+            // A step that is planned again gets a row.
+            undecided.remove(List.of(e.node(), e.resource().toString()));
+            if (e.undecided() && !plans.isReady(e.module())) {
                 undecided.add(List.of(e.node(), e.resource().toString()));
             }
         } else if (event instanceof RunEvent.OperationStarted e) {

@@ -1,5 +1,7 @@
 package dev.suil.internal.check;
 
+import dev.suil.problem.Problem;
+import java.util.function.Predicate;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.OpenWorkspace.Checked;
@@ -39,13 +41,22 @@ public final class WholeWorkspace {
 
     public static Checked check(LayeredWorkspace workspace) {
         try {
-            return new WholeWorkspace(workspace).check();
+            return new WholeWorkspace(workspace).check(node -> true);
         } catch (SuilException e) { // a file has changed, or a source has failed
             return new Checked(0, 0, List.of(), e.problems(), List.of());
         }
     }
 
-    private Checked check() {
+    /** The warnings of {@link #check}. Only the modules of these nodes are declared. */
+    public static List<Problem> warnings(LayeredWorkspace workspace, Set<String> nodes) {
+        try {
+            return new WholeWorkspace(workspace).check(node -> nodes.contains(node.name())).warnings();
+        } catch (SuilException e) {
+            return List.of(); // the comparison reports it
+        }
+    }
+
+    private Checked check(Predicate<Node> declared) {
         List<LoadedNode> nodes = new ArrayList<>();
         // The search for mistakes waits until the modules are loaded.
         LayeredWorkspace unsearched = workspace.searching((data, run, loaded, overrides) -> {
@@ -57,7 +68,8 @@ public final class WholeWorkspace {
         directory.nodes().forEach(node -> names.addAll(ModuleChecks.code(node)));
         attempt(workspace::modules).ifPresent(modules -> modules.forEach(module -> names.add(module.name())));
         ModuleChecks modules = ModuleChecks.of(workspace, names, true);
-        problems.addAll(modules.checkWithSavedFacts(directory).problems());
+        problems.addAll(modules.checkWithSavedFacts(ResolvedRun.of(directory)
+                        .with(directory.nodes().stream().filter(declared).toList(), directory.problems())).problems());
         if (!workspace.exports().isEmpty()) {
             attempt(() -> exports(ModuleSchemas.typed(workspace, directory)));
         }

@@ -48,6 +48,14 @@ public final class BuiltInHandlers {
         return service.equals(name) ? null : service.replaceFirst("\\.service$", "");
     }
 
+    /** Whether {@code other} is unnecessary if {@code handler} runs: a restart also does what a reload would do. */
+    public static boolean covers(String handler, String other) {
+        String service = service(handler);
+        return service != null
+                && service.equals(service(other))
+                && (handler.startsWith("restart ") || !other.startsWith("restart "));
+    }
+
     /** Like {@link #find}, for a handler that an earlier apply left pending. A missing service is ignored. */
     public static Optional<Operation> findPending(String notify) {
         return find(notify)

@@ -44,7 +44,7 @@ public final class RecordJson {
     /**
      * Writes {@code value}.
      *
-     * @param value a public record, a map, a list, a string, a number, a boolean or null; maps, lists and records may
+     * @param value a public record, a map, a list, a string, a constant, a number, a boolean or null; maps, lists and records may
      *     only contain these types
      */
     public static void write(@Nullable Object value, JsonGenerator json) throws IOException {
@@ -65,6 +65,8 @@ public final class RecordJson {
                 write(item, json);
             }
             json.writeEndArray();
+        } else if (value instanceof Enum<?> constant) {
+            json.writeString(constant.toString());
         } else {
             json.writeObject(value);
         }

@@ -1,5 +1,6 @@
 package dev.suil.internal.plan;
 
+import dev.suil.internal.step.AccessChange;
 import dev.suil.SuilException;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.declared.LateItem;
@@ -61,6 +62,7 @@ public final class Planner {
     private final ClaimedPaths claimed;
     private final LaterModes laterModes;
     private final Lazy<PathFacts> paths;
+    private final Rechecks rechecks = new Rechecks();
     private final UndoneEdits edits = new UndoneEdits();
     private final List<Problem> problems = new ArrayList<>();
     private final List<Problem> warnings = new ArrayList<>();
@@ -277,7 +279,9 @@ public final class Planner {
         handlers.notify(item.id(), notified, position);
         try {
             Work work = BuiltInResource.workOf(item.applied(), open, false);
-            foresee(PathFacts.forgetting(replaced(item.applied(), work.changes()), work, open), false);
+            Set<Fact<?, ?>> replaced = replaced(item.applied(), work.changes());
+            rechecks.planned(item.applied(), work, replaced);
+            foresee(PathFacts.forgetting(replaced, work, open), false);
         } catch (PlanException e) {
             // It may be correct with the value.
         }
@@ -290,7 +294,9 @@ public final class Planner {
                 notified,
                 true,
                 asked,
-                BuiltInResource.risksOf(item.declared().resource()));
+                BuiltInResource.risksOf(item.declared().resource()),
+                List.of(),
+                null);
     }
 
     private Optional<Step> resource(Desired.Item item, Desired module, int position) {
@@ -355,6 +361,13 @@ public final class Planner {
             throw new PlanException(String.join("; ", missing));
         }
         Set<Fact<?, ?>> unsettles = unsettles(plan, replaced);
+        boolean isRight = !isDue || asItIs.filter(Work::isNothing).isPresent();
+        ResourceId recheckedAfter = isRight ? rechecks.causeOf(publicly) : null;
+        List<AccessChange> access =
+                recheckedAfter != null ? List.of() : SecretChanges.access(wanted, plan, secret ? publicly : null, visible, facts);
+        if (recheckedAfter == null) {
+            rechecks.planned(publicly, plan, replaced);
+        }
         if (isDue) {
             foresee(plan, false);
         }
@@ -372,10 +385,10 @@ public final class Planner {
                     .filter(risk -> !risks.contains(risk))
                     .forEach(risks::add);
         }
-        if (isDue && changing.add(module.module())) {
+        if (recheckedAfter == null && isDue && changing.add(module.module())) {
             risks.addAll(Remarks.risks(module, known));
         }
-        return Optional.of(new Step(shown, changes, plan.operations(), null, needs, undecided, unsettles, risks));
+        return Optional.of(new Step(shown, changes, plan.operations(), null, needs, undecided, unsettles, risks, access, recheckedAfter));
     }
 
     /** Fails if a path was not read because another user can change a link in that path. Writing would fail too. */

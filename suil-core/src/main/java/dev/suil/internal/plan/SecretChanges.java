@@ -1,5 +1,9 @@
 package dev.suil.internal.plan;
 
+import dev.suil.internal.secret.Redactor;
+import dev.suil.internal.step.AccessChange;
+import dev.suil.internal.types.base.PredictedAccess;
+import dev.suil.resource.Access;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.declared.LateItem;
 import dev.suil.internal.step.StepChange;
@@ -42,6 +46,20 @@ final class SecretChanges {
         return work.changes().stream()
                 .map(change -> change.withSecret(
                         open.changes().stream().noneMatch(other -> same(change.view(), other.view()))))
+                .toList();
+    }
+
+    /**
+     * The access of a step. A key or rule is named only if the public rendering has it too.
+     *
+     * @param publicly null if the resource has no secret
+     */
+    static List<AccessChange> access(Resource resource, Work work, @Nullable Resource publicly, Work open, Facts facts) {
+        List<AccessChange> all = PredictedAccess.of(resource, facts, work);
+        List<AccessChange> visible = publicly == null || all.isEmpty() ? all : PredictedAccess.of(publicly, facts, open);
+        return all.stream()
+                .map(one -> publicly == null || visible.contains(one) ? one : AccessChange.of(one.effect(), Access.Way.RIGHT, "", Redactor.MARK))
+                .distinct()
                 .toList();
     }
 

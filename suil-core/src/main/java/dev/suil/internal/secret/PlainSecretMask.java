@@ -3,32 +3,51 @@ package dev.suil.internal.secret;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Hides unencrypted passwords in text that is shown to reviewers. It knows them by their names and their formats. */
+/**
+ * The one mask of all reports and records. It hides unencrypted passwords, which it knows by their names and their
+ * formats. Masking a text again changes nothing.
+ */
 public final class PlainSecretMask {
 
+    /** It differs from {@link Redactor#MARK}, so that no reader takes the value for an encrypted one. */
+    public static final String MARK = "[unencrypted]";
+
+    /** A text without any of these has nothing to hide. */
+    private static final Pattern CUES = Pattern.compile("(?i)pass|pw|secret|token|key|credential|auth|://");
+
     private static final Pattern NAME = Pattern.compile("(?<![\\w.-])([\\w.-]++)[\"']?(\\h*+(?:=>|[:=])\\h*+)");
+    /** A line with a name and one value, as Redis, msmtp and keepalived have them. */
+    private static final Pattern DIRECTIVE = Pattern.compile(
+            "(?m)^[-+]?\\h*+([\\w.-]++)\\h++(\"[^\"\n]*+\"|'[^'\n]*+'|[^\\s=:;\"'][^\\s;]*+)(?=;?\\h*+\r?$)");
+
+    private static final Pattern MORE_NAMES = Pattern.compile("(?i).*PASSWORD|requirepass|masterauth|(bind|root)pw"
+            + "|(?!(proxy|fastcgi|uwsgi|scgi|grpc|memcached)_pass$).+[_.-](pass|pwd)|pass");
     private static final Pattern WORD = Pattern.compile("\"[^\"\n]*+\"|'[^'\n]*+'|\\S++");
     private static final Pattern REST = Pattern.compile(".++");
-    private static final Pattern IN_URL = Pattern.compile("(://[^\\s/:@]*+:)(?!sha256:|<)[^\\s/@]++(?=@)");
+    private static final Pattern IN_URL = Pattern.compile("(://[^\\s/:@]*+:)(?!sha256:|<|\\*\\*\\*@|\\$[({A-Z])[^\\s/@]++(?=@)");
     private static final Pattern KEY_LINE = Pattern.compile("(?m)^([-+ ]\\h*+)[A-Za-z0-9+/]{16,}+=*+$");
 
     /** Digests of secrets, unknown values without a string, shell code, and settings such as those of nsswitch.conf. */
     private static final Pattern PUBLIC = Pattern.compile(
-            "sha256:\\p{XDigit}+.*|<[^']*>|<[(']*sha256:.*>|\\$[({].*|\\$[A-Z_]+|true|false|(files|compat)( .*)?");
+            "sha256:\\p{XDigit}+.*|<[^']*>|<[(']*sha256:.*>|\\$[({].*|\\$[A-Z_]+|true|false|(files|compat)( .*)?"
+                    + "|\\*\\*\\*.*|\\[unencrypted].*|\\d|null");
 
     private PlainSecretMask() {}
 
     /** Whether the whole value of a field is hidden, such as that of {@code environment.DB_PASSWORD}. */
     public static boolean hidesField(String field) {
-        return field.startsWith("secrets.") || namesSecret(field);
+        return field.startsWith("secrets.") || !field.equals("pass") && namesSecret(field);
     }
 
     private static boolean namesSecret(String name) {
-        return PlainSecrets.namesSecret(name) || name.endsWith("PASSWORD");
+        return PlainSecrets.namesSecret(name) || MORE_NAMES.matcher(name).matches();
     }
 
     /** Hides the passwords in a value or in a unified diff. The lines stay. */
     public static String of(String text) {
+        if (!CUES.matcher(text).find()) {
+            return text;
+        }
         StringBuilder shown = new StringBuilder();
         int done = 0;
         for (Matcher name = NAME.matcher(text); name.find(); ) {
@@ -40,17 +59,40 @@ public final class PlainSecretMask {
                     && text.substring(text.lastIndexOf('\n', name.start()) + 1, name.start())
                             .matches("[-+]?\\h*");
             Matcher value = (setting ? REST : WORD).matcher(text).region(name.end(), text.length());
-            String bare = value.lookingAt() ? value.group().replaceAll("^[\"']|[\"']$", "") : "";
-            if (PlainSecrets.isText(bare) && !PUBLIC.matcher(bare).matches()) {
-                shown.append(text, done, name.end()).append(Redactor.MARK);
+            if (value.lookingAt() && isPrivate(value.group())) {
+                shown.append(text, done, name.end()).append(MARK);
                 done = value.end();
             }
         }
-        return IN_URL.matcher(shown.append(text, done, text.length())).replaceAll("$1" + Redactor.MARK);
+        String named = DIRECTIVE.matcher(shown.append(text, done, text.length())).replaceAll(line -> Matcher.quoteReplacement(
+                namesSecret(line.group(1)) && isPrivate(line.group(2))
+                        ? line.group().substring(0, line.start(2) - line.start()) + MARK
+                        : line.group()));
+        return IN_URL.matcher(named).replaceAll("$1" + MARK);
     }
 
-    /** Hides the encoded lines in the diff of a file that holds a private key. */
-    public static String ofPrivateKey(String diff) {
-        return KEY_LINE.matcher(diff).replaceAll("$1" + Redactor.MARK);
+    private static boolean isPrivate(String value) {
+        String bare = value.replaceAll("^[\"']|[\"']$", "");
+        return PlainSecrets.isText(bare) && !PUBLIC.matcher(bare).matches();
+    }
+
+    /** The name of a resource. That of an edit has a line after its path. */
+    public static String ofName(String name) {
+        int line = name.startsWith("/") ? name.indexOf(": ") + 2 : 1;
+        return line < 2 ? of(name) : name.substring(0, line) + of(name.substring(line));
+    }
+
+    /** The value of a field or of a key in the data. */
+    public static String of(String field, String value) {
+        return hidesField(field) && isPrivate(value) || PlainSecrets.tokens(value).find() ? MARK : of(value);
+    }
+
+    /** Like {@link #of}, also for the encoded lines of a private key. They can be far from the line that names it. */
+    public static String ofDiff(String diff, boolean hasKey) {
+        return of(hasKey || hasPrivateKey(diff) ? KEY_LINE.matcher(diff).replaceAll("$1" + MARK) : diff);
+    }
+
+    public static boolean hasPrivateKey(String content) {
+        return content.contains("PRIVATE KEY-----");
     }
 }

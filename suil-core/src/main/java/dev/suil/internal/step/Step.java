@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a node's plan does to one resource. {@link PlannedResource} is its public view, and describes its parts. A plan
  * holds the views, and {@link #of} leads back from each.
+ *
+ * @param recheckedAfter if the resource is right now, the step after which it is read again; otherwise null
  */
 public record Step(
         DeclaredResource declared,
@@ -26,7 +28,9 @@ public record Step(
         List<HandlerRef> notifies,
         boolean undecided,
         Set<Fact<?, ?>> unsettles,
-        List<Message> risks) {
+        List<Message> risks,
+        List<AccessChange> access,
+        @Nullable ResourceId recheckedAfter) {
     /** The type of the resources that prune. */
     public static final String LEFTOVER = "leftover";
 
@@ -67,7 +71,7 @@ public record Step(
                         view.notifies(),
                         view.undecided(),
                         view.unsettles(),
-                        view.risks().stream().map(Message::from).toList());
+                        view.risks().stream().map(Message::from).toList(), List.of(), null);
     }
 
     public PlannedResource view() {
@@ -92,15 +96,15 @@ public record Step(
 
     /** @param first the earlier resource whose last operation does the work of this one; null for none */
     public Step withOperations(List<Operation> others, @Nullable ResourceId first) {
-        return new Step(declared, changes, others, first, notifies, undecided, unsettles, risks);
+        return new Step(declared, changes, others, first, notifies, undecided, unsettles, risks, access, recheckedAfter);
     }
 
     public Step withRisks(List<Message> more) {
         List<Message> all = Stream.concat(risks.stream(), more.stream()).toList();
-        return new Step(declared, changes, operations, with, notifies, undecided, unsettles, all);
+        return new Step(declared, changes, operations, with, notifies, undecided, unsettles, all, access, recheckedAfter);
     }
 
     public Step asUndecided() {
-        return new Step(declared, changes, operations, with, notifies, true, unsettles, risks);
+        return new Step(declared, changes, operations, with, notifies, true, unsettles, risks, access, recheckedAfter);
     }
 }

@@ -1,5 +1,6 @@
 package dev.suil.internal.step;
 
+import java.util.Collection;
 import dev.suil.internal.support.text.Message;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * One difference between a host and a resource. Code decides by its aspect; the other parts are for people.
  *
  * @param content both versions of a file's content; null for a change of a single value
+ * @param items null unless the values are lists
  * @param secret whether its values must not be shown
  */
 public record StepChange(
@@ -19,6 +21,7 @@ public record StepChange(
         @Nullable Message from,
         @Nullable Message to,
         Change.@Nullable Content content,
+        @Nullable ListChange items,
         boolean secret) {
     public enum Aspect {
         /** The resource's thing is new. */
@@ -44,9 +47,7 @@ public record StepChange(
                 aspect,
                 Message.from(what),
                 from == null ? null : Message.from(from),
-                to == null ? null : Message.from(to),
-                null,
-                false);
+                to == null ? null : Message.from(to), null, null, false);
     }
 
     public static StepChange of(CharSequence what, @Nullable CharSequence from, @Nullable CharSequence to) {
@@ -70,7 +71,7 @@ public record StepChange(
     /** The change of a custom type, which names the attributes of a file as their fields do. */
     public static StepChange of(Change change) {
         if (change instanceof Change.Content content) {
-            return new StepChange(Aspect.CONTENT, Message.from(change.what()), null, null, content, false);
+            return new StepChange(Aspect.CONTENT, Message.from(change.what()), null, null, content, null, false);
         }
         Change.Attribute value = (Change.Attribute) change;
         Aspect aspect = switch (value.what()) {
@@ -83,11 +84,25 @@ public record StepChange(
 
     /** Returns it under another name, as a change of one part of a larger resource. */
     public StepChange named(CharSequence name) {
-        return new StepChange(Aspect.OTHER, Message.from(name), from, to, content, secret);
+        boolean presence = aspect == Aspect.CREATION || aspect == Aspect.REMOVAL;
+        return new StepChange(presence ? aspect : Aspect.OTHER, Message.from(name), from, to, content, items, secret);
+    }
+
+    /** Says which items its two values list. */
+    public StepChange ofItems(Collection<String> before, Collection<String> after) {
+        return new StepChange(aspect, what, from, to, content, ListChange.between(before, after), secret);
+    }
+
+    public boolean isAttributeOfNewPath() {
+        return from == null && (aspect == Aspect.MODE || aspect == Aspect.OWNER);
+    }
+
+    public boolean isUnread() {
+        return from != null && from.is("Change.unknown");
     }
 
     public StepChange withSecret(boolean hidden) {
-        return new StepChange(aspect, what, from, to, content, hidden);
+        return new StepChange(aspect, what, from, to, content, items, hidden);
     }
 
     /** Whether it is about the field or the package of this name. */

@@ -23,10 +23,10 @@ public final class Unknown {
     private static final char CLOSE = 0xFDD1;
 
     /** A longer expression is shown as its first source and a digest. */
-    private static final int LONGEST = 100;
+    private static final int LONGEST = 60;
 
     private static final Pattern SOURCE =
-            Pattern.compile("(host\\.|facts\\.|ansible_)[\\w.]+|[\\w-]+\\.[\\w.]+(?= of )|sha256:\\w{8}");
+            Pattern.compile("[\\w-]+\\.[\\w.]+ of [\\w.-]+|(host\\.|facts\\.|ansible_)[\\w.]+|sha256:\\w{8}");
 
     private Unknown() {}
 
@@ -65,22 +65,20 @@ public final class Unknown {
                 .toString();
     }
 
-    /** Splits a list that was {@link #shown}, but not inside an unknown part. */
-    public static List<String> split(String shown, String separator) {
+    /** The items of a rendered list. A comma inside an unknown part separates none. */
+    public static List<String> items(String list) {
         List<String> items = new ArrayList<>();
-        Matcher next = Pattern.compile("(<(?=\\S))|((?<=\\S)>)|" + separator).matcher(shown);
-        int last = shown.lastIndexOf('>');
-        int depth = 0;
-        int start = 0;
-        while (next.find()) {
-            if (next.group(1) != null || next.group(2) != null) {
-                depth = Math.max(0, depth + (next.group(1) != null ? 1 : -1));
-            } else if (depth == 0 || next.start() > last) {
-                items.add(shown.substring(start, next.start()));
-                start = next.end();
+        StringBuilder item = new StringBuilder();
+        for (String part : parts(list)) {
+            if (part.equals(",")) {
+                items.add(item.toString().strip());
+                item.setLength(0);
+            } else {
+                item.append(part);
             }
         }
-        items.add(shown.substring(start));
+        items.add(item.toString().strip());
+        items.removeIf(String::isEmpty);
         return items;
     }
 

@@ -69,6 +69,7 @@ resources:
       - when: item.build
         command: 'rm -f .built-* && sh -ec "$BUILD" && touch .built-{{ item.build | hash("sha256") }}'
         name: "build {{ key }}"
+        title: "{{ item.build }}"
         environment: {BUILD: "{{ item.build }}"}
         chdir: "/opt/{{ key }}/releases/{{ item.version }}"
         creates: '/opt/{{ key }}/releases/{{ item.version }}/.built-{{ item.build | hash("sha256") }}'
@@ -77,6 +78,7 @@ resources:
       - each: item.before_switch
         command: '{% include "run-step.sh" %}'
         name: "{{ outer.key }}: {{ key }}"
+        title: "{{ item.command }}"
         environment: {NAME: "{{ outer.key }}.{{ key }}", UNIT: '{% include "step.service" %}'}
         stdin: '{% set item = outer.item %}{% include "environment" %}'
         only_if: test "$(readlink /opt/{{ outer.key }}/current)" != releases/{{ outer.item.version }}

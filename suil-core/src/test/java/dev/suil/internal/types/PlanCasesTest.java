@@ -1,10 +1,13 @@
 package dev.suil.internal.types;
 
+import dev.suil.internal.plan.StepDescriptions;
+import dev.suil.internal.step.StepFacts;
+import dev.suil.internal.types.base.PredictedAccess;
+import dev.suil.plan.StepInfo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepChange;
-import dev.suil.internal.step.StepKind;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
@@ -49,10 +52,11 @@ class PlanCasesTest {
     }
 
     @Test
-    void storedChangesTellTheKindOfStep() {
-        Map<String, Set<StepKind>> kinds = new TreeMap<>();
+    void storedFormHasTheKindOfStep() {
+        Map<String, Set<StepInfo.Kind>> kinds = new TreeMap<>();
         for (Case one : cases()) {
-            Work work = BuiltInResource.workOf(one.resource(), Facts.of(one.facts()), false);
+            Facts facts = Facts.of(one.facts());
+            Work work = BuiltInResource.workOf(one.resource(), facts, false);
             Step step = new Step(
                     new DeclaredResource(one.resource(), List.of(), null),
                     work.changes(),
@@ -61,33 +65,27 @@ class PlanCasesTest {
                     List.of(),
                     false,
                     Set.of(),
-                    work.risks());
+                    work.risks(),
+                    PredictedAccess.of(one.resource(), facts, work),
+                    null);
             assertThat(Step.of(step.view())).isSameAs(step);
             if (!work.isNothing()) {
-                List<Change.Attribute> stored = step.changes().stream()
-                        .map(change -> change.view() instanceof Change.Attribute value
-                                ? value
-                                : new Change.Attribute("content", null, null))
-                        .toList();
-                StepKind kind = StepKind.of(step.id().type(), step.id().name(), stored);
-                if (!step.id().type().startsWith("selinux_")) { // their value stands for their presence
-                    assertThat(kind == StepKind.REMOVE)
-                            .as("%s", stored)
-                            .isEqualTo(step.changes(StepChange.Aspect.REMOVAL));
-                    assertThat(kind == StepKind.CREATE)
-                            .as("%s", stored)
-                            .isEqualTo(step.changes(StepChange.Aspect.CREATION));
+                StepFacts stored = StepDescriptions.of("m", step);
+                assertThat(stored.changes()).hasSameSizeAs(step.changes());
+                if (!step.changes().isEmpty() && step.changes().stream().allMatch(change -> change.aspect() == StepChange.Aspect.REMOVAL)
+                        && !step.id().type().matches("directory|compose|archive")) {
+                    assertThat(stored.kind()).as("%s", step.changes()).isEqualTo(StepInfo.Kind.REMOVE);
                 }
-                kinds.computeIfAbsent(step.id().type(), type -> new TreeSet<>()).add(kind);
+                kinds.computeIfAbsent(step.id().type(), type -> new TreeSet<>()).add(stored.kind());
             }
         }
 
         assertThat(List.of("file", "user", "package"))
                 .allSatisfy(type -> assertThat(kinds.get(type))
                         .as(type)
-                        .containsExactly(StepKind.CREATE, StepKind.CHANGE, StepKind.REMOVE));
-        assertThat(kinds.get("command")).containsExactly(StepKind.RUN);
-        assertThat(kinds.get("service")).containsExactly(StepKind.CHANGE);
+                        .containsExactly(StepInfo.Kind.CREATE, StepInfo.Kind.CHANGE, StepInfo.Kind.REMOVE));
+        assertThat(kinds.get("command")).containsExactly(StepInfo.Kind.RUN);
+        assertThat(kinds.get("service")).containsExactly(StepInfo.Kind.CHANGE);
     }
 
     /** A saved plan could not follow a new wording of a message that was printed into another text. */

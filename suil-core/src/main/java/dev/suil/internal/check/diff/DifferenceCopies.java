@@ -7,11 +7,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Makes modified copies of differences. */
-public final class DifferenceCopies {
+final class DifferenceCopies {
 
     private DifferenceCopies() {}
 
-    public static Difference doubted(Difference one, String doubt) {
+    static Difference doubted(Difference one, String doubt) {
         return one.doubt() == null ? withDoubt(one, doubt) : one;
     }
 
@@ -60,15 +60,15 @@ public final class DifferenceCopies {
         return causes.assign(differences, subject -> Set.of());
     }
 
-    static Difference withoutRisk(Difference one) {
+    static Difference withEffects(Difference one, List<String> handlers, List<String> risks) {
         return new Difference(
                 one.kind(),
                 one.module(),
                 one.subject(),
                 one.details(),
-                one.handlers(),
+                handlers,
                 one.doubt(),
-                null,
+                risks.isEmpty() ? null : String.join("; ", risks),
                 one.causes(),
                 one.nodes());
     }

@@ -1,80 +1,85 @@
 package dev.suil.internal.check.diff;
 
 import dev.suil.diff.Difference;
-import dev.suil.internal.check.Rendered;
-import dev.suil.internal.plan.ContentDiff;
-import dev.suil.internal.types.network.FirewallRules;
-import dev.suil.resource.DeclaredResource;
-import java.nio.charset.StandardCharsets;
+import dev.suil.internal.step.NodeGroup;
+import dev.suil.plan.StepInfo;
+import dev.suil.problem.Problem;
 import java.util.AbstractList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
-
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 /**
- * The differences of two workspaces, together with how the rules of their firewall items change. A changed field alone does
- * not say which port opens to whom, and a released record can get no further component.
+ * The differences of two workspaces, as a view of their steps. Reports need the steps, and a released record can get no
+ * further component.
  */
 public final class DifferenceList extends AbstractList<Difference> {
 
-    /** The module of a difference that has only the rules of an item. No real module has this name. */
-    private static final String RULES = "(rules)";
+    private final List<DiffStep> steps;
+    private final Map<String, NodeGroup> groups;
+    private final Set<Problem> newWarnings;
+    private final List<Difference> differences;
 
-    private final List<Difference> fields;
-    private final List<Difference> rules;
-
-    DifferenceList(List<Difference> all) {
-        this.fields = all.stream().filter(one -> !one.module().equals(RULES)).toList();
-        this.rules = all.stream().filter(one -> one.module().equals(RULES)).toList();
+    /** @param newWarnings the warnings that are about the new workspace */
+    DifferenceList(List<DiffStep> steps, Map<String, NodeGroup> groups, Set<Problem> newWarnings) {
+        this.steps = List.copyOf(steps);
+        this.groups = groups;
+        this.newWarnings = newWarnings;
+        // Nodes can share a difference whose steps differ, as if only one of them is new.
+        Map<Difference, Difference> joined = new LinkedHashMap<>();
+        steps.stream()
+                .filter(DiffStep::listed)
+                .map(DiffStep::difference)
+                .forEach(one -> joined.merge(DifferenceCopies.placed(one, List.of(), List.of()), one, DifferenceList::both));
+        this.differences = joined.values().stream().sorted(order()).toList();
     }
 
-    /** For each firewall item that changes, a difference with the diff of its rules as {@code content}. */
-    public static List<Difference> rules(List<Difference> differences) {
-        return differences instanceof DifferenceList own ? own.rules : List.of();
+    private static Difference both(Difference one, Difference other) {
+        return DifferenceCopies.placed(
+                one,
+                Stream.concat(one.causes().stream(), other.causes().stream()).distinct().toList(),
+                Stream.concat(one.nodes().stream(), other.nodes().stream()).distinct().sorted().toList());
     }
 
-    /** Compares the rules of the items that certainly change, or whose senders may. */
-    static List<Difference> rules(List<Difference> differences, Rendered before, Rendered after) {
-        return differences.stream()
-                .filter(one -> one.subject().startsWith("firewall ")
-                        && (one.doubt() == null
-                                || (item(one.subject(), before).isPresent()
-                                        && item(one.subject(), after).isPresent())))
-                .map(Difference::subject)
-                .distinct()
-                .map(subject -> {
-                    String diff = ContentDiff.whole(rules(subject, before), rules(subject, after));
-                    List<Difference.Detail> details = List.of(new Difference.Detail("content", null, null, diff));
-                    return new Difference(
-                            Difference.Kind.CHANGED,
-                            RULES,
-                            subject,
-                            details,
-                            List.of(),
-                            null,
-                            null,
-                            List.of(),
-                            List.of());
-                })
-                .toList();
+    static Comparator<Difference> order() {
+        return Comparator.<Difference>comparingInt(
+                        one -> one.risk() != null ? 0 : one.kind() == Difference.Kind.REMOVED ? 1 : 2)
+                .thenComparing(one -> -one.nodes().size());
     }
 
-    private static Optional<DeclaredResource> item(String subject, Rendered module) {
-        return module.certain().stream()
-                .filter(one -> one.resource().id().toString().equals(subject))
-                .findFirst();
+    public List<DiffStep> steps() {
+        return steps;
     }
 
-    private static byte[] rules(String subject, Rendered module) {
-        return item(subject, module).map(FirewallRules::shown).orElse("").getBytes(StandardCharsets.UTF_8);
+    /** By node. */
+    public Map<String, NodeGroup> groups() {
+        return groups;
+    }
+
+    public boolean isOfNewWorkspace(Problem warning) {
+        return newWarnings.contains(warning);
+    }
+
+    /** Returns a copy in which nothing is certain. */
+    public DifferenceList doubted(String reason) {
+        return new DifferenceList(
+                steps.stream()
+                        .map(step -> step.with(DifferenceCopies.doubted(step.difference(), reason))
+                                .with(step.facts().with(StepInfo.Certainty.UNDECIDED, null)))
+                        .toList(),
+                groups,
+                newWarnings);
     }
 
     @Override
     public Difference get(int index) {
-        return fields.get(index);
+        return differences.get(index);
     }
 
     @Override
     public int size() {
-        return fields.size();
+        return differences.size();
     }
 }

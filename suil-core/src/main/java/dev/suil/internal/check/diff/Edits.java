@@ -47,6 +47,7 @@ final class Edits {
     private final Map<String, LayerEdits> layers = new ConcurrentHashMap<>();
     private final Map<String, Set<String>> layersOfNodes = new ConcurrentHashMap<>();
     private final Map<List<ModuleCode>, List<Edit>> code = new ConcurrentHashMap<>();
+    private final Map<ModuleCode, Boolean> touched = new ConcurrentHashMap<>();
     private final List<Side> sides;
     private final Lazy<Map<String, List<Edit>>> moved = new Lazy<>(this::movedNodes);
     private @Nullable List<Edit> anywhere;
@@ -213,6 +214,28 @@ final class Edits {
                     .toList();
         }
         return anywhere;
+    }
+
+    /** Whether the commit has written this line of the new revision; for line 0, any line of the file. */
+    boolean touches(@Nullable Origin place) {
+        return place != null
+                && Revision.covers(place.file())
+                && file(place.file()).stream()
+                        .anyMatch(edit -> place.line() == 0 || !edit.place().old() && edit.covers(place.line()));
+    }
+
+    /** Whether the commit has written a file of the module's code. */
+    boolean touches(ModuleCode module) {
+        return touched.computeIfAbsent(module, any -> {
+            ModuleFolder folder = module.folder();
+            try {
+                return folder != null
+                        && !folder.ready()
+                        && paths(folder, folder, false).stream().anyMatch(path -> touches(folder.place(path)));
+            } catch (IOException e) {
+                return true;
+            }
+        });
     }
 
     LayerEdits layer(String path) {

@@ -1,24 +1,30 @@
 package dev.suil.internal.check.diff;
 
-import dev.suil.diff.Difference;
+import dev.suil.internal.types.base.BuiltInResource;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Set;
 import dev.suil.internal.types.base.OnceFields;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Resource;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Names the edits in a difference that a host with the old data does not get. See {@link OnceFields}. */
-public final class EditsWithoutEffect {
+final class EditsWithoutEffect {
 
     /** The name of the detail that has the sentence. */
-    public static final String DETAIL = "on a used host";
+    static final String DETAIL = "on a used host";
 
     /** The fields that a {@link OnceFields} knows under another name. */
     private static final Map<String, String> NAMES =
             Map.of("source", "content", "template", "content", "checksum", OnceFields.URL);
+
+    /** These say how a step is done, and start none. */
+    private static final Set<String> METHODS =
+            Set.of("validate", "timeout", "revoke", "update_cache", "cache_valid_time", "irreversible", "affects");
 
     private EditsWithoutEffect() {}
 
@@ -42,28 +48,30 @@ public final class EditsWithoutEffect {
                 : Optional.empty();
     }
 
-    /** No handler runs if nothing else was edited. */
-    static Difference named(Difference whole, DeclaredResource before, DeclaredResource after, boolean ready) {
-        OnceFields now = OnceFields.toName(after.resource(), ready).orElse(null);
-        OnceFields old = OnceFields.of(before.resource()).orElse(null);
-        List<String> idle = now == null || old == null ? List.of() : now.idleSince(old);
-        if (now == null || idle.isEmpty()) {
-            return whole;
-        }
-        boolean acts = whole.details().stream()
-                .map(detail -> NAMES.getOrDefault(detail.what(), detail.what()).split("\\.", 2)[0])
-                .anyMatch(field -> !idle.contains(field) || now.partly().containsKey(field));
-        List<Difference.Detail> details = new ArrayList<>(whole.details());
-        details.add(new Difference.Detail(DETAIL, null, now.noEffect(idle), null));
-        return new Difference(
-                whole.kind(),
-                whole.module(),
-                whole.subject(),
-                details,
-                acts ? whole.handlers() : List.of(),
-                whole.doubt(),
-                whole.risk(),
-                whole.causes(),
-                whole.nodes());
+    /** Says which of the edited fields have no effect; empty if all have one. */
+    static Optional<String> note(DeclaredResource before, DeclaredResource after, boolean ready) {
+        return OnceFields.toName(after.resource(), ready)
+                .filter(now -> !idle(before, now).isEmpty())
+                .map(now -> now.noEffect(idle(before, now)));
+    }
+
+    private static List<String> idle(DeclaredResource before, OnceFields now) {
+        return OnceFields.of(before.resource()).map(now::idleSince).orElse(List.of());
+    }
+
+    /** Whether a field has a new value that a used host gets. */
+    static boolean acts(DeclaredResource before, DeclaredResource after) {
+        List<String> idle = OnceFields.of(after.resource())
+                .map(now -> idle(before, now).stream()
+                        .filter(field -> !now.partly().containsKey(field))
+                        .toList())
+                .orElse(List.of());
+        boolean builtIn = BuiltInResource.innermost(after.resource()) instanceof BuiltInResource;
+        Set<String> fields = new HashSet<>(after.fields().keySet());
+        fields.addAll(before.fields().keySet());
+        return fields.stream()
+                .filter(field -> !Objects.equals(before.fields().get(field), after.fields().get(field)))
+                .filter(field -> !builtIn || !METHODS.contains(field))
+                .anyMatch(field -> !idle.contains(NAMES.getOrDefault(field, field)));
     }
 }

@@ -1,5 +1,10 @@
 package dev.suil.internal.check.diff;
 
+import dev.suil.internal.check.WholeWorkspace;
+import dev.suil.internal.plan.NodeGroups;
+import dev.suil.internal.step.NodeGroup;
+import java.util.HashMap;
+import java.util.concurrent.ConcurrentHashMap;
 import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.Run;
@@ -7,7 +12,6 @@ import dev.suil.SuilException;
 import dev.suil.data.Origin;
 import dev.suil.diff.Difference;
 import dev.suil.diff.WorkspaceDiff;
-import dev.suil.internal.check.Rendered;
 import dev.suil.internal.check.SavedFacts;
 import dev.suil.internal.check.mistakes.ModuleMistakes;
 import dev.suil.internal.module.ModuleSupport;
@@ -48,7 +52,8 @@ public final class FleetComparison {
     private final ReaskedLookups reasked;
     private final ProblemCollector problems = new ProblemCollector();
     private final ProblemCollector oldProblems = new ProblemCollector();
-    private final Map<Difference, Joined> joined = new LinkedHashMap<>();
+    private final Map<DiffStep, Joined> joined = new LinkedHashMap<>();
+    private final Map<String, NodeGroup> groups = new ConcurrentHashMap<>();
     private volatile @Nullable Boolean fleetChanged;
 
     private record Joined(Set<Difference.Cause> causes, Set<String> nodes) {}
@@ -73,8 +78,10 @@ public final class FleetComparison {
                         .withHint(Messages.text("FleetComparison.oneRevisionHint"))));
             });
         }
-        Side now = new Side(after, run, os, Map.of());
-        return new FleetComparison(new Side(before, run, os, now.systems()), now, unseen).compare(run);
+        // The warnings come from one search of the whole workspace.
+        LayeredWorkspace.Search none = (data, any, nodes, overrides) -> List.of();
+        Side now = new Side(after.searching(none), run, os, Map.of());
+        return new FleetComparison(new Side(before.searching(none), run, os, now.systems()), now, unseen).compare(run);
     }
 
     private WorkspaceDiff compare(Run run) {
@@ -87,62 +94,78 @@ public final class FleetComparison {
         }
         problems.addAll(after.problems().stream().filter(real).toList());
         oldProblems.addAll(before.problems().stream().filter(real).toList());
-        List<Difference> phases = settings.phases();
-        List<Difference> osLayers = names.stream().anyMatch(after::isOsAssumed) ? settings.osLayers() : List.of();
+        List<DiffStep> phases = ofNode(settings.phases(), null, null);
+        List<DiffStep> osLayers =
+                ofNode(names.stream().anyMatch(after::isOsAssumed) ? settings.osLayers() : List.of(), null, null);
         List<String> all = List.copyOf(names);
         for (int from = 0; from < all.size(); from += PORTION) {
             List<String> portion = all.subList(from, Math.min(all.size(), from + PORTION));
-            List<List<Difference>> found =
+            List<List<DiffStep>> found =
                     after.workspace().surroundings().workers().map(portion, name -> node(name, run));
             for (int i = 0; i < portion.size(); i++) {
                 String name = portion.get(i);
                 Stream.of(
                                 found.get(i),
-                                after.systems().containsKey(name) ? phases : List.<Difference>of(),
-                                after.isOsAssumed(name) ? osLayers : List.<Difference>of())
+                                after.systems().containsKey(name) ? phases : List.<DiffStep>of(),
+                                after.isOsAssumed(name) ? osLayers : List.<DiffStep>of())
                         .flatMap(List::stream)
                         .forEach(one -> join(one, name));
             }
         }
-        List<Difference> differences = new ArrayList<>();
-        joined.forEach((difference, where) ->
-                differences.add(DifferenceCopies.placed(difference, where.causes(), where.nodes())));
-        differences.sort(Comparator.comparingInt(FleetComparison::rank)
-                .thenComparing(one -> -one.nodes().size()));
+        List<DiffStep> steps = new ArrayList<>();
+        joined.forEach((step, where) ->
+                steps.add(step.with(DifferenceCopies.placed(step.difference(), where.causes(), where.nodes()))));
+        steps.sort(Comparator.comparing(DiffStep::difference, DifferenceList.order()));
         modules.problems(problems, oldProblems);
+        Set<Problem> ofNew = new LinkedHashSet<>(ModuleMistakes.ofLabels(after.directory(), after::loaded));
+        WholeWorkspace.warnings(after.workspace(), sample(steps)).stream()
+                .filter(warning -> edits.touches(warning.place()) || edits.touches(warning.other()))
+                .filter(warning -> ofNew.stream().noneMatch(known -> known.message().equals(warning.message()) && Objects.equals(known.place(), warning.place())))
+                .forEach(ofNew::add);
         List<Problem> warnings = new ArrayList<>(oldProblems.list());
-        warnings.addAll(ModuleMistakes.ofLabels(after.directory(), after::loaded));
-        return new WorkspaceDiff(all.size(), new DifferenceList(differences), problems.list(), warnings);
+        warnings.addAll(ofNew);
+        return new WorkspaceDiff(all.size(), new DifferenceList(steps, groups, ofNew), problems.list(), warnings);
     }
 
-    private void join(Difference difference, String node) {
+    /** One node of each step. Declaring their modules finds the warnings about the edited items. */
+    private static Set<String> sample(List<DiffStep> steps) {
+        Map<List<?>, String> first = new HashMap<>();
+        steps.forEach(step -> first.putIfAbsent(
+                List.of(step.facts().module(), step.difference().causes()), step.difference().nodes().get(0)));
+        return Set.copyOf(first.values());
+    }
+
+    private void join(DiffStep step, String node) {
         Joined where = joined.computeIfAbsent(
-                DifferenceCopies.placed(difference, List.of(), List.of()),
+                step.with(DifferenceCopies.placed(step.difference(), List.of(), List.of())),
                 any -> new Joined(new LinkedHashSet<>(), new TreeSet<>()));
-        where.causes().addAll(difference.causes());
+        where.causes().addAll(step.difference().causes());
         where.nodes().add(node);
     }
 
-    private static int rank(Difference difference) {
-        return difference.risk() != null ? 0 : difference.kind() == Difference.Kind.REMOVED ? 1 : 2;
+    private List<DiffStep> ofNode(List<Difference> differences, @Nullable Node old, @Nullable Node now) {
+        return differences.stream().map(one -> settings.step(one, old, now)).toList();
     }
 
-    private List<Difference> node(String name, Run run) {
+    private List<DiffStep> node(String name, Run run) {
         Node old = inAnyRun(before, name, run).orElse(null);
         Node now = inAnyRun(after, name, run).orElse(null);
         if (now == null) {
             // A node that is broken now is among the problems.
-            return old == null || after.systems().containsKey(name)
-                    ? List.of()
-                    : settings.alone(old, Difference.Kind.REMOVED);
-        } else if (old == null && before.systems().containsKey(name)) {
-            return DifferenceCopies.caused(
-                    List.of(NodeSettings.ofNode(
-                            Difference.Kind.CHANGED, "node", List.of(), Messages.text("ModuleComparison.wasBroken"))),
-                    edits.ofNode(now));
+            if (old == null || after.systems().containsKey(name)) {
+                return List.of();
+            }
+            groups.put(name, NodeGroups.of(before.workspace().data(), old));
+            return ofNode(settings.alone(old, Difference.Kind.REMOVED), old, null);
         }
-        List<Difference> found =
-                new ArrayList<>(old == null ? settings.alone(now, Difference.Kind.ADDED) : settings.of(old, now));
+        groups.put(name, NodeGroups.of(after.workspace().data(), now));
+        if (old == null && before.systems().containsKey(name)) {
+            Difference unknown = NodeSettings.ofNode(
+                    Difference.Kind.CHANGED, "node", List.of(), Messages.text("ModuleComparison.wasBroken"));
+            return ofNode(DifferenceCopies.caused(List.of(unknown), edits.ofNode(now)), null, now);
+        }
+        List<DiffStep> found = new ArrayList<>(
+                ofNode(old == null ? settings.alone(now, Difference.Kind.ADDED) : settings.of(old, now), old, now));
         if (DeploymentReader.hasHost(now)) {
             found.addAll(resources(old != null && DeploymentReader.hasHost(old) ? old : null, now));
         }
@@ -160,7 +183,7 @@ public final class FleetComparison {
         return side.other(name);
     }
 
-    private List<Difference> resources(@Nullable Node old, Node now) {
+    private List<DiffStep> resources(@Nullable Node old, Node now) {
         Map<String, ModuleComparison.Input> was = old == null ? Map.of() : inputs(before, old);
         Map<String, ModuleComparison.Input> is = inputs(after, now);
         Set<String> names = new LinkedHashSet<>(is.keySet());
@@ -173,20 +196,21 @@ public final class FleetComparison {
         AtomicReference<@Nullable SavedFacts> read = new AtomicReference<>();
         Supplier<SavedFacts> facts = () ->
                 Objects.requireNonNull(read.updateAndGet(known -> known == null ? after.facts(now.name()) : known));
-        List<Difference> found = new ArrayList<>();
-        names.forEach(module -> found.addAll(modules.of(
-                module, was.get(module), is.get(module), facts, after.assumedPath(now.name()), this::isFleetChanged)));
-        was.keySet().forEach(module -> found.addAll(reasked.of(now, module)));
-        if (found.stream().noneMatch(Removals::isUndeclared)) {
-            return found;
+        List<ModuleComparison.Result> results = new ArrayList<>();
+        Map<String, ComparedModule> compared = new HashMap<>();
+        for (String module : names) {
+            modules.of(module, was.get(module), is.get(module), facts, after.assumedPath(now.name()), this::isFleetChanged)
+                    .ifPresent(result -> {
+                        results.add(result);
+                        compared.put(module, result.module());
+                    });
         }
-        Map<String, Rendered> all = new LinkedHashMap<>();
-        is.forEach((module, input) -> all.put(module, modules.rendered(module, input, facts.get())));
-        return new Removals(all)
-                .settle(
-                        found,
-                        module -> modules.rendered(module, Objects.requireNonNull(was.get(module)), facts.get()),
-                        Side.context(now));
+        BothRevisions both = new BothRevisions(
+                now, was, is, compared, (module, input) -> modules.rendered(module, input, facts.get()));
+        List<DiffStep> found = new ArrayList<>(NodeForecast.of(results, both, edits));
+        was.keySet()
+                .forEach(module -> reasked.of(now, module).forEach(one -> found.add(OtherSteps.ofWholeModule(one, false))));
+        return found;
     }
 
     static Map<String, ModuleComparison.Input> inputs(Side side, Node node) {

@@ -77,12 +77,22 @@ final class ModuleComparison {
     /**
      * @param doubt why there can be more differences; null if there cannot
      */
-    private record Outcome(
-            List<Difference> differences, @Nullable String doubt, Rendered before, Rendered after, Traces traces) {
+    private record Outcome(List<Difference> differences, @Nullable String doubt, ComparedModule module) {
+        Rendered before() {
+            return module.before();
+        }
+
+        Rendered after() {
+            return module.after();
+        }
+
         boolean reads(String variable) {
-            return before.reads(variable) || after.reads(variable);
+            return before().reads(variable) || after().reads(variable);
         }
     }
+
+    /** The differences of one module on one node, with their causes. */
+    record Result(ComparedModule module, List<Difference> differences) {}
 
     ModuleComparison(Edits edits, UnseenInput unseen) {
         this.edits = edits;
@@ -94,7 +104,7 @@ final class ModuleComparison {
      * @param after null if it no longer has it
      * @param fleetChanged whether the data of any node differs
      */
-    List<Difference> of(
+    Optional<Result> of(
             String module,
             @Nullable Input before,
             @Nullable Input after,
@@ -128,11 +138,11 @@ final class ModuleComparison {
                     && !moved
                     && !after.code().isCompiled()
                     && !after.code().isBuilt()) {
-                return List.of();
+                return Optional.empty();
             }
         }
         if (after != null && after.code().broken()) {
-            return List.of();
+            return Optional.empty();
         }
         Outcome outcome = outcome(module, before, after, facts.get());
         report(outcome.after().problems(), any.node(), problems);
@@ -175,7 +185,7 @@ final class ModuleComparison {
                     module,
                     "module " + module,
                     Stream.concat(
-                                    outcome.traces().otherQuestions().stream(),
+                                    outcome.module().traces().otherQuestions().stream(),
                                     showsValues ? values.stream().flatMap(ValueEdit::details) : Stream.empty())
                             .toList(),
                     List.of(),
@@ -185,7 +195,7 @@ final class ModuleComparison {
                     List.of()));
         }
         if (found.isEmpty()) {
-            return found;
+            return Optional.empty();
         }
         ModuleFolder folder = any.code().folder();
         String source = folder == null ? "" : folder.place(ModuleFolder.YAML).file();
@@ -197,9 +207,8 @@ final class ModuleComparison {
                 found,
                 subject -> subject.equals("module " + module)
                         ? Set.of("")
-                        : outcome.traces().readsAndItems(subject, edits.layer(source))));
-        all.addAll(DifferenceList.rules(found, outcome.before(), outcome.after()));
-        return all;
+                        : outcome.module().traces().readsAndItems(subject, edits.layer(source))));
+        return Optional.of(new Result(outcome.module(), all));
     }
 
     private Causes causes(Input input, String source, List<Edits.Edit> ofFiles, List<ValueEdit> values) {
@@ -316,7 +325,9 @@ final class ModuleComparison {
         Input any = Objects.requireNonNull(now == null ? old : now);
         Rendered before = old == null ? Rendered.NOTHING : old.render(facts);
         Rendered after = now == null ? Rendered.NOTHING : now.render(facts);
-        Traces traces = new Traces(before, after);
+        LoadedModule loaded = any.code().loaded();
+        ComparedModule compared = new ComparedModule(module, loaded != null && loaded.isReady(), before, after);
+        Traces traces = compared.traces();
         boolean wasBroken =
                 !before.problems().isEmpty() || (old != null && old.code().broken());
         // Equal expressions have equal values only in the same language.
@@ -337,7 +348,6 @@ final class ModuleComparison {
                 || after.reads().isIncomplete()) {
             doubt = after.unknown() != null ? after.unknown() : before.unknown();
         }
-        LoadedModule loaded = any.code().loaded();
         Declarations from = before.declarations();
         Declarations to = after.declarations();
         return new Outcome(
@@ -346,11 +356,6 @@ final class ModuleComparison {
                         : traces.judge(
                                 module,
                                 new ResourceComparison(
-                                                module, Side.context(any.node()), loaded != null && loaded.isReady())
-                                        .of(from, to)),
-                doubt,
-                before,
-                after,
-                traces);
+                                                module, compared.isReady()).of(from, to)), doubt, compared);
     }
 }

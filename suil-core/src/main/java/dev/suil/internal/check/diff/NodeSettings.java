@@ -1,5 +1,9 @@
 package dev.suil.internal.check.diff;
 
+import dev.suil.internal.step.ChangeFacts;
+import dev.suil.internal.step.ListChange;
+import java.util.HashSet;
+import java.util.Set;
 import dev.suil.Node;
 import dev.suil.PhaseRule;
 import dev.suil.SuilException;
@@ -61,6 +65,31 @@ record NodeSettings(Side before, Side after, Edits edits) {
     List<Difference> alone(Node node, Difference.Kind kind) {
         List<Difference.Detail> details = kind == Difference.Kind.ADDED ? ofNew(node) : List.of();
         return DifferenceCopies.caused(List.of(ofNode(kind, "node", details, null)), edits.ofNode(node));
+    }
+
+    /** The step of one of these differences. A new node's connection is shown as far as the commit has written it. */
+    DiffStep step(Difference difference, @Nullable Node old, @Nullable Node now) {
+        boolean isNew = difference.kind() == Difference.Kind.ADDED && now != null;
+        Set<String> typed = new HashSet<>();
+        if (isNew && now != null) {
+            new TypedValues(edits)
+                    .of("", null, now.deployment())
+                    .ifPresent(values -> values.difference().details().forEach(one -> typed.add("deployment." + one.what())));
+        }
+        DiffStep step = OtherSteps.ofNode(difference, detail -> {
+            String what = detail.what();
+            return what.equals("modules") && now != null
+                    ? new ChangeFacts(List.of(), ListChange.between(old == null ? List.of() : old.moduleNames(), now.moduleNames()))
+                            .with(ChangeFacts.Trait.IMPLIED, isNew)
+                    : ChangeFacts.PLAIN
+                            .with(ChangeFacts.Trait.IMPLIED, isNew && what.equals("role"))
+                            .with(
+                                    ChangeFacts.Trait.BOOKKEEPING,
+                                    isNew && (what.startsWith("deployment.") ? !typed.contains(what) : what.equals("phase") && "main".equals(detail.to())));
+        });
+        return isNew && now != null
+                ? step.withRemark(Messages.text("NodeSettings.role", now.role(), String.join(", ", now.moduleNames())))
+                : step;
     }
 
     private static boolean isHidden(String key) {

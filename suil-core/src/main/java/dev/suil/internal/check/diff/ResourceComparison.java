@@ -1,22 +1,14 @@
 package dev.suil.internal.check.diff;
 
+import dev.suil.internal.plan.StepDescriptions;
 import dev.suil.diff.Difference;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.module.config.ItemFields;
-import dev.suil.internal.resolve.Lazy;
-import dev.suil.internal.state.prune.Removables;
-import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.template.Unknown;
-import dev.suil.internal.types.account.AuthorizedKeyResource;
-import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.RunHandlers;
 import dev.suil.internal.types.packages.PackageResource;
 import dev.suil.internal.types.prepared.PreparedResource;
 import dev.suil.internal.types.remark.Remark;
-import dev.suil.resource.Claim;
 import dev.suil.resource.DeclaredResource;
-import dev.suil.resource.NodeContext;
-import dev.suil.resource.Removal;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.UnknownField;
 import java.util.ArrayList;
@@ -33,14 +25,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Compares two versions of what one module declares for a host. The differences have no causes and no nodes yet. */
-record ResourceComparison(String module, NodeContext host, boolean ready, Set<String> newUsers) {
+/** Compares two versions of what one module declares for a host. The differences have no causes, nodes, handlers and risks yet. */
+record ResourceComparison(String module, boolean ready) {
 
-    ResourceComparison(String module, NodeContext host, boolean ready) {
-        this(module, host, ready, new HashSet<>());
-    }
-
-    private static final List<Difference.Detail> UNDECLARED =
+    static final List<Difference.Detail> UNDECLARED =
             List.of(new Difference.Detail("declared", "yes", "no", null));
 
     List<Difference> of(Declarations before, Declarations after) {
@@ -48,7 +36,7 @@ record ResourceComparison(String module, NodeContext host, boolean ready, Set<St
         Map<String, List<DeclaredResource>> named = byName(after);
         EditsWithoutEffect.pairCommands(old, named);
         List<Difference> differences = new ArrayList<>();
-        Lazy<Map<String, ResourceId>> kept = new Lazy<>(() -> claims(after));
+        
         named.forEach((name, now) -> {
             List<DeclaredResource> was = new ArrayList<>(Objects.requireNonNullElse(old.remove(name), List.of()));
             List<DeclaredResource> is = new ArrayList<>();
@@ -61,15 +49,15 @@ record ResourceComparison(String module, NodeContext host, boolean ready, Set<St
             for (int i = 0; i < Math.max(was.size(), is.size()); i++) {
                 differences.addAll(
                         i < is.size()
-                                ? changed(i < was.size() ? was.get(i) : null, is.get(i), kept)
-                                : List.of(removed(was.get(i), Difference.Kind.CHANGED, kept)));
+                                ? changed(i < was.size() ? was.get(i) : null, is.get(i))
+                                : List.of(removed(was.get(i), Difference.Kind.CHANGED)));
             }
         });
-        old.values().forEach(gone -> differences.add(removed(gone.get(0), Difference.Kind.REMOVED, kept)));
+        old.values().forEach(gone -> differences.add(removed(gone.get(0), Difference.Kind.REMOVED)));
         List<Difference.Detail> order =
                 ResourceFields.details(Map.of("order", order(before, after)), Map.of("order", order(after, before)));
         if (!order.isEmpty()) {
-            differences.add(difference(Difference.Kind.CHANGED, "order of " + module, order, List.of(), null));
+            differences.add(difference(Difference.Kind.CHANGED, "order of " + module, order));
         }
         differences.addAll(handlers(before, after));
         return differences;
@@ -93,9 +81,7 @@ record ResourceComparison(String module, NodeContext host, boolean ready, Set<St
                         difference(
                                 kind,
                                 "handler " + name,
-                                now.isEmpty() ? UNDECLARED : ResourceFields.details(old, now),
-                                List.of(),
-                                null),
+                                now.isEmpty() ? UNDECLARED : ResourceFields.details(old, now)),
                         old,
                         now));
             }
@@ -123,8 +109,8 @@ record ResourceComparison(String module, NodeContext host, boolean ready, Set<St
             return List.of(DifferenceCopies.doubted(whole, doubt));
         }
         return List.of(
-                difference(whole.kind(), whole.subject(), known, whole.handlers(), whole.risk()),
-                DifferenceCopies.doubted(difference(whole.kind(), whole.subject(), unknown, List.of(), null), doubt));
+                difference(whole.kind(), whole.subject(), known),
+                DifferenceCopies.doubted(difference(whole.kind(), whole.subject(), unknown), doubt));
     }
 
     /** A line for each resource that both versions have, and for each place among them where the handlers run. */
@@ -147,7 +133,7 @@ record ResourceComparison(String module, NodeContext host, boolean ready, Set<St
         return order.toString();
     }
 
-    private static boolean isSame(DeclaredResource one, DeclaredResource other) {
+    static boolean isSame(DeclaredResource one, DeclaredResource other) {
         // Other words can declare the same resource, and equal records can come from two class loaders.
         return one.resource().equals(other.resource())
                         && isKnown(one)
@@ -160,16 +146,6 @@ record ResourceComparison(String module, NodeContext host, boolean ready, Set<St
     private static boolean isKnown(DeclaredResource declared) {
         return declared.fields() instanceof ItemFields
                 || ResourceFields.of(declared).values().stream().noneMatch(UnknownField.class::isInstance);
-    }
-
-    private static Set<String> unknowns(DeclaredResource declared) {
-        return isKnown(declared)
-                ? Set.of()
-                : declared.fields().values().stream()
-                        .filter(UnknownField.class::isInstance)
-                        .flatMap(field -> Unknown.split(field.toString(), ", ").stream())
-                        .filter(item -> item.contains("<"))
-                        .collect(Collectors.toSet());
     }
 
     /** The keys of each mapping, in order. A type can write them into a file in that order. */
@@ -216,15 +192,13 @@ record ResourceComparison(String module, NodeContext host, boolean ready, Set<St
     }
 
     private List<Difference> changed(
-            @Nullable DeclaredResource before, DeclaredResource after, Lazy<Map<String, ResourceId>> kept) {
+            @Nullable DeclaredResource before, DeclaredResource after) {
         ResourceId id = after.resource().id();
-        boolean goes = isAbsent(after) && (before == null || !isAbsent(before));
+        boolean goes = StepDescriptions.isAbsent(after) && (before == null || !StepDescriptions.isAbsent(before));
         Map<String, Object> old = before == null ? new HashMap<>() : ResourceFields.of(before);
         Map<String, Object> now = ResourceFields.of(after);
         List<Difference.Detail> details = new ArrayList<>();
-        if (before == null && !goes && id.type().equals("user")) {
-            newUsers.add(id.name());
-        }
+        
         if (before == null) {
             now.remove("notify");
 
@@ -246,94 +220,22 @@ record ResourceComparison(String module, NodeContext host, boolean ready, Set<St
                         : ResourceFields.details(old, now));
         Difference.Kind kind =
                 goes ? Difference.Kind.REMOVED : before == null ? Difference.Kind.ADDED : Difference.Kind.CHANGED;
-        Difference whole = difference(kind, id.toString(), details, after.notifies(), risk(before, after, kept));
-        return byCertainty(
-                before == null || goes ? whole : EditsWithoutEffect.named(whole, before, after, ready), old, now);
-    }
-
-    private @Nullable String risk(
-            @Nullable DeclaredResource before, DeclaredResource after, Lazy<Map<String, ResourceId>> kept) {
-        Set<String> risks = new LinkedHashSet<>(after.resource().declaredRisks());
-        if (after.resource() instanceof AuthorizedKeyResource keys
-                && keys.exact()
-                && newUsers.contains(keys.file().user())) {
-            risks.clear(); // a new account has no other keys
+        if (before != null && !goes) {
+            EditsWithoutEffect.note(before, after, ready)
+                    .ifPresent(note -> details.add(new Difference.Detail(EditsWithoutEffect.DETAIL, null, note, null)));
         }
-        if (before != null) {
-            if (before.resource().equals(after.resource())
-                    || BuiltInResource.innermost(after.resource()) instanceof BuiltInResource own
-                            && own.hasStandingRisks()) {
-                before.resource().declaredRisks().forEach(risks::remove);
-            }
-            // A new unknown value may be the one that seems to go.
-            if ((unknowns(before).containsAll(unknowns(after)) || isAbsent(after))
-                    && access(before).anyMatch(claim -> !kept.get().containsKey(claim))) {
-                risks.add(Messages.text("ResourceComparison.access"));
-            }
-        }
-        return risks.isEmpty() ? null : String.join("; ", risks);
-    }
-
-    private static boolean isAbsent(DeclaredResource declared) {
-        return Boolean.TRUE.equals(declared.fields().get("absent"))
-                || "absent".equals(declared.fields().get("state"));
+        return byCertainty(difference(kind, id.toString(), details), old, now);
     }
 
     /** What only made sure that a thing is absent, or checked something, leaves nothing behind. */
-    private Difference removed(DeclaredResource before, Difference.Kind kind, Lazy<Map<String, ResourceId>> kept) {
-        String subject = before.resource().id().toString();
-        if (isAbsent(before) || before.resource() instanceof Remark) {
-            return difference(Difference.Kind.CHANGED, subject, UNDECLARED, List.of(), null);
-        }
-        List<String> access = access(before).toList();
-        boolean ends = access.stream().anyMatch(claim -> !kept.get().containsKey(claim));
-        if (kind == Difference.Kind.REMOVED && !access.isEmpty() && !ends) {
-            String heirs = access.stream()
-                    .map(claim -> String.valueOf(kept.get().get(claim)))
-                    .distinct()
-                    .collect(Collectors.joining(", "));
-            return difference(
-                    Difference.Kind.CHANGED,
-                    subject,
-                    List.of(new Difference.Detail("declared as", subject, heirs, null)),
-                    List.of(),
-                    null);
-        }
+    private Difference removed(DeclaredResource before, Difference.Kind kind) {
+        boolean leaves =
+                kind == Difference.Kind.REMOVED && !StepDescriptions.isAbsent(before) && !(before.resource() instanceof Remark);
         return difference(
-                kind,
-                subject,
-                kind == Difference.Kind.REMOVED ? List.of() : UNDECLARED,
-                before.notifies(),
-                ends ? Messages.text("ResourceComparison.access") : null);
+                leaves ? kind : Difference.Kind.CHANGED, before.resource().id().toString(), leaves ? List.of() : UNDECLARED);
     }
 
-    /** The things that a module keeps on its host, each with a resource that claims it. */
-    private static Map<String, ResourceId> claims(Declarations module) {
-        Map<String, ResourceId> claims = new HashMap<>();
-        for (DeclaredResource one : module.resources()) {
-            one.resource().footprint().claims().stream()
-                    .filter(claim -> !claim.removal().equals(Removal.CLEARED)
-                            && !claim.removal().equals(Removal.NONE))
-                    .forEach(claim ->
-                            claims.putIfAbsent(claim.toString(), one.resource().id()));
-        }
-        return claims;
-    }
-
-    /** The claims that let someone log in. */
-    private Stream<String> access(DeclaredResource declared) {
-        return declared.resource().footprint().claims().stream()
-                .filter(claim -> claim.removal().access()
-                        || Removables.of(claim.removal(), host).givesAccess())
-                .map(Claim::toString);
-    }
-
-    private Difference difference(
-            Difference.Kind kind,
-            String subject,
-            List<Difference.Detail> details,
-            List<String> handlers,
-            @Nullable String risk) {
-        return new Difference(kind, module, subject, details, handlers, null, risk, List.of(), List.of());
+    private Difference difference(Difference.Kind kind, String subject, List<Difference.Detail> details) {
+        return new Difference(kind, module, subject, details, List.of(), null, null, List.of(), List.of());
     }
 }

@@ -1,5 +1,6 @@
 package dev.suil.internal.check.diff;
 
+import dev.suil.resource.UnknownField;
 import dev.suil.diff.Difference;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.plan.ContentDiff;
@@ -147,15 +148,21 @@ final class ResourceFields {
     }
 
     private static @Nullable String shown(Object value, boolean hidden) {
-        return value == Missing.VALUE ? null : hidden ? Redactor.MARK : PlainSecretMask.of(value.toString());
+        return value == Missing.VALUE ? null : hidden ? hidden(value) : PlainSecretMask.of(value.toString());
+    }
+
+    /** A value that comes from a secret looks like the secrets of a plan. */
+    private static String hidden(Object value) {
+        String text = new String(bytes(value).toArray(), StandardCharsets.UTF_8).strip();
+        return PlainSecretMask.of("password", text).equals(text) || value instanceof UnknownField ? Redactor.MARK : PlainSecretMask.MARK;
     }
 
     private static String masked(String diff, Bytes from, Bytes to) {
         boolean key = diff.startsWith("@@")
                 && Stream.of(from, to)
                         .anyMatch(
-                                one -> new String(one.toArray(), StandardCharsets.UTF_8).contains("PRIVATE KEY-----"));
-        return ContentDiff.withoutLoneCr(PlainSecretMask.of(key ? PlainSecretMask.ofPrivateKey(diff) : diff));
+                                one -> PlainSecretMask.hasPrivateKey(new String(one.toArray(), StandardCharsets.UTF_8)));
+        return ContentDiff.withoutLoneCr(PlainSecretMask.ofDiff(diff, key));
     }
 
     private static String size(Bytes content) {

@@ -94,6 +94,16 @@ final class Traces {
         return reads;
     }
 
+    /** Whether a lookup may find the subject again, under a name that is not known. */
+    boolean mayBeRenamed(String subject) {
+        return !now.containsKey(subject) && renamed.contains(type(subject, false)) && after.reads().readsUnknownData(reads(subject));
+    }
+
+    /** The items of a field as it was rendered, with their {@link Unknown} parts. */
+    List<String> items(String subject, String field, boolean isOld) {
+        return Unknown.items(text(isOld ? old : now, subject, trace -> trace.fields().getOrDefault(field, "")));
+    }
+
     /** Whether something was declared with an answer to another question. */
     boolean usesOtherQuestions() {
         return isReasked(all);
@@ -131,11 +141,7 @@ final class Traces {
                                     own.stream(),
                                     first ? detail(subject, "when", OfflineHost.Trace::guard) : Stream.empty())
                             .toList());
-            if (!now.containsKey(subject)
-                    && renamed.contains(type(subject, false))
-                    && after.reads().readsUnknownData(reads(subject))) {
-                full = DifferenceCopies.withoutRisk(full); // the lookup may find it again under an unknown name
-            }
+            
             add(
                     judged,
                     !isCertain(one)
@@ -176,7 +182,7 @@ final class Traces {
                 && last.subject().equals(next.subject())
                 && last.kind() == next.kind()
                 && Objects.equals(last.doubt(), next.doubt())
-                && next.risk() == null
+                
                 && now.getOrDefault(next.subject(), List.of()).size() == 1) {
             all.set(
                     all.size() - 1,

@@ -1,5 +1,6 @@
 package dev.suil.internal.check.diff;
 
+import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
@@ -13,7 +14,6 @@ import dev.suil.data.Written;
 import dev.suil.diff.Difference;
 import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.secret.PlainSecrets;
-import dev.suil.internal.secret.Redactor;
 import dev.suil.internal.support.data.BareWords;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.Kinds;
@@ -170,7 +170,7 @@ record ValueEdit(
 
     private @Nullable String shown(@Nullable Value value) {
         if (value != null && !PlainSecrets.find(value, path).isEmpty()) {
-            return Redactor.MARK;
+            return PlainSecretMask.MARK;
         }
         if (value instanceof Secret secret) {
             return Messages.text("ValueEdit.secret", secret.digest().substring(0, "sha256:".length() + 8));

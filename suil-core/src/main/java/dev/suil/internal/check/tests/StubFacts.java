@@ -43,7 +43,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The facts for a simulated node. Anything that the test case does not specify is absent from the node. */
-final class StubFacts {
+public final class StubFacts {
 
     private static final List<String> OWN = List.of("from", "outputs");
 
@@ -86,6 +86,11 @@ final class StubFacts {
             stated.putAll(stated(source.getKey(), source.getValue(), facts));
         }
         return facts.with(stated);
+    }
+
+    /** The answer of a host that has nothing. */
+    public static Object nothing(Fact<?, ?> fact) {
+        return AnswerShape.of(fact.source()).nothing();
     }
 
     /** The state of an empty node after everything was applied. */

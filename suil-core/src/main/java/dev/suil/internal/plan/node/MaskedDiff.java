@@ -90,9 +90,9 @@ public final class MaskedDiff {
             text.append(hidden && shown.equals(last) ? "" : shown + "\n");
             last = shown;
         }
-        boolean key = declared.stream().anyMatch(line -> line.contains("PRIVATE KEY-----"));
+        boolean key = declared.stream().anyMatch(PlainSecretMask::hasPrivateKey);
         return telling
-                ? PlainSecretMask.of(key ? PlainSecretMask.ofPrivateKey(text.toString()) : text.toString())
+                ? PlainSecretMask.ofDiff(text.toString(), key)
                 : null;
     }
 

@@ -2,7 +2,7 @@ package dev.suil.internal.state.prune;
 
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.state.prune.AccessRecord.Span;
-import dev.suil.internal.types.file.AccessFiles;
+import dev.suil.internal.types.base.AccessFiles;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.FactException;

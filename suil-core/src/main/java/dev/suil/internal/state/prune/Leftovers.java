@@ -321,6 +321,14 @@ public final class Leftovers {
         return ended.map(LedgerEntry::key).collect(Collectors.toSet());
     }
 
+    /** The names of the leftovers that an earlier apply has listed. Only a run that prunes judges a costly one. */
+    public List<String> noted() {
+        return judged.stream()
+                .filter(one -> one.holding().leftover() && !one.thing().isCostly())
+                .map(one -> one.holding().name())
+                .toList();
+    }
+
     /** How many undeclared things each other workspace has applied. */
     public Map<String, Integer> foreign() {
         return foreign;

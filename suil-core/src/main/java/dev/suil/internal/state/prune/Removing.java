@@ -1,5 +1,10 @@
 package dev.suil.internal.state.prune;
 
+import dev.suil.internal.step.AccessChange;
+import dev.suil.internal.types.edit.EditRemoval;
+import dev.suil.internal.types.file.FileRemoval;
+import dev.suil.plan.StepInfo;
+import dev.suil.resource.Access;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepChange;
@@ -79,6 +84,15 @@ public record Removing(LedgerEntry holding, Removable thing, Past past) implemen
                 .toList();
         Work shown = new Work(changes, plan.operations(), plan.predicted(), plan.unforeseen(), plan.risks());
         return endsAccess() ? shown.withRisk(Message.of("Removing.accessEnds", holding.name())) : shown;
+    }
+
+    @Override
+    public List<AccessChange> access(Facts facts, Work work) {
+        List<AccessChange> known = thing.access(facts, work);
+        boolean unnamed = known.isEmpty() && endsAccess() && !(thing instanceof FileRemoval || thing instanceof EditRemoval);
+        return unnamed
+                ? List.of(AccessChange.of(StepInfo.Effect.ENDS, Access.Way.RIGHT, "", holding.name()))
+                : known;
     }
 
     public boolean endsAccess() {

@@ -1,5 +1,12 @@
 package dev.suil.internal.types.account;
 
+import dev.suil.internal.step.AccessChange;
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.StepRole;
+import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.PredictedAccess;
+import dev.suil.resource.Bytes;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
@@ -260,13 +267,32 @@ public record AuthorizedKeyResource(
 
     @Override
     public List<Message> risks() {
-        return absent
-                ? List.of(Message.of("ResourceComparison.access"))
-                : exact ? List.of(Message.of("AuthorizedKeyResource.othersGo")) : List.of();
+        return exact ? List.of(Message.of("AuthorizedKeyResource.othersGo")) : List.of();
     }
 
     @Override
     public boolean hasStandingRisks() {
         return true;
+    }
+
+    @Override
+    public StepRole role() {
+        return StepRole.NAMED;
+    }
+
+    @Override
+    public boolean isCreatedBy(List<StepChange> changes) {
+        return !changes.isEmpty() && changes.stream().allMatch(change -> change.from() == null);
+    }
+
+    @Override
+    public List<AccessChange> access(Facts facts, Work work) {
+        Fact<FileKey, FileState> own = FilesSource.content(file.path(), null);
+        return work.predicted().get(own) instanceof FileState then
+                ? AccountAccess.ofKeys(
+                        file.user(),
+                        facts.get(own).bytes().orElse(Bytes.of("")),
+                        then.bytes().orElse(Bytes.of("")))
+                : PredictedAccess.of(facts, work);
     }
 }

@@ -83,7 +83,7 @@ public record Expiry(@Nullable Boolean locked, Map<Days, Long> days) {
         return changes;
     }
 
-    private static String shown(Days field, long number) {
+    static String shown(Days field, long number) {
         return number < 0
                 ? "never"
                 : field == Days.EXPIRES ? LocalDate.ofEpochDay(number).toString() : Long.toString(number);

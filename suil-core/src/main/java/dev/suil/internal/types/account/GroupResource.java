@@ -1,5 +1,6 @@
 package dev.suil.internal.types.account;
 
+import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
@@ -174,5 +175,10 @@ public record GroupResource(
         return there
                 + (gid.isEmpty() ? "  :\n" : "  groupmod" + number + " -- " + word + "\n")
                 + "else\n  groupadd" + (system ? " -r" : "") + number + " -- " + word + "\nfi\n";
+    }
+
+    @Override
+    public StepRole role() {
+        return StepRole.NAMED;
     }
 }

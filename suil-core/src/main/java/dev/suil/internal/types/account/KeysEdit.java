@@ -59,10 +59,10 @@ public record KeysEdit(List<String> removed, List<String> added, boolean exact) 
                 changes.add(
                         changed.isPresent()
                                 ? StepChange.of("key line", text(line), text(changed.get()))
-                                : StepChange.of("key", shown(line), null));
+                                : StepChange.of("key", shown(line), null).ofItems(List.of(shown(line)), List.of()));
             }
         }
-        more.forEach(line -> changes.add(StepChange.of("key", null, shown(line))));
+        more.forEach(line -> changes.add(StepChange.of("key", null, shown(line)).ofItems(List.of(), List.of(shown(line)))));
         return changes;
     }
 

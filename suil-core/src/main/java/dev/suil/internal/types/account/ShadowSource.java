@@ -1,5 +1,6 @@
 package dev.suil.internal.types.account;
 
+import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
 import dev.suil.internal.types.base.BuiltInSource;
@@ -111,5 +112,10 @@ public final class ShadowSource extends BuiltInSource<String, ShadowSource.Entry
             }
         }
         return shown;
+    }
+
+    @Override
+    public List<AccessChange> access(String name, Entry before, Entry after) {
+        return AccountAccess.between(name, before, after);
     }
 }

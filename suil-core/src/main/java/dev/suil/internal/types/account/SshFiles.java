@@ -1,5 +1,6 @@
 package dev.suil.internal.types.account;
 
+import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
 import dev.suil.internal.types.base.BuiltInSource;
@@ -70,5 +71,12 @@ public final class SshFiles extends BuiltInSource<String, SshFiles.Content> {
     @Override
     public Object shown(Content file) {
         return Map.of("size", file.bytes().size());
+    }
+
+    @Override
+    public List<AccessChange> access(String file, Content before, Content after) {
+        return file.endsWith("/known_hosts")
+                ? List.of()
+                : AccountAccess.ofKeys(file.substring(1, file.indexOf('/')), before.bytes(), after.bytes());
     }
 }

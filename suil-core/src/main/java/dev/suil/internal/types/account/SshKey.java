@@ -71,6 +71,11 @@ public record SshKey(String blob, String line) {
         return (type() + " ..." + blob.substring(Math.max(0, blob.length() - 8)) + " " + part(COMMENT)).strip();
     }
 
+    /** Like {@link #shown}, after its options. */
+    public String withOptions() {
+        return (before() + " " + shown()).strip();
+    }
+
     /** As {@code ssh-keygen -l} and sshd print it. */
     String fingerprint() {
         Bytes key;

@@ -1,5 +1,6 @@
 package dev.suil.internal.types.account;
 
+import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
@@ -28,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * A user to remove.
@@ -126,7 +126,7 @@ public record UserAbsent(String name, boolean removeHome, boolean endProcesses) 
                 endProcesses || !activity.sharing().isEmpty()
                         ? UserScripts.close(name, removeHome, endProcesses)
                         : UserScripts.remove(name, removeHome)));
-        List<Message> risks = new ArrayList<>(is.exists() ? losses() : List.of());
+        List<Message> risks = new ArrayList<>(is.exists() ? risks() : List.of());
         risks.addAll(risks(activity));
         return new Work(changes, operations, predicted, false, risks);
     }
@@ -156,11 +156,11 @@ public record UserAbsent(String name, boolean removeHome, boolean endProcesses) 
 
     @Override
     public List<Message> risks() {
-        return Stream.concat(losses().stream(), Stream.of(Message.of("ResourceComparison.access")))
-                .toList();
+        return removeHome ? List.of(Message.of("UserAbsent.homeLost", name)) : List.of();
     }
 
-    private List<Message> losses() {
-        return removeHome ? List.of(Message.of("UserAbsent.homeLost", name)) : List.of();
+    @Override
+    public StepRole role() {
+        return StepRole.NAMED;
     }
 }

@@ -1,5 +1,9 @@
 package dev.suil.internal.types.account;
 
+import dev.suil.internal.step.AccessChange;
+import dev.suil.internal.step.StepRole;
+import dev.suil.internal.types.base.PredictedAccess;
+import dev.suil.resource.Access;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
@@ -338,7 +342,7 @@ public record UserResource(
         Set<String> others = withoutPrimary(is.groups(), is);
         if (!wantedGroups.equals(others)) {
             changes.add(StepChange.of(
-                    "groups", is.exists() ? String.join(",", others) : null, String.join(",", wantedGroups)));
+                    "groups", is.exists() ? String.join(",", others) : null, String.join(",", wantedGroups)).ofItems(others, wantedGroups));
         }
         compare(changes, "comment", is.comment(), comment);
         compare(changes, "home", is.home(), home);
@@ -421,5 +425,19 @@ public record UserResource(
 
     private Fact<UserKey, UserAccount> fact() {
         return UsersSource.of(name, password != null);
+    }
+
+    @Override
+    public StepRole role() {
+        return StepRole.NAMED;
+    }
+
+    /** The facts do not have the ID that a new system account will get. A new home takes no key away by itself. */
+    @Override
+    public List<AccessChange> access(Facts facts, Work work) {
+        return PredictedAccess.of(facts, work).stream()
+                .filter(one -> one.way() != Access.Way.KEY
+                        && !(create.system() && one.way() == Access.Way.ACCOUNT && !facts.get(fact()).exists()))
+                .toList();
     }
 }

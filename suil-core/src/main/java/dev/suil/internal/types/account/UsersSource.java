@@ -1,5 +1,6 @@
 package dev.suil.internal.types.account;
 
+import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
 import dev.suil.internal.types.base.BuiltInSource;
@@ -127,5 +128,10 @@ public final class UsersSource extends BuiltInSource<UserKey, UserAccount> {
         if (value != null) {
             shown.put(name, value);
         }
+    }
+
+    @Override
+    public List<AccessChange> access(UserKey key, UserAccount before, UserAccount after) {
+        return AccountAccess.between(key.name(), before, after);
     }
 }

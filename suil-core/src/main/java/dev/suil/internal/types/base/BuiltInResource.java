@@ -1,5 +1,8 @@
 package dev.suil.internal.types.base;
 
+import dev.suil.internal.step.AccessChange;
+import dev.suil.internal.step.ChangeFacts;
+import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.problem.OwnCode;
@@ -35,6 +38,25 @@ public interface BuiltInResource extends Resource {
         return resource instanceof BuiltInResource own
                 ? own.work(facts, force)
                 : Work.of(OwnCode.call(resource::id, null, false, () -> resource.plan(facts, force)));
+    }
+
+    default StepRole role() {
+        return StepRole.OTHER;
+    }
+
+    /** Whether a step with these changes creates its thing. */
+    default boolean isCreatedBy(List<StepChange> changes) {
+        return !changes.isEmpty() && changes.get(0).aspect() == StepChange.Aspect.CREATION;
+    }
+
+    /** Adds what only the type knows about one of the {@code changes} of its step. */
+    default ChangeFacts describe(StepChange change, ChangeFacts usual, List<StepChange> changes) {
+        return usual;
+    }
+
+    /** The access that {@code work} gives and ends on a host with these facts. */
+    default List<AccessChange> access(Facts facts, Work work) {
+        return PredictedAccess.of(facts, work);
     }
 
     /** Like {@link #declaredRisks}, which is a view of them. */

@@ -1,5 +1,7 @@
 package dev.suil.internal.types.base;
 
+import dev.suil.internal.step.AccessChange;
+import java.util.List;
 import dev.suil.resource.FactSource;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +22,11 @@ public abstract class BuiltInSource<K, V> implements FactSource<K, V> {
     /** The answer for a path that a step has {@link Replaced}; empty if a plan keeps the last one. */
     public Optional<V> unknown(V last) {
         return Optional.empty();
+    }
+
+    /** The access that begins, ends or changes when an answer becomes another. */
+    public List<AccessChange> access(K key, V before, V after) {
+        return List.of();
     }
 
     @Override

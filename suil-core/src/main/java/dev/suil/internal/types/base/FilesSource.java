@@ -1,5 +1,6 @@
 package dev.suil.internal.types.base;
 
+import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.FileState.Type;
 import dev.suil.resource.Bytes;
@@ -399,5 +400,10 @@ public final class FilesSource extends BuiltInSource<FileKey, FileState> {
     static String functions() {
         return OtherUsers.ENTER + "content_limit=" + CONTENT_LIMIT + " left=" + DIFF_LIMIT + "\n"
                 + Bundled.script(FilesSource.class, "files.sh");
+    }
+
+    @Override
+    public List<AccessChange> access(FileKey key, FileState before, FileState after) {
+        return key.digest() ? LineAccess.between(key.path(), before, after) : List.of();
     }
 }

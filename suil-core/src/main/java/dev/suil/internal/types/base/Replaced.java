@@ -10,8 +10,9 @@ import java.util.Set;
  * A folder that has other content after a step, as after a new link, a mount or a checkout.
  *
  * @param itself whether its own owner and mode are others too
+ * @param wholly whether nothing of the old content stays in it
  */
-public record Replaced(String path, boolean itself) {
+public record Replaced(String path, boolean itself, boolean wholly) {
 
     /** The types that can replace the folder which they are named after. */
     public static final Set<String> TYPES = Set.of("archive", "git", "link", "mount");

@@ -1,5 +1,7 @@
 package dev.suil.internal.types.base;
 
+import dev.suil.internal.step.AccessChange;
+import dev.suil.internal.step.ListChange;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -201,5 +203,14 @@ public final class Trees extends BuiltInSource<Trees.Key, Trees.Entries> {
     @Override
     public Object shown(Entries entries) {
         return Map.of("entries", entries.paths().size());
+    }
+
+    @Override
+    public List<AccessChange> access(Key key, Entries before, Entries after) {
+        return !after.settled() || !key.equals(Key.all(key.path()))
+                ? List.of()
+                : ListChange.between(before.paths(), after.paths()).removed().stream()
+                        .flatMap(path -> LineAccess.ofUnread(path).stream())
+                        .toList();
     }
 }

@@ -1,5 +1,7 @@
 package dev.suil.internal.types.command;
 
+import dev.suil.internal.step.ChangeFacts;
+import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepChange.Aspect;
 import dev.suil.internal.step.Work;
@@ -314,5 +316,15 @@ public record CommandResource(
     @Override
     public List<Message> risks() {
         return irreversible != null ? List.of(Message.of("CommandResource.irreversible", name)) : List.of();
+    }
+
+    @Override
+    public StepRole role() {
+        return StepRole.COMMAND;
+    }
+
+    @Override
+    public ChangeFacts describe(StepChange change, ChangeFacts usual, List<StepChange> changes) {
+        return Message.of("CommandResource.otherTriggers").equals(change.from()) ? ChangeFacts.PLAIN : usual;
     }
 }

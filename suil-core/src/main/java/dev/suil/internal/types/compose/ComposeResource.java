@@ -166,9 +166,9 @@ record ComposeResource(
                 changes.add(StepChange.of(
                         name + " image", is.image(), file.services().get(name)));
             } else if (newFile && !status.equals("missing") && is != null && inputs().isIdle(name, facts)) {
-                changes.add(StepChange.of(name, "present", "absent"));
+                changes.add(StepChange.of(StepChange.Aspect.REMOVAL, name, "present", "absent"));
             } else if (!declared && status.equals("undeclared")) {
-                changes.add(StepChange.of(name, "undeclared", "absent"));
+                changes.add(StepChange.of(StepChange.Aspect.REMOVAL, name, "undeclared", "absent"));
             } else if (!status.matches("running|starting") && !status.equals(goal(name))) {
                 String shown = status.equals("ended") ? "stopped" : status.replace('-', ' ');
                 changes.add(StepChange.of(name, shown, goal(name)));

@@ -1,5 +1,6 @@
 package dev.suil.internal.types.database;
 
+import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
@@ -114,5 +115,10 @@ public record MariadbDatabaseType(
     @Override
     public List<Message> risks() {
         return removal.risks(name, SERVER.toString());
+    }
+
+    @Override
+    public StepRole role() {
+        return StepRole.NAMED;
     }
 }

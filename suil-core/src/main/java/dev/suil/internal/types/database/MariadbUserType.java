@@ -1,5 +1,7 @@
 package dev.suil.internal.types.database;
 
+import dev.suil.internal.step.AccessChange;
+import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
@@ -209,7 +211,12 @@ public record MariadbUserType(
     }
 
     @Override
-    public List<Message> risks() {
-        return absent ? List.of(Message.of("ResourceComparison.access")) : List.of();
+    public StepRole role() {
+        return StepRole.NAMED;
+    }
+
+    @Override
+    public List<AccessChange> access(Facts facts, Work work) {
+        return DatabaseAccess.of(id(), work.changes());
     }
 }

@@ -1,5 +1,6 @@
 package dev.suil.internal.types.database;
 
+import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
@@ -204,5 +205,10 @@ public record PostgresqlDatabaseType(
     @Override
     public List<Message> risks() {
         return removal.risks(name, server().toString());
+    }
+
+    @Override
+    public StepRole role() {
+        return StepRole.NAMED;
     }
 }

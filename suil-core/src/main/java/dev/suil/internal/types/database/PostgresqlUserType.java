@@ -1,7 +1,8 @@
 package dev.suil.internal.types.database;
 
+import dev.suil.internal.step.AccessChange;
+import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
-import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.IdleFields;
@@ -306,7 +307,12 @@ public record PostgresqlUserType(
     }
 
     @Override
-    public List<Message> risks() {
-        return absent ? List.of(Message.of("ResourceComparison.access")) : List.of();
+    public StepRole role() {
+        return StepRole.NAMED;
+    }
+
+    @Override
+    public List<AccessChange> access(Facts facts, Work work) {
+        return DatabaseAccess.of(id(), work.changes());
     }
 }

@@ -2,7 +2,7 @@ package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.TextFile;
-import dev.suil.internal.types.file.AccessFiles;
+import dev.suil.internal.types.base.AccessFiles;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Precious;
 import dev.suil.internal.types.removal.SuilLogin;

@@ -7,7 +7,7 @@ import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.TextLines;
-import dev.suil.internal.types.file.AccessFiles;
+import dev.suil.internal.types.base.AccessFiles;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;

@@ -1,5 +1,11 @@
 package dev.suil.internal.types.edit;
 
+import dev.suil.internal.step.AccessChange;
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.StepRole;
+import dev.suil.internal.types.base.LineAccess;
+import dev.suil.internal.types.base.PredictedAccess;
+import java.nio.charset.StandardCharsets;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -122,5 +128,19 @@ public interface EditResource extends BuiltInResource, Partial {
         } catch (PlanException e) {
             return true; // it has damaged the markers of a block
         }
+    }
+
+    @Override
+    default StepRole role() {
+        return StepRole.EDIT;
+    }
+
+    /** Its text begins in a file that cannot be read yet. */
+    @Override
+    default List<AccessChange> access(Facts facts, Work work) {
+        Bytes text = text();
+        return text != null && work.changes().stream().anyMatch(StepChange::isUnread)
+                ? LineAccess.between(file().path(), "", new String(text.toArray(), StandardCharsets.UTF_8))
+                : PredictedAccess.of(facts, work);
     }
 }

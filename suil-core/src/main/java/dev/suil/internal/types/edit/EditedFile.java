@@ -1,5 +1,6 @@
 package dev.suil.internal.types.edit;
 
+import dev.suil.internal.types.base.OpenSecret;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepChange.Aspect;
 import dev.suil.internal.step.Work;
@@ -101,7 +102,7 @@ public record EditedFile(
             changes.add(StepChange.of(Aspect.MODE, "mode", null, after.modeText()));
         }
         changes.add(StepChange.of(new Change.Content("content", is.exists() ? old.toArray() : null, then.toArray())));
-        return new Work(changes, operations(edit, is.exists() ? old : null, then), FilesSource.predict(path, after));
+        return new Work(changes, operations(edit, is.exists() ? old : null, then), FilesSource.predict(path, after), false, secret && !edit.removes() ? OpenSecret.in(path, after, facts) : List.of());
     }
 
     private Bytes content(FileState is) {

@@ -1,7 +1,7 @@
 package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.file.AccessFiles;
+import dev.suil.internal.types.base.AccessFiles;
 import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.internal.types.file.Originals;
 import dev.suil.internal.types.file.PathNote;

@@ -48,7 +48,7 @@ public final class DirectoryPurge {
         if (!unwanted.isEmpty() || !is.settled()) {
             CharSequence others =
                     unwanted.isEmpty() ? Message.of("Change.unknown") : listed(directory.path(), unwanted);
-            changes.add(StepChange.of("others", others, Check.presence(false)));
+            changes.add(StepChange.of(StepChange.Aspect.REMOVAL, "others", others, Check.presence(false)));
         } else if (!force) {
             return List.of();
         }

@@ -1,5 +1,6 @@
 package dev.suil.internal.types.file;
 
+import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.data.DigestedIfSet;
@@ -307,11 +308,16 @@ public record DirectoryResource(
 
     @Override
     public List<Message> risks() {
-        return (absent ? recurse : purge) ? List.of(Message.of("ResourceComparison.empties")) : List.of();
+        return (absent ? recurse : purge) && !path.startsWith("/etc/suil/") ? List.of(Message.of("ResourceComparison.empties")) : List.of();
     }
 
     @Override
     public boolean hasStandingRisks() {
         return true;
+    }
+
+    @Override
+    public StepRole role() {
+        return StepRole.FOLDER;
     }
 }

@@ -1,5 +1,6 @@
 package dev.suil.internal.types.file;
 
+import dev.suil.internal.types.base.AccessFiles;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;

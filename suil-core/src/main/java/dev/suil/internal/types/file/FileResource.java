@@ -1,5 +1,8 @@
 package dev.suil.internal.types.file;
 
+import dev.suil.internal.step.StepRole;
+import dev.suil.internal.types.base.LineAccess;
+import dev.suil.internal.types.base.OpenSecret;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.data.DigestedIfSet;
@@ -216,6 +219,9 @@ public record FileResource(
     }
 
     private Fact<FileKey, FileState> fact() {
+        if (absent && LineAccess.isIn(path)) {
+            return FilesSource.content(path, null); // to name the access that ends
+        }
         FileKey key = wanted == null || existing.keep() ? FileKey.attributes(path) : wanted.key(path);
         return new Fact<>(existing.follow() ? FollowedFiles.INSTANCE : FilesSource.INSTANCE, key);
     }
@@ -344,6 +350,9 @@ public record FileResource(
             predicted.putAll(content.predict(path));
         }
         List<Message> risks = new ArrayList<>(FileRisks.ofMode(at, before, then));
+        if (secret && content() != null && (rewrite.isPresent() || before.mode() != then.mode())) {
+            risks.addAll(OpenSecret.in(at, then, facts));
+        }
         if (rewrite.isPresent()) {
             risks.addAll(FileRisks.ofLosing(at, before));
             risks.addAll(FileRisks.ofEmptying(at, before, content()));
@@ -395,5 +404,10 @@ public record FileResource(
             fields.put("absent", true);
         }
         return fields;
+    }
+
+    @Override
+    public StepRole role() {
+        return StepRole.FILE;
     }
 }

@@ -1,5 +1,6 @@
 package dev.suil.internal.types.file;
 
+import dev.suil.internal.types.base.AccessFiles;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;

@@ -131,7 +131,7 @@ public record LinkResource(String path, @Nullable String target, boolean force, 
 
     @Override
     public Optional<Replaced> replaced(List<StepChange> changes) {
-        return Optional.of(new Replaced(path, false))
+        return Optional.of(new Replaced(path, false, true))
                 .filter(any -> changes.stream().anyMatch(change -> change.aspect() != StepChange.Aspect.OWNER));
     }
 

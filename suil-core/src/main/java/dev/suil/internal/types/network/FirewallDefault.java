@@ -1,5 +1,11 @@
 package dev.suil.internal.types.network;
 
+import dev.suil.internal.step.AccessChange;
+import dev.suil.internal.step.ChangeFacts;
+import dev.suil.internal.step.StepRole;
+import dev.suil.internal.types.base.FileState;
+import dev.suil.plan.StepInfo;
+import dev.suil.resource.Access;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
@@ -281,5 +287,31 @@ public record FirewallDefault(@Nullable String policy, DeclaredRules items) impl
     /** The unit that loads the rules at boot. It is started or reloaded only after all files are in place. */
     private SystemdServiceResource service() {
         return new SystemdServiceResource(UNIT, policy == null ? false : null, policy != null, null);
+    }
+
+    @Override
+    public StepRole role() {
+        return StepRole.FIREWALL;
+    }
+
+    @Override
+    public boolean isCreatedBy(List<StepChange> changes) {
+        return changes.stream().anyMatch(change -> change.content() != null && change.content().from() == null);
+    }
+
+    @Override
+    public ChangeFacts describe(StepChange change, ChangeFacts usual, List<StepChange> changes) {
+        return usual.with(ChangeFacts.Trait.GENERATED, change.content() != null);
+    }
+
+    @Override
+    public List<AccessChange> access(Facts facts, Work work) {
+        boolean on = table().reads().stream().anyMatch(fact -> facts.get(fact) instanceof FileState file && file.isFile());
+        if (on == (policy == null)) {
+            return List.of(AccessChange.of(
+                    on ? StepInfo.Effect.BEGINS : StepInfo.Effect.ENDS, Access.Way.OTHER_PORTS, "", ""));
+        }
+        String purged = on ? String.join("", DeclaredRules.purged(facts).values()) : "";
+        return PortAccess.between(purged, "", List.of(), items.rules().values());
     }
 }

@@ -1,5 +1,7 @@
 package dev.suil.internal.types.network;
 
+import dev.suil.internal.step.AccessChange;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.FileState;
@@ -79,5 +81,10 @@ public record FirewallRemoval(String name) implements Removable {
     @Override
     public List<Claim> inside() {
         return isDefault() ? List.of() : List.of(Claim.entriesOf(FirewallDefault.FOLDER));
+    }
+
+    @Override
+    public List<AccessChange> access(Facts facts, Work work) {
+        return absent().access(facts, work);
     }
 }

@@ -1,10 +1,15 @@
 package dev.suil.internal.types.network;
 
+import dev.suil.internal.step.AccessChange;
+import dev.suil.internal.step.ChangeFacts;
+import dev.suil.internal.step.StepRole;
+import dev.suil.internal.types.base.FileKey;
+import dev.suil.internal.types.base.FileState;
+import java.util.HashMap;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.template.Unknown;
 import dev.suil.internal.types.base.AllOrNothing;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -13,7 +18,6 @@ import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
-import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
@@ -21,17 +25,12 @@ import dev.suil.resource.Need;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
-import dev.suil.resource.UnknownField;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,49 +129,6 @@ public record FirewallRules(String name, @Nullable Bytes rules, boolean limited,
         return others.and(this).withClosing(plan, List.of(before), facts);
     }
 
-    /** The rules of an item for a report, also with unknown senders. An unknown port is named after the item. */
-    public static String shown(DeclaredResource item) {
-        Map<String, Object> fields = item.fields();
-        if (!(fields.get("from") instanceof UnknownField || fields.get("ports") instanceof UnknownField)) {
-            return item.resource() instanceof FirewallRules known && known.rules != null
-                    ? new String(known.rules.toArray(), StandardCharsets.UTF_8)
-                    : "";
-        }
-        String ports = String.join(
-                ", ",
-                values(fields.get("ports"), "").stream()
-                        .map(port ->
-                                port.contains("<") ? "<" + item.resource().id().name() + ">" : port)
-                        .toList());
-        StringBuilder lines = new StringBuilder();
-        for (String sender : new LinkedHashSet<>(values(fields.get("from"), ""))) {
-            for (String protocol : values(fields.get("protocol"), "tcp")) {
-                lines.append(sender.isEmpty() ? "" : "ip saddr " + sender + " ")
-                        .append(ports.isEmpty() ? "" : protocol + " dport { " + ports + " } ")
-                        .append("accept\n");
-            }
-        }
-        return lines.toString();
-    }
-
-    private static List<String> values(@Nullable Object field, String otherwise) {
-        return field instanceof List<?> items
-                ? items.stream().map(String::valueOf).toList()
-                : Unknown.split(Objects.toString(field, otherwise), ", ");
-    }
-
-    /** The ports of a rule, such as {@code 22} or {@code 53/udp}, each with its sender. Empty text stands for all. */
-    public static Map<String, String> opened(String rule) {
-        Matcher parts = DeclaredRules.RULE.matcher(rule);
-        Map<String, String> ports = new LinkedHashMap<>();
-        if (parts.matches()) {
-            for (String port : Unknown.split(Objects.toString(parts.group(3), ""), ", ")) {
-                ports.put("udp".equals(parts.group(2)) ? port + "/udp" : port, Objects.toString(parts.group(1), ""));
-            }
-        }
-        return ports;
-    }
-
     private static StepChange withoutEffect(StepChange change) {
         return change.content() != null ? change.named(Message.of("FirewallRules.inactiveContent")) : change;
     }
@@ -180,5 +136,41 @@ public record FirewallRules(String name, @Nullable Bytes rules, boolean limited,
     FileResource file() {
         String path = FirewallDefault.FOLDER + "/" + name + ".nft";
         return rules == null ? FileResource.absent(path) : FileResource.of(path, rules, Attributes.ANY);
+    }
+
+    @Override
+    public StepRole role() {
+        return StepRole.FIREWALL_RULE;
+    }
+
+    /** The file that holds it is suil's own. */
+    @Override
+    public ChangeFacts describe(StepChange change, ChangeFacts usual, List<StepChange> changes) {
+        return usual.with(ChangeFacts.Trait.IMPLIED, change.isAttributeOfNewPath());
+    }
+
+    /** Without the firewall, every port is open anyway. */
+    @Override
+    public List<AccessChange> access(Facts facts, Work work) {
+        if (!enforced && !facts.get(FilesSource.attributes(FirewallDefault.TABLE)).exists()) {
+            return List.of();
+        }
+        Map<String, String> files = facts.has(FirewallPorts.ALL) ? facts.get(FirewallPorts.ALL).rules() : Map.of();
+        Fact<FileKey, FileState> own = FilesSource.content(file().path(), null);
+        String before = Optional.of(own)
+                .filter(facts::has)
+                .flatMap(fact -> facts.get(fact).bytes())
+                .map(FirewallRules::text)
+                .orElse(files.getOrDefault(name, ""));
+        Map<String, String> rest = new HashMap<>(files);
+        rest.remove(name);
+        Map<String, String> staying = new HashMap<>(rest);
+        staying.putAll(others.rules());
+        staying.remove(name);
+        return PortAccess.between(before, rules == null ? "" : text(rules), rest.values(), staying.values());
+    }
+
+    private static String text(Bytes rules) {
+        return new String(rules.toArray(), StandardCharsets.UTF_8);
     }
 }

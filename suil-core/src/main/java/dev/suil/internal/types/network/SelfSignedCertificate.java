@@ -227,4 +227,9 @@ public record SelfSignedCertificate(
     private Fact<Certificates.Key, Certificate> fact() {
         return Certificates.of(path, key);
     }
+
+    @Override
+    public boolean isCreatedBy(List<StepChange> changes) {
+        return !changes.isEmpty() && changes.stream().allMatch(change -> change.from() == null);
+    }
 }

@@ -1,5 +1,7 @@
 package dev.suil.internal.types.packages;
 
+import dev.suil.internal.step.ChangeFacts;
+import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepChange.Aspect;
 import dev.suil.internal.step.Work;
@@ -398,5 +400,16 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
 
     private Fact<?, PackageStatus> fact(String name) {
         return manager.fact(name, wanted instanceof PackageState.Latest ? options.newest() : null);
+    }
+
+    @Override
+    public StepRole role() {
+        return StepRole.PACKAGE;
+    }
+
+    /** If only some of its packages are missing, their changes say which. */
+    @Override
+    public ChangeFacts describe(StepChange change, ChangeFacts usual, List<StepChange> changes) {
+        return change.aspect() == Aspect.CREATION && changes.size() != names.size() ? ChangeFacts.PLAIN : usual;
     }
 }

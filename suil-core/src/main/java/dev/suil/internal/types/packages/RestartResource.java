@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Reboots the host if upgraded packages request it. The {@code reboot} handler does the work. */
-record RestartResource() implements BuiltInResource {
+public record RestartResource() implements BuiltInResource {
 
     /** Debian's packages create this file to request a reboot. */
     private static final String ASKED = "/run/reboot-required";

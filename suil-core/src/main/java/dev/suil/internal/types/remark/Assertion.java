@@ -1,5 +1,6 @@
 package dev.suil.internal.types.remark;
 
+import dev.suil.internal.step.StepRole;
 import dev.suil.internal.released.stored.StoredDigests;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
@@ -87,5 +88,10 @@ public record Assertion(String name, Holds holds, @Nullable Question question, S
         List<String> all = Stream.concat(printed.stream(), message.lines().filter(line -> !line.isBlank()))
                 .toList();
         return all.isEmpty() ? List.of(Messages.text("Assertion.notTrue")) : all;
+    }
+
+    @Override
+    public StepRole role() {
+        return StepRole.CHECK;
     }
 }

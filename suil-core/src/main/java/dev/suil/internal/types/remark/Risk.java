@@ -1,5 +1,6 @@
 package dev.suil.internal.types.remark;
 
+import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.resource.Fact;
@@ -45,5 +46,10 @@ public record Risk(String text, @Nullable Question question) implements Remark {
     @Override
     public List<Message> risks() {
         return question == null ? List.of(Message.of("ResourceComparison.declaredRisk")) : List.of();
+    }
+
+    @Override
+    public StepRole role() {
+        return StepRole.CHECK;
     }
 }

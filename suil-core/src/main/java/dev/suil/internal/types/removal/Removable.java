@@ -1,5 +1,8 @@
 package dev.suil.internal.types.removal;
 
+import dev.suil.internal.step.AccessChange;
+import dev.suil.internal.step.Work;
+import dev.suil.internal.types.base.PredictedAccess;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -106,6 +109,11 @@ public interface Removable {
     /** Whether it still does. It may throw like {@link #note}. */
     default boolean givesAccess(Facts facts) {
         return givesAccess();
+    }
+
+    /** The access that ends with the {@code work} of its removal. */
+    default List<AccessChange> access(Facts facts, Work work) {
+        return PredictedAccess.of(facts, work);
     }
 
     /** Whether it stays listed after pruning even if it is as suil found it, because it gives access or holds data. */

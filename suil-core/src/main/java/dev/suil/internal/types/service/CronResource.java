@@ -1,5 +1,7 @@
 package dev.suil.internal.types.service;
 
+import dev.suil.internal.step.ChangeFacts;
+import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -85,5 +87,11 @@ public record CronResource(FileResource file) implements BuiltInResource {
     @Override
     public Work work(Facts facts, boolean force) {
         return file.work(facts, force);
+    }
+
+    /** The file that holds it is suil's own. */
+    @Override
+    public ChangeFacts describe(StepChange change, ChangeFacts usual, List<StepChange> changes) {
+        return usual.with(ChangeFacts.Trait.IMPLIED, change.isAttributeOfNewPath());
     }
 }

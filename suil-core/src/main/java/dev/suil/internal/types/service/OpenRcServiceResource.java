@@ -1,5 +1,6 @@
 package dev.suil.internal.types.service;
 
+import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepChange.Aspect;
 import dev.suil.internal.step.Work;
@@ -130,5 +131,10 @@ public record OpenRcServiceResource(
 
     private String variable() {
         return "service=" + Sh.quote(service) + "\n";
+    }
+
+    @Override
+    public StepRole role() {
+        return StepRole.SERVICE;
     }
 }

@@ -1,5 +1,6 @@
 package dev.suil.internal.types.service;
 
+import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepChange.Aspect;
 import dev.suil.internal.step.Work;
@@ -222,5 +223,10 @@ public record SystemdServiceResource(
                 operations.add(SystemdScripts.operation(verb, SystemdServiceResource.this.unit));
             }
         }
+    }
+
+    @Override
+    public StepRole role() {
+        return StepRole.SERVICE;
     }
 }

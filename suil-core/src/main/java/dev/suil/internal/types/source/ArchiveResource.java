@@ -200,7 +200,7 @@ public record ArchiveResource(
 
     @Override
     public Optional<Replaced> replaced(List<StepChange> changes) {
-        return Optional.of(new Replaced(path, false));
+        return Optional.of(new Replaced(path, false, false));
     }
 
     /** With a checksum, the stamp lacks the address. A list of digests can be the same for all versions. */
@@ -228,7 +228,7 @@ public record ArchiveResource(
     }
 
     private static StepChange oldFilesGo(CharSequence files) {
-        return StepChange.of("old files", files, "absent");
+        return StepChange.of(StepChange.Aspect.REMOVAL, "old files", files, "absent");
     }
 
     /** The string that identifies this archive in the first line of the stamp file. */
@@ -344,5 +344,10 @@ public record ArchiveResource(
 
     private static String modeScript(Attributes attributes) {
         return new Attributes(null, null, attributes.mode()).script("{} +");
+    }
+
+    @Override
+    public boolean isCreatedBy(List<StepChange> changes) {
+        return !changes.isEmpty() && changes.stream().allMatch(change -> change.from() == null);
     }
 }

@@ -161,7 +161,7 @@ public record GitResource(
 
     @Override
     public Optional<Replaced> replaced(List<StepChange> changes) {
-        return Optional.of(new Replaced(path, false)).filter(any -> !url.isEmpty());
+        return Optional.of(new Replaced(path, false, false)).filter(any -> !url.isEmpty());
     }
 
     @Override
@@ -255,5 +255,10 @@ public record GitResource(
     @Override
     public List<Message> risks() {
         return url.isEmpty() ? List.of(Message.of("GitResource.deleted", path)) : List.of();
+    }
+
+    @Override
+    public boolean isCreatedBy(List<StepChange> changes) {
+        return !changes.isEmpty() && changes.stream().allMatch(change -> change.from() == null);
     }
 }

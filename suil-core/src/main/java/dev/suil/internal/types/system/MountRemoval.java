@@ -7,7 +7,7 @@ import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.Mounts;
 import dev.suil.internal.types.base.Trees;
-import dev.suil.internal.types.file.AccessFiles;
+import dev.suil.internal.types.base.AccessFiles;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Verdict;

@@ -253,7 +253,7 @@ public record MountResource(
                 .filter(change -> change.aspect() == Aspect.ACTIVITY)
                 .filter(change -> !Message.of("MountResource.asBefore").equals(change.from()))
                 .findAny()
-                .map(any -> new Replaced(path, true));
+                .map(any -> new Replaced(path, true, true));
     }
 
     /** A remount keeps the value of an option that it does not name. */

@@ -1,5 +1,7 @@
 package dev.suil.internal.types.system;
 
+import dev.suil.internal.step.ChangeFacts;
+import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
@@ -283,5 +285,23 @@ public record SysctlResource(String path, @Nullable String value, String file) i
             return Operation.of(names, script + Bundled.script(SysctlResource.class, "sysctl-end.sh"))
                     .withBatch(this);
         }
+    }
+
+    @Override
+    public StepRole role() {
+        return StepRole.KERNEL_SETTING;
+    }
+
+    @Override
+    public boolean isCreatedBy(List<StepChange> changes) {
+        return false; // the kernel has the setting, even if no file does
+    }
+
+    /** Its line repeats its value. */
+    @Override
+    public ChangeFacts describe(StepChange change, ChangeFacts usual, List<StepChange> changes) {
+        return usual.with(
+                ChangeFacts.Trait.GENERATED,
+                change.content() != null && changes.stream().anyMatch(other -> other.isOf("value")));
     }
 }

@@ -1,5 +1,6 @@
 package dev.suil.internal.types.file;
 
+import dev.suil.internal.types.base.AccessFiles;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.types.base.Attributes;

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.node;
 
+import dev.suil.internal.step.NodeFacts;
 import dev.suil.SuilException;
 import dev.suil.internal.support.problem.KeptCauses;
 import dev.suil.internal.support.problem.OldLibrary;
@@ -26,6 +27,7 @@ public final class NodeFailure extends Exception {
     private final FailureCode code;
     private final @Nullable String hint;
     private final transient List<Problem> problems;
+    private transient NodeFacts.@Nullable Failed firstLine;
 
     /** For a sentence that is {@linkplain #and added} to a failure, or a cause without a code. */
     public NodeFailure(String message, @Nullable String hint) {
@@ -62,7 +64,18 @@ public final class NodeFailure extends Exception {
 
     /** Returns a failure that combines this one with {@code next}. */
     public NodeFailure and(NodeFailure next) {
-        return new NodeFailure(code, getMessage() + "\n" + next.getMessage(), next.hint, problems);
+        return new NodeFailure(code, getMessage() + "\n" + next.getMessage(), next.hint, problems).startingWith(firstLine);
+    }
+
+    /** Says what the first line of this new failure consists of, and returns it. */
+    public NodeFailure startingWith(NodeFacts.@Nullable Failed parts) {
+        firstLine = parts;
+        return this;
+    }
+
+    /** Null unless it is the failure of an operation. */
+    public NodeFacts.@Nullable Failed firstLine() {
+        return firstLine;
     }
 
     /** Returns a copy with secrets redacted by {@code safe}. */

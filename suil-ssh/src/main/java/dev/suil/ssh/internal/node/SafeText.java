@@ -32,18 +32,33 @@ public final class SafeText {
 
     private final List<Revealer> revealers;
     private final @Nullable String sudoPassword;
+    private final Map<String, String> replacements;
     private int known = -1;
     private Redactor redactor = Redactor.none();
 
     /** @param sudoPassword an additional password to redact; null for none */
     public SafeText(List<Revealer> revealers, @Nullable String sudoPassword) {
+        this(revealers, sudoPassword, Map.of());
+    }
+
+    private SafeText(List<Revealer> revealers, @Nullable String sudoPassword, Map<String, String> replacements) {
         this.revealers = List.copyOf(revealers);
         this.sudoPassword = sudoPassword;
+        this.replacements = replacements;
+    }
+
+    /** Returns a copy that also replaces each of these texts. */
+    public SafeText replacing(Map<String, String> texts) {
+        return new SafeText(revealers, sudoPassword, texts);
     }
 
     /** Returns a sanitized copy of {@code text}. */
     public String of(String text) {
-        return TerminalSanitizer.of(redactor().redact(text));
+        String safe = TerminalSanitizer.of(redactor().redact(text));
+        for (Map.Entry<String, String> one : replacements.entrySet()) {
+            safe = safe.replace(one.getKey(), one.getValue());
+        }
+        return safe;
     }
 
     /** Sanitizes command output, even if it is truncated in the middle of a secret. */

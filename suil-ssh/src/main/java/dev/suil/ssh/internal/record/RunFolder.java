@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.record;
 
+import dev.suil.internal.step.NodeFacts;
 import dev.suil.Shard;
 import dev.suil.data.Mapping;
 import dev.suil.internal.json.JsonOutput;
@@ -73,16 +74,16 @@ public final class RunFolder implements AutoCloseable {
     }
 
     public void write(RunRecord record) throws IOException {
-        PrivateFiles.write(folder.resolve("run.json"), text(record));
+        PrivateFiles.write(folder.resolve("run.json"), text(record, null));
     }
 
     /** Writes a node's folder atomically. */
-    public void write(NodeRecord record, Mapping config) throws IOException {
+    public void write(NodeRecord record, NodeFacts outcomes, Mapping config) throws IOException {
         Path temporary = folder.resolve("." + record.node() + ".new");
         PrivateFiles.newFolder(temporary);
         try {
             PrivateFiles.write(temporary.resolve("config.yaml"), YamlWriter.write(config));
-            PrivateFiles.write(temporary.resolve("record.json"), text(record));
+            PrivateFiles.write(temporary.resolve("record.json"), text(record, outcomes));
             Files.move(temporary, folder.resolve(record.node()));
         } catch (IOException e) {
             FileTrees.delete(temporary);
@@ -90,13 +91,17 @@ public final class RunFolder implements AutoCloseable {
         }
     }
 
-    private static String text(Record record) throws IOException {
+    private static String text(Record record, @Nullable NodeFacts outcomes) throws IOException {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         JsonOutput.document(text, json -> {
             json.writeStartObject();
             json.writeNumberField("format", StoredFormat.NUMBER);
             json.writeStringField("suil", StoredFormat.VERSION);
             RecordJson.fields(record, json);
+            if (outcomes != null) {
+                json.writeFieldName(StoredSteps.OUTCOMES);
+                RecordJson.write(outcomes, json);
+            }
             json.writeEndObject();
         });
         return text.toString(StandardCharsets.UTF_8);

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.released;
 
+import dev.suil.plan.NodePlan;
 import dev.suil.Node;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.module.LoadedModule;
@@ -124,6 +125,15 @@ public record ReleasedPlan(
                                         risk -> risk.is("UserAbsent.homeLost"),
                                         wording))
                         .toList());
+    }
+
+    /** Adds the risks that no release up to 0.5.0 knew, if {@code plan} is of one. */
+    public static PlannedNode withLaterRisks(SavedPlan plan, PlannedNode saved, NodePlan now, UnaryOperator<String> wording) {
+        Stream<String> later = risks(
+                now.modules(), step -> true, risk -> risk.is("OpenSecret.readable") || risk.is("MountResource.hides"), wording);
+        return version(plan).matches("0\\.[1-5]\\..*")
+                ? PlanCopies.of(saved, saved.resources(), saved.handlers(), Stream.concat(saved.risks().stream(), later).toList())
+                : saved;
     }
 
     /** No release showed the mode of a file that an edit creates. */

@@ -2,10 +2,8 @@ package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.plan.ContentDiff;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.ssh.RunEvent.ShownChange;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Counts and shortens unified diffs. */
 final class DiffLines {
@@ -20,16 +18,9 @@ final class DiffLines {
 
     private DiffLines() {}
 
-    /** The diffs of {@code changes} that contain lines. For some contents, the diff is only a note about the size. */
-    static List<String> among(List<ShownChange> changes) {
-        List<String> diffs = new ArrayList<>();
-        for (ShownChange change : changes) {
-            @Nullable String diff = change.secret() || change.diff() == null ? change.preview() : change.diff();
-            if (diff != null && diff.startsWith("@@")) {
-                diffs.add(ContentDiff.withoutLoneCr(diff));
-            }
-        }
-        return diffs;
+    /** For some contents, the diff is only a note about the size. */
+    static boolean hasLines(String diff) {
+        return diff.startsWith("@@");
     }
 
     /** The added and removed lines, with their signs. */
@@ -109,6 +100,11 @@ final class DiffLines {
                 + (removed == 0 ? "" : "-" + removed)
                 + (added + removed == 1 ? " line" : " lines")
                 + note(diff);
+    }
+
+    /** Like {@link #count}, without the sign if all lines are new. */
+    static String countOfNew(String diff) {
+        return hasLines(diff) && signed(diff, '-').isEmpty() ? count(diff).replaceFirst("^\\+", "") : count(diff);
     }
 
     /** The note about line ends and byte order marks that follows the first range, after a comma; else empty. */

@@ -1,5 +1,12 @@
 package dev.suil.ssh.internal.report;
 
+import dev.suil.internal.check.diff.DiffStep;
+import dev.suil.internal.step.StepFacts;
+import dev.suil.internal.step.StepRole;
+import dev.suil.plan.StepInfo;
+import dev.suil.ssh.internal.released.OlderSteps;
+import org.jspecify.annotations.Nullable;
+import dev.suil.internal.check.diff.DiffStep.Scope;
 import dev.suil.diff.Difference;
 import dev.suil.diff.WorkspaceDiff;
 import dev.suil.internal.check.diff.DifferenceList;
@@ -10,18 +17,13 @@ import dev.suil.problem.ProblemCode;
 import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.internal.report.ChangeReport.Block;
 import dev.suil.ssh.internal.report.ChangeReport.Kind;
-import dev.suil.ssh.internal.report.ChangeWords.Items;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /** The report for {@code suil diff}. */
 public final class DiffReport {
@@ -34,9 +36,9 @@ public final class DiffReport {
     private final Map<ReportedStep, List<String>> handlers = new LinkedHashMap<>();
     private final ListOrder<ReportedStep> order = new ListOrder<>();
 
-    /** The steps of each new node that its row stands for. */
-    private final Map<String, Integer> folded = new HashMap<>();
-
+    private final NewNodeRows newNodes;
+    /** The steps of each module that a node no longer has, by the node and the module. */
+    private final Map<List<String>, List<ReportedStep>> dropped = new LinkedHashMap<>();
     /** The names of the things that have each risk. */
     private final Map<Risk, Set<String>> risks = new LinkedHashMap<>();
 
@@ -52,6 +54,7 @@ public final class DiffReport {
     private DiffReport(Layout layout) {
         this.layout = layout;
         this.blocks = new ReportBlocks(layout);
+        this.newNodes = new NewNodeRows(layout);
     }
 
     /** @param revisions says what was compared */
@@ -71,108 +74,106 @@ public final class DiffReport {
     }
 
     private List<Block> blocks(WorkspaceDiff diff) {
-        List<Difference> newNodes = diff.differences().stream()
-                .filter(one -> DiffSteps.isOfNode(one) && one.kind() == Difference.Kind.ADDED && layout.folds())
-                .toList();
-        newNodes.forEach(one -> one.nodes().forEach(node -> folded.put(node, 0)));
+        DifferenceList stored = diff.differences() instanceof DifferenceList own ? own : null;
+        List<DiffStep> all = stored != null ? stored.steps() : diff.differences().stream().map(OlderSteps::of).toList();
+        layout.groups().putAll(stored == null ? Map.of() : stored.groups());
         Set<List<String>> newModules = new HashSet<>();
-        for (Difference one : diff.differences()) {
-            if (DiffSteps.isOfNode(one) && one.kind() == Difference.Kind.CHANGED) {
-                List<String> added = DiffSteps.of(one, layout)
-                        .change("modules")
-                        .map(list -> Items.of(list).added())
-                        .orElse(List.of());
-                one.nodes().forEach(node -> added.forEach(module -> newModules.add(List.of(node, module))));
-            }
-        }
+        all.stream()
+                .filter(step -> step.scope() == Scope.NEW_MODULE)
+                .forEach(step -> step.difference().nodes().forEach(node -> newModules.add(List.of(node, step.facts().module()))));
         blocks.newModules((node, module) -> newModules.contains(List.of(node, module)));
-        diff.differences().stream()
-                .filter(one -> !(DiffSteps.isOfNode(one) && one.kind() == Difference.Kind.ADDED && layout.folds()))
-                .forEach(this::add);
+        all.forEach(this::add);
+        dropped.forEach((module, steps) -> blocks.step(module.subList(0, 1), droppedModule(steps)));
         order.sorted(List.copyOf(handlers.keySet()), step -> step)
                 .forEach(step -> blocks.step(handlers.getOrDefault(step, List.of()), step));
-        // Without the firewall's own item, its rules decide nothing.
-        Set<String> open = diff.differences().stream()
-                .filter(one -> one.subject().equals(Access.FIREWALL) && one.kind() == Difference.Kind.REMOVED)
-                .flatMap(one -> one.nodes().stream())
-                .collect(Collectors.toSet());
-        for (Difference rules : DifferenceList.rules(diff.differences())) {
-            blocks.access(
-                    rules.nodes().stream().filter(node -> !open.contains(node)).toList(),
-                    DiffSteps.of(rules, layout),
-                    false);
-        }
-        risks.forEach((risk, names) -> blocks.risk(risk.nodes(), risk.of(names)));
-        if (!newNodes.isEmpty()) {
-            List<String> nodes =
-                    newNodes.stream().flatMap(one -> one.nodes().stream()).toList();
-            blocks.block(Block.of(
-                    Kind.CHANGES,
-                    "",
-                    nodes,
-                    newNodes.stream().map(this::newNode).toList()));
-        }
-        blocks.warnings(diff.warnings().stream().map(DiffReport::warning).toList());
+        risks.forEach((risk, names) -> blocks.risk(risk.nodes(), risk.of(names), false));
+        newNodes.block().ifPresent(blocks::block);
+        blocks.warnings(diff.warnings().stream()
+                .map(warning -> warning(warning, stored != null && stored.isOfNewWorkspace(warning)))
+                .toList());
         diff.problems().forEach(problem -> blocks.block(new Failure("Error", problem.toString()).block(layout)));
         return blocks.list();
     }
 
-    private void add(Difference difference) {
-        ReportedStep step = DiffSteps.of(difference, layout);
-        List<String> all = difference.nodes();
-        List<String> own =
-                new ArrayList<>(List.of(Objects.toString(difference.risk(), "").split("; ")));
-        blocks.access(all, step, own.remove(Messages.text("ResourceComparison.access")));
-        if (!String.join("", own).isEmpty()) {
-            String text = String.join("; ", own);
+    private void add(DiffStep one) {
+        ReportedStep step = step(one);
+        List<String> nodes = one.difference().nodes();
+        boolean values = step.is(StepRole.VALUES);
+        boolean inherited = one.scope() == Scope.NEW_NODE && layout.folds();
+        if (values || !inherited) {
+            blocks.dangers(nodes, step);
+        }
+        if (inherited || layout.folds() && step.is(StepRole.NODE) && step.kind() == RowMark.NEW) {
+            newNodes.add(nodes, step, one.possibleRisks().size());
+            return;
+        }
+        for (String text : one.possibleRisks()) {
             // A ready module can have the same risk for each of many things.
-            String general = layout.isBrief(step.module()) && step.type().equals("package")
-                    ? text.replace(" " + step.name() + " ", NAMES)
-                    : text;
-            risks.computeIfAbsent(new Risk(step.module(), step.type(), general, all), any -> new LinkedHashSet<>())
+            String general = layout.isBrief(step.module()) && step.is(StepRole.PACKAGE) ? text.replace(" " + step.name() + " ", NAMES) : text;
+            risks.computeIfAbsent(new Risk(step.module(), step.type(), general, nodes), any -> new LinkedHashSet<>())
                     .add(step.name());
         }
-        List<String> nodes = all.stream()
-                .filter(node -> step.removes() || folded.computeIfPresent(node, (any, count) -> count + 1) == null)
-                .toList();
-        blocks.step(nodes, step);
-        List<String> old =
-                all.stream().filter(node -> !folded.containsKey(node)).toList();
-        List<ReportedStep> notified = difference.handlers().stream()
-                .map(handler -> ReportedStep.running(step.module(), handler))
+        if (one.scope() == Scope.DROPPED_MODULE && layout.folds()) {
+            nodes.forEach(node -> dropped.computeIfAbsent(List.of(node, step.module()), any -> new ArrayList<>()).add(step));
+        } else if (!values || layout.isBrief(step.module())) {
+            blocks.step(nodes, step);
+        }
+        List<ReportedStep> notified = one.handlers().stream()
+                .map(handler -> ReportedStep.of(handler, List.of()).withDoubt(doubt(handler, null)))
                 .toList();
         order.add(notified);
-        notified.forEach(handler ->
-                handlers.computeIfAbsent(handler, any -> new ArrayList<>()).addAll(old));
+        notified.forEach(handler -> handlers.computeIfAbsent(handler, any -> new ArrayList<>()).addAll(nodes));
     }
 
-    private static String warning(Problem warning) {
+    /** One step that counts what goes with a module, and what stays. */
+    private static ReportedStep droppedModule(List<ReportedStep> steps) {
+        List<ReportedStep> going = steps.stream().filter(step -> step.kind() == RowMark.REMOVED && !step.is(StepRole.MODULE)).toList();
+        int staying = (int) steps.stream().filter(step -> step.kind() == RowMark.NONE && !step.remarks().isEmpty()).count();
+        List<String> parts = new ArrayList<>(going.stream().flatMap(step -> step.remarks().stream().limit(1)).distinct().toList());
+        LoopRows.groups(going, ReadyRows::noun, 1).forEach(same -> parts.add(
+                same.size() == 1 ? same.get(0).subject() : Messages.count(same.size(), ReadyRows.noun(same.get(0)))));
+        if (staying > 0) {
+            parts.add(Messages.text("DiffReport.staying", Messages.count(staying, "item")));
+        }
+        String module = steps.get(0).module();
+        return ReportedStep.of(
+                        StepFacts.of("", Messages.text("DiffReport.module"), module, StepInfo.Kind.REMOVE, StepRole.MODULE), List.of())
+                .withRemarks(parts)
+                .withPlaces(steps.stream().flatMap(step -> step.places().stream()).distinct().toList());
+    }
+
+    private static ReportedStep step(DiffStep one) {
+        Difference difference = one.difference();
+        List<ShownChange> changes = difference.details().stream()
+                .map(detail -> new ShownChange(detail.what(), detail.from(), detail.to(), detail.diff(), false))
+                .toList();
+        return ReportedStep.of(one.facts(), changes)
+                .withTitle(one.title())
+                .withRemarks(one.remarks())
+                .withDoubt(doubt(one.facts(), difference.doubt()))
+                .withPlaces(difference.causes().stream()
+                        .filter(cause -> !cause.old() || !difference.causes().contains(new Difference.Cause(cause.file(), cause.line(), false)))
+                        .map(Difference.Cause::toString)
+                        .toList());
+    }
+
+    private static ReportedStep.@Nullable Doubt doubt(StepFacts step, @Nullable String reason) {
+        String words =
+                switch (step.kind()) {
+                    case CREATE -> Messages.text("DiffReport.mayCome");
+                    case REMOVE -> Messages.text("DiffReport.mayGo");
+                    case RUN -> Messages.text("DiffReport.mayRun");
+                    default -> Messages.text("DiffReport.mayChange");
+                };
+        return step.certainty() == StepInfo.Certainty.CERTAIN ? null : new ReportedStep.Doubt(words, reason);
+    }
+
+    private static String warning(Problem warning, boolean ofNew) {
         String line = warning.toString().lines().findFirst().orElse("");
-        boolean inNew = warning.code() == ProblemCode.WORKSPACE_UNUSED_FILE
-                || warning.code() == ProblemCode.WORKSPACE_UNUSED_KEY;
-        if (!inNew) {
+        if (!ofNew && warning.code() != ProblemCode.WORKSPACE_UNUSED_FILE && warning.code() != ProblemCode.WORKSPACE_UNUSED_KEY) {
             return Messages.text("DiffReport.inOld", line);
         }
-        return warning.other() == null ? line : line + " (" + warning.other() + ")";
-    }
-
-    private Row newNode(Difference difference) {
-        ReportedStep step = DiffSteps.of(difference, layout);
-        Function<String, String> value =
-                field -> step.change(field).map(ShownChange::to).orElse("");
-        String subject = Messages.text(
-                "DiffReport.newNode",
-                String.join(", ", difference.nodes()),
-                value.apply("role"),
-                value.apply("modules"));
-        List<String> parts = step.changes().stream()
-                .filter(change -> !change.what().matches("role|modules")
-                        && !(change.what().equals("phase") && "main".equals(change.to())))
-                .map(ChangeWords::wanted)
-                .toList();
-        int steps = folded.getOrDefault(difference.nodes().get(0), 0);
-        List<String> notes =
-                steps == 0 ? List.of() : List.of(Messages.text("DiffReport.folded", Messages.count(steps, "step")));
-        return new Row(RowMark.NEW, subject, parts, List.of(), notes, StepRow.place(step, layout));
+        return (warning.other() == null ? line : line + " (" + warning.other() + ")")
+                + (warning.hint() == null ? "" : "\n" + warning.hint());
     }
 }

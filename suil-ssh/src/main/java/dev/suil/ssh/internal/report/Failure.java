@@ -1,40 +1,44 @@
 package dev.suil.ssh.internal.report;
 
-import dev.suil.internal.state.prune.Removing;
+import dev.suil.internal.secret.PlainSecretMask;
+import dev.suil.internal.step.NodeFacts;
+import dev.suil.internal.step.StepFacts;
+import dev.suil.internal.step.StepRole;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.ssh.RunEvent.OperationEnded;
 import dev.suil.ssh.internal.node.SystemdLines;
-import dev.suil.ssh.internal.report.ChangeReport.Block;
-import dev.suil.ssh.internal.report.ChangeReport.Group;
-import dev.suil.ssh.internal.report.ChangeReport.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import dev.suil.plan.StepInfo.Certainty;
+import dev.suil.plan.StepInfo.Outcome;
+import dev.suil.ssh.RunEvent.OperationEnded;
+import dev.suil.ssh.internal.report.ChangeReport.Block;
+import dev.suil.ssh.internal.report.ChangeReport.Group;
+import dev.suil.ssh.internal.report.ChangeReport.Kind;
 
 /**
  * Why a node has failed, and how far its apply has come.
  *
  * @param result such as {@code failed}
- * @param planned the resources that were to change, in order, each with its place or empty text; null in a dry run
- * @param joined those of {@code planned} that share the operation of the resource before them
- * @param operations those that have ended
+ * @param outcomes null in a dry run
+ * @param places where the resources are declared, by their ids
+ * @param operations those that have started
  */
 record Failure(
         String result,
         String message,
         @Nullable String hint,
-        @Nullable Map<String, String> planned,
-        Set<String> joined,
+        @Nullable NodeFacts outcomes,
+        Map<String, String> places,
         List<OperationEnded> operations) {
 
     /** A failure before any change. */
     Failure(String result, String message) {
-        this(result, message, null, null, Set.of(), List.of());
+        this(result, message, null, null, Map.of(), List.of());
     }
 
     /** The block without its nodes: the reason, the output, the place, the state of the host, and the hint. */
@@ -42,6 +46,7 @@ record Failure(
         List<String> lines = new ArrayList<>(message.lines().toList());
         String reason = lines.isEmpty() ? "" : lines.remove(0);
         List<String> rows = new ArrayList<>();
+        NodeFacts.Failed parts = outcomes == null ? null : outcomes.failure();
         OperationEnded failed = failedIn(reason);
         if (failed != null) {
             List<String> output = SystemdLines.telling(failed.output().lines().toList());
@@ -49,73 +54,85 @@ record Failure(
             if (output.size() > 1 && !output.stream().allMatch(line -> message.contains(line.strip()))) {
                 output.forEach(line -> rows.add("| " + line));
             }
-            int at = reason.indexOf(": '" + failed.summary() + "'");
-            if (at > 0) {
-                // The name of a handler is that of its operation.
-                boolean handler = reason.startsWith("handler " + failed.summary() + ": ");
-                if (!handler) {
-                    rows.add(Messages.text("Failure.place", reason.substring(0, at)));
-                }
-                reason = (handler ? "handler " : "") + reason.substring(at + 2);
-            }
-            rows.addAll(named(reason, failed));
+        }
+        if (parts != null) {
+            reason = parts.reason();
+            Optional.ofNullable(parts.place()).ifPresent(place -> rows.add(Messages.text("Failure.place", place)));
+            rows.addAll(named(reason));
         }
         lines.forEach(line -> rows.add(line.startsWith("  ") ? line.substring(2) : line));
-        state(layout).ifPresent(rows::add);
+        rows.addAll(state(layout));
         rows.addAll(Objects.toString(hint, "").lines().toList());
         return new Block(
                 Kind.FAILURE,
                 result + ":",
-                reason,
+                masked(reason),
                 List.of(),
                 "",
-                List.of(new Group(
-                        "",
-                        "",
-                        rows.stream().map(line -> Row.of(RowMark.NONE, line)).toList())));
+                List.of(new Group("", "", rows.stream().map(line -> Row.of(RowMark.NONE, masked(line))).toList())));
+    }
+
+    private List<StepFacts> steps() {
+        return outcomes == null ? List.of() : outcomes.steps();
+    }
+
+    /** The name of a step can have a password, as that of a line does. */
+    private String masked(String text) {
+        String shown = text;
+        for (StepFacts step : steps()) {
+            shown = shown.contains(step.name()) ? shown.replace(step.name(), PlainSecretMask.ofName(step.name())) : shown;
+        }
+        return shown;
     }
 
     private @Nullable OperationEnded failedIn(String reason) {
         return operations.stream()
-                .filter(one -> one.status() != 0 && reason.contains("'" + one.summary() + "'"))
+                .filter(one -> one.status() != 0 && reason.contains(one.summary()))
                 .reduce((earlier, later) -> later)
                 .orElse(null);
     }
 
-    /** The changed files that the reason names, each with its place. */
-    private List<String> named(String reason, OperationEnded failed) {
+    /** The changed files that a program's own words name, each with its place. */
+    private List<String> named(String reason) {
+        return steps().stream()
+                .filter(step -> step.role() == StepRole.FILE && step.outcome() != Outcome.FAILED && reason.contains(step.name()))
+                .flatMap(step -> Stream.ofNullable(places.get(step.resource()))
+                        .filter(place -> !message.contains(place))
+                        .map(place -> Messages.text("Failure.place", step.resource() + " (" + place + ")")))
+                .toList();
+    }
+
+    /** The message names the first changes that stay or were taken back. An unfolded report has all of them here. */
+    private List<String> state(Layout layout) {
+        String unchanged = Messages.text("Failure.unchanged");
+        if (outcomes == null) {
+            return List.of();
+        } else if (operations.isEmpty()) {
+            return (message + hint).contains(unchanged) ? List.of() : List.of(unchanged);
+        }
         List<String> rows = new ArrayList<>();
-        Objects.requireNonNullElse(planned, Map.<String, String>of()).forEach((id, place) -> {
-            if (id.startsWith("file ")
-                    && !place.isEmpty()
-                    && !id.equals(failed.resource())
-                    && !message.contains(id + " (")
-                    && reason.contains(id.substring("file ".length()))) {
-                rows.add(Messages.text("Failure.place", id + " (" + place + ")"));
+        for (Outcome outcome : Outcome.values()) {
+            boolean open = outcome == Outcome.NOT_REACHED || outcome == Outcome.UNKNOWN;
+            List<String> names = steps().stream()
+                    .filter(step -> step.outcome() == outcome)
+                    .filter(step -> !layout.folds() || outcome != Outcome.NOT_REACHED || step.certainty() == Certainty.CERTAIN)
+                    .map(step -> step.role() == StepRole.HANDLER ? step.resource() : step.subject())
+                    .toList();
+            if (!names.isEmpty() && (open || !layout.folds() && outcome != Outcome.NOT_NEEDED)) {
+                rows.add(words(outcome) + ": " + layout.some(names));
             }
-        });
+        }
         return rows;
     }
 
-    private Optional<String> state(Layout layout) {
-        String unchanged = Messages.text("Failure.unchanged");
-        if (planned == null) {
-            return Optional.empty();
-        } else if (operations.isEmpty()) {
-            return (message + hint).contains(unchanged) ? Optional.empty() : Optional.of(unchanged);
-        }
-        Set<String> reached = operations.stream().map(OperationEnded::resource).collect(Collectors.toSet());
-        List<String> ids = List.copyOf(planned.keySet());
-        int next = ids.size();
-        while (next > 0 && !reached.contains(ids.get(next - 1))) {
-            next--;
-        }
-        while (next > 0 && next < ids.size() && joined.contains(ids.get(next))) {
-            next++;
-        }
-        List<String> rest = ids.subList(next, ids.size()).stream()
-                .map(id -> id.replaceFirst("^" + Removing.TYPE + " ", ""))
-                .toList();
-        return rest.isEmpty() ? Optional.empty() : Optional.of(Messages.text("Failure.notReached", layout.some(rest)));
+    static String words(Outcome outcome) {
+        return switch (outcome) {
+            case DONE -> Messages.text("Failure.done");
+            case FAILED -> Messages.text("Failure.failed");
+            case TAKEN_BACK -> Messages.text("Failure.takenBack");
+            case NOT_REACHED -> Messages.text("Failure.notReached");
+            case NOT_NEEDED -> Messages.text("Failure.notNeeded");
+            case UNKNOWN -> Messages.text("Failure.unknown");
+        };
     }
 }

@@ -1,5 +1,9 @@
 package dev.suil.ssh.internal.report;
 
+import dev.suil.internal.step.NodeGroup;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.ReadyModules;
 import dev.suil.ssh.report.Diffs;
@@ -17,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  * @param width the columns of the terminal
  * @param verbose whether each step is shown with its operations
  * @param ready whether a module is one of those that come with suil
+ * @param groups what is known of each node so far
  */
-public record Layout(int width, Diffs diffs, boolean verbose, Predicate<String> ready) {
+public record Layout(int width, Diffs diffs, boolean verbose, Predicate<String> ready, Map<String, NodeGroup> groups) {
 
     /** More nodes than this are counted. */
     private static final int NAMED = 3;
@@ -36,7 +41,7 @@ public record Layout(int width, Diffs diffs, boolean verbose, Predicate<String> 
                                 name,
                                 module -> ReadyModules.folder(module).isPresent()
                                         && !Files.exists(
-                                                workspace.resolve("modules").resolve(module))));
+                                                workspace.resolve("modules").resolve(module))), new HashMap<>());
     }
 
     /** Whether a row can stand for several steps. */
@@ -49,11 +54,28 @@ public record Layout(int width, Diffs diffs, boolean verbose, Predicate<String> 
         return folds() && ready.test(module);
     }
 
-    /** Such as {@code 30 nodes: db-01, db-02, web-01 and 27 more}. */
+    /** Such as {@code 11 nodes: 8 in prod, 3 in staging}. Older plans and records have only the names. */
     public String names(List<String> nodes) {
-        return !folds() || nodes.size() <= NAMED + 1
-                ? String.join(", ", nodes)
-                : Messages.count(nodes.size(), "node") + ": " + some(nodes);
+        if (!folds() || nodes.size() <= NAMED + 1) {
+            return String.join(", ", nodes);
+        }
+        String count = Messages.count(nodes.size(), "node");
+        if (!groups.keySet().containsAll(nodes)) {
+            return count + ": " + some(nodes);
+        }
+        List<NodeGroup> all = nodes.stream().map(groups::get).map(Objects::requireNonNull).toList();
+        boolean environments = all.stream().noneMatch(group -> group.environment().isEmpty());
+        Map<String, Long> counts = all.stream()
+                .map(group -> environments
+                        ? Messages.text("Layout.environment", group.environment())
+                        : Messages.text("Layout.role", group.role()))
+                .collect(Collectors.groupingBy(words -> words, TreeMap::new, Collectors.counting()));
+        return counts.size() == 1
+                ? count + " " + counts.keySet().iterator().next()
+                : counts.entrySet().stream()
+                        .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                        .map(part -> part.getValue() + " " + part.getKey())
+                        .collect(Collectors.joining(", ", count + ": ", ""));
     }
 
     /** The first few names, and the number of the others. */

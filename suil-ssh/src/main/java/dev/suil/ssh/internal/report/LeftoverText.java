@@ -1,10 +1,11 @@
 package dev.suil.ssh.internal.report;
 
+import dev.suil.internal.secret.PlainSecretMask;
+import dev.suil.resource.Sh;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.PlannedLeftover;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** The words for leftovers, which all formats share. */
 final class LeftoverText {
@@ -12,9 +13,9 @@ final class LeftoverText {
     private LeftoverText() {}
 
     /** The row of leftovers with one fate, which no step removes. */
-    static Row row(List<PlannedLeftover> same) {
+    static Row row(List<PlannedLeftover> same, String node, Layout layout) {
         PlannedLeftover leftover = same.get(0);
-        String names = same.stream().map(PlannedLeftover::name).collect(Collectors.joining(", "));
+        String names = same.stream().map(one -> PlainSecretMask.of(one.name())).collect(Collectors.joining(", "));
         String reason = leftover.reason() == null ? "" : ": " + leftover.reason();
         String fate = switch (leftover.fate()) {
             case PlannedLeftover.PRUNED -> Messages.text("LeftoverText.pruned") + rest(leftover);
@@ -26,17 +27,17 @@ final class LeftoverText {
         fate = leftover.access() ? Messages.text("LeftoverText.access", fate) : fate;
         List<String> parts = isUrgent(leftover)
                 ? List.of(Messages.text("LeftoverText.undeclared"))
-                : leftover.fate().equals(PlannedLeftover.KEPT)
-                        ? List.of(Messages.text("LeftoverText.forget"))
+                : leftover.fate().equals(PlannedLeftover.KEPT) && layout.verbose()
+                        ? List.of(Messages.text("LeftoverText.forget", node, Sh.words(same.stream().map(PlannedLeftover::name).toList())))
                         : List.of();
         return new Row(
                 RowMark.NONE, names + " (" + fate + ")", parts, List.of(), List.of(), "module " + leftover.module());
     }
 
     /** What is said of a leftover in the row of its removal. */
-    static List<String> pruned(@Nullable PlannedLeftover leftover) {
+    static List<String> pruned(PlannedLeftover leftover) {
         String undeclared = Messages.text("LeftoverText.undeclared");
-        return leftover == null || leftover.reason() == null
+        return leftover.reason() == null
                 ? List.of(undeclared)
                 : List.of(undeclared, Messages.text("LeftoverText.restStays", leftover.reason()));
     }

@@ -1,7 +1,11 @@
 package dev.suil.ssh.internal.report;
 
+import dev.suil.internal.step.ChangeFacts;
+import dev.suil.internal.step.StepFacts;
+import dev.suil.internal.step.StepRole;
+import dev.suil.plan.StepInfo;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.file.AccessFiles;
+import dev.suil.internal.types.base.AccessFiles;
 import dev.suil.ssh.RunEvent.ShownChange;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
@@ -60,14 +64,14 @@ final class LoopRows {
 
     private void fold(List<ReportedStep> steps) {
         List<ReportedStep> edits = steps.stream()
-                .filter(step -> step.isEdit()
+                .filter(step -> step.is(StepRole.EDIT)
                         && step.changes().size() == 1
                         && step.diffs().size() == 1)
                 .toList();
         groups(edits, step -> Arrays.asList(step.path(), step.title(), step.doubt()), EDITS)
                 .forEach(this::join);
         List<ReportedStep> others = rest(steps).stream()
-                .filter(step -> !step.type().isEmpty() && !AccessFiles.grants(step.path()))
+                .filter(step -> !step.is(StepRole.HANDLER) && step.notes().isEmpty() && !AccessFiles.grants(step.path()))
                 .toList();
         for (List<ReportedStep> item :
                 groups(others, step -> Arrays.asList(step.places(), step.type(), step.mark()), ALIKE)) {
@@ -98,10 +102,9 @@ final class LoopRows {
                                 == 1
                         && first.name().contains(" ");
         boolean unseen = steps.stream()
-                .flatMap(step -> step.changes().stream())
-                .anyMatch(change -> change.secret()
+                .flatMap(step -> step.changes().stream()).map(ReportedChange::shown).anyMatch(change -> change.secret()
                         || change.diff() != null
-                                && (change.preview() != null || !change.diff().startsWith("@@")));
+                                && (change.preview() != null || !DiffLines.hasLines(change.diff())));
         String count = Messages.count(names.size(), first.type());
         String named = paths ? layout.some(names) : String.join(", ", names);
         String words = unseen ? Messages.text("LoopRows.unseen", count, named) : note.apply(count, named);
@@ -115,17 +118,14 @@ final class LoopRows {
                 .flatMap(step -> DiffLines.changed(step.diffs().get(0)).stream())
                 .collect(Collectors.joining("\n", "@@\n", "\n"));
         ReportedStep file = ReportedStep.of(
-                        first.module(),
-                        RowMark.CHANGED,
-                        "file " + first.path(),
-                        List.of(new ShownChange("content", null, null, diff, false)))
+                        StepFacts.of(first.module(), Messages.text("LoopRows.file"), first.path(), StepInfo.Kind.CHANGE, StepRole.FILE), List.of(new ShownChange("content", null, null, diff, false)))
                 .withRemarks(List.of(Messages.count(edits.size(), "edit")))
                 .withDoubt(first.doubt())
                 .withPlaces(edits.stream()
                         .flatMap(step -> step.places().stream())
                         .distinct()
                         .toList())
-                .described(first.title(), List.of());
+                .withTitle(first.title());
         replace(edits, StepRow.of(file, layout));
     }
 
@@ -150,8 +150,7 @@ final class LoopRows {
     }
 
     private static String attributes(ReportedStep step) {
-        return step.changes().stream()
-                .map(change -> INDIVIDUAL.contains(change.what()) && !"0".equals(change.to())
+        return step.changes().stream().map(ReportedChange::shown).map(change -> INDIVIDUAL.contains(change.what()) && !"0".equals(change.to())
                         ? change.what()
                         : change.what() + " " + change.from() + " " + change.to() + " " + change.secret())
                 .collect(Collectors.joining("\n"));
@@ -159,12 +158,10 @@ final class LoopRows {
 
     /** The lines that its row would show. */
     private String content(ReportedStep step) {
-        List<ShownChange> changes = step.changes().stream()
-                .filter(change -> change.diff() == null || change.preview() == null)
-                .toList();
+        
         return withoutName(
                 step,
-                DiffLines.among(changes).stream()
+                step.changes().stream().filter(change -> !change.is(ChangeFacts.Trait.COPY)).flatMap(change -> change.lines().stream())
                         .flatMap(diff -> DiffLines.changed(diff).stream())
                         .collect(Collectors.joining("\n")));
     }

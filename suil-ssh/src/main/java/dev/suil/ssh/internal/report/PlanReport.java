@@ -1,5 +1,8 @@
 package dev.suil.ssh.internal.report;
 
+import dev.suil.internal.step.NodeFacts;
+import dev.suil.ssh.internal.record.PlannedNodes;
+import java.util.Optional;
 import dev.suil.internal.json.RunJson;
 import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
@@ -18,7 +21,9 @@ public final class PlanReport {
     public static ChangeReport of(SavedPlan plan, Layout layout) {
         ReportBlocks blocks = new ReportBlocks(layout);
         for (PlannedNode node : plan.nodes()) {
-            blocks.add(node);
+            NodeFacts facts = PlanSteps.facts(node, PlannedNodes.steps(plan).get(node.name()));
+            Optional.ofNullable(facts.group()).ifPresent(group -> layout.groups().put(node.name(), group));
+            blocks.add(node, facts);
             if (node.message() != null) {
                 blocks.failure(node.name(), new Failure("failed", node.message()));
             }

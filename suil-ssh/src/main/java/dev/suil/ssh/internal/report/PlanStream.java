@@ -1,5 +1,8 @@
 package dev.suil.ssh.internal.report;
 
+import dev.suil.Directory;
+import dev.suil.internal.plan.NodeGroups;
+import dev.suil.internal.step.NodeFacts;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunEvent;
@@ -11,13 +14,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,9 +36,11 @@ public final class PlanStream {
     /** The events of each node's plan, until it is complete. */
     private final Map<String, List<RunEvent>> planned = new HashMap<>();
 
-    /** The resources that are to change on each running node. */
-    private final Map<String, List<RunEvent.ResourcePlanned>> resources = new HashMap<>();
+    private final Map<String, NodeFacts> facts = new HashMap<>();
+    /** For a failure of each running node: where its resources are declared, what became of them, and its operations. */
+    private final Map<String, Map<String, String>> places = new HashMap<>();
 
+    private final Map<String, NodeFacts> outcomes = new HashMap<>();
     private final Map<String, List<OperationEnded>> operations = new HashMap<>();
     private boolean dryRun;
 
@@ -79,14 +81,21 @@ public final class PlanStream {
     public List<Part> on(RunEvent event) {
         if (event instanceof RunEvent.RunStarted e) {
             dryRun = e.dryRun();
+            resolved(e.directory());
+        } else if (event instanceof RunEvent.RunResolved e) {
+            resolved(e.directory());
+        } else if (event instanceof RunEvent.StepsPlanned e && e.plan() instanceof NodeFacts steps) {
+            facts.merge(e.node(), steps, NodeFacts::and);
+        } else if (event instanceof RunEvent.StepsEnded e && e.outcomes() instanceof NodeFacts steps) {
+            outcomes.put(e.node(), steps);
         } else if (event instanceof RunEvent.RiskPlanned e) {
             plan(e.node(), e);
         } else if (event instanceof RunEvent.LeftoverFound e) {
             plan(e.node(), e);
         } else if (event instanceof RunEvent.ResourcePlanned e) {
             plan(e.node(), e);
-            if (!e.undecided()) {
-                resources.computeIfAbsent(e.node(), any -> new ArrayList<>()).add(e);
+            if (e.place() != null) {
+                places.computeIfAbsent(e.node(), any -> new HashMap<>()).put(e.resource().toString(), e.place().toString());
             }
         } else if (event instanceof RunEvent.HandlerPlanned e) {
             plan(e.node(), e);
@@ -108,6 +117,10 @@ public final class PlanStream {
         return List.of();
     }
 
+    private void resolved(Directory directory) {
+        directory.nodes().forEach(node -> layout.groups().put(node.name(), NodeGroups.of(directory, node)));
+    }
+
     private void plan(String node, RunEvent event) {
         planned.computeIfAbsent(node, any -> new ArrayList<>()).add(event);
     }
@@ -119,34 +132,29 @@ public final class PlanStream {
             return List.of();
         }
         PlannedNode node = PlannedNode.of(name, "", "", null, events);
+        NodeFacts steps = PlanSteps.facts(node, facts.remove(name));
         if (dryRun) {
-            end.add(node);
+            end.add(node, steps);
             return List.of();
         }
-        end.leftovers(node);
-        return plans.sameAs(node)
+        end.leftovers(name, steps, node.leftovers());
+        return plans.sameAs(node, steps)
                 .filter(earlier -> !quiet)
                 .map(earlier -> List.of(new Part(Kind.SAME, "", List.of(name), earlier)))
-                .orElseGet(() -> parts(plans.of(node)));
+                .orElseGet(() -> parts(plans.of(node, steps)));
     }
 
     private void ended(RunEvent.NodeEnded event) {
-        Map<String, String> steps = new LinkedHashMap<>();
-        Set<String> joined = new HashSet<>();
-        for (RunEvent.ResourcePlanned step : resources.getOrDefault(event.node(), List.of())) {
-            steps.put(step.resource().toString(), Objects.toString(step.place(), ""));
-            if (step.operations().isEmpty()) {
-                joined.add(step.resource().toString());
-            }
-        }
-        resources.remove(event.node());
+        Map<String, String> declared = Objects.requireNonNullElse(places.remove(event.node()), Map.of());
+        NodeFacts steps = Objects.requireNonNullElse(outcomes.remove(event.node()), NodeFacts.NONE);
         List<OperationEnded> done = Objects.requireNonNullElse(operations.remove(event.node()), List.of());
-        String message = event.message();
+        boolean cutOff = event.result() == RunEvent.NodeResult.INTERRUPTED && !done.isEmpty();
+        String message = event.message() == null && cutOff ? Messages.text("PlanStream.stopped") : event.message();
         if (message != null) {
             // The summary has the command for that.
             String hint = Messages.text("Reason.fixCause").equals(event.hint()) ? null : event.hint();
             String result = event.result().name().toLowerCase(Locale.ROOT);
-            end.failure(event.node(), new Failure(result, message, hint, dryRun ? null : steps, joined, done));
+            end.failure(event.node(), new Failure(result, message, hint, dryRun ? null : steps, declared, done));
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.suil.ssh.internal.report;
 
+import dev.suil.internal.step.ChangeFacts;
+import dev.suil.internal.step.StepRole;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.internal.report.ChangeReport.Group;
@@ -8,23 +10,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Shows what a ready module does to a host, and only counts how it does that. */
 final class ReadyRows {
-
-    /** The type of the step that lists the edited data of a module. */
-    static final String SETTINGS = "settings";
-
-    /** The fields and the types that only check. */
-    private static final Set<String> CHECKS =
-            Set.of("validate", "unless", "only_if", "template", "when", "risk", "assert", "order");
-
-    /** These stay rows while a module sets a host up, because the user has named each. */
-    private static final Pattern NAMED = Pattern.compile("user|group|authorized_key|(postgresql|mariadb)_.*");
 
     /** So many changed settings are only counted while a module sets a host up. */
     private static final int MANY = 8;
@@ -40,59 +31,40 @@ final class ReadyRows {
                 steps.stream().filter(step -> step.mark() == RowMark.NEW).toList();
         return created.stream()
                         .anyMatch(step ->
-                                step.type().equals("package") || step.subject().equals(Access.FIREWALL))
-                || created.stream().anyMatch(step -> step.type().equals("file"))
+                                step.is(StepRole.PACKAGE) || step.is(StepRole.FIREWALL))
+                || created.stream().anyMatch(step -> step.is(StepRole.FILE))
                         && (steps.stream().anyMatch(ReadyRows::rewrites)
                                 || steps.stream()
-                                                .filter(step -> step.type().equals("sysctl"))
+                                                .filter(step -> step.is(StepRole.KERNEL_SETTING))
                                                 .count()
                                         >= MANY);
     }
 
-    /** The steps that have an effect. The edited settings are named only if no other step shows what they do. */
-    static List<ReportedStep> effects(List<ReportedStep> steps) {
-        List<ReportedStep> all =
-                steps.stream().flatMap(step -> effect(step).stream()).toList();
-        List<ReportedStep> others =
-                all.stream().filter(step -> !step.type().equals(SETTINGS)).toList();
-        return others.stream().allMatch(step -> step.type().isEmpty()) ? all : others;
-    }
-
-    /** The step without the module's own checks and scripts, which hold none of the user's commands; empty if nothing else is left. */
+    /** The step without the module's own checks and scripts; empty if nothing else is left. */
     static Optional<ReportedStep> effect(ReportedStep step) {
-        boolean script = step.type().matches("command|handler");
-        List<ShownChange> changes = step.changes().stream()
-                .filter(change -> !CHECKS.contains(change.what())
-                        && !(script && change.what().matches("command|name")))
-                .filter(change -> step.kind() == RowMark.CHANGED
-                        || !change.what().matches("(groups_)?exact|password_expire_max|end_processes"))
+        List<ReportedChange> changes = step.changes().stream()
+                .filter(change -> !change.is(ChangeFacts.Trait.METHOD))
                 .flatMap(change -> withoutLogic(change).stream())
                 .toList();
-        ReportedStep effect = step.withChanges(changes);
-        boolean inside = CHECKS.contains(step.type())
-                || script && step.kind() == RowMark.REMOVED
-                || changes.isEmpty()
-                        && (step.kind() == RowMark.CHANGED && !step.changes().isEmpty()
-                                || script && step.doubt() != null && !isDueCommand(step))
-                || step.type().equals("directory") && step.kind() == RowMark.NEW && step.doubt() != null;
-        return inside ? Optional.empty() : Optional.of(effect);
+        boolean inside = step.is(StepRole.CHECK)
+                || step.kind() == RowMark.NONE && (step.is(StepRole.COMMAND) || step.remarks().isEmpty())
+                || changes.isEmpty() && step.kind() == RowMark.CHANGED && !step.changes().isEmpty()
+                || step.is(StepRole.COMMAND) && step.title() == null && step.doubt() != null && step.doubt().reason() != null
+                || step.is(StepRole.FOLDER) && step.kind() == RowMark.NEW && step.doubt() != null;
+        return inside ? Optional.empty() : Optional.of(step.withChanges(changes));
     }
 
-    /** It runs unless an earlier step does its work, and can be the user's migration. */
-    private static boolean isDueCommand(ReportedStep step) {
-        return step.type().equals("command")
-                && Messages.text("PlanSteps.undecided").equals(step.doubt());
-    }
-
-    private static Optional<ShownChange> withoutLogic(ShownChange change) {
-        String diff = change.diff();
+    private static Optional<ReportedChange> withoutLogic(ReportedChange change) {
+        ShownChange shown = change.shown();
+        String diff = shown.diff();
         if (diff == null || !LOGIC.matcher(diff).find()) {
             return Optional.of(change);
         }
         String rest = LOGIC.matcher(diff).replaceAll("");
         return DiffLines.changed(rest).isEmpty()
                 ? Optional.empty()
-                : Optional.of(new ShownChange(change.what(), null, null, rest, change.secret(), change.preview()));
+                : Optional.of(new ReportedChange(
+                        new ShownChange(shown.what(), null, null, rest, shown.secret(), shown.preview()), change.facts()));
     }
 
     /** One row for a module that sets a host up, and a row for each step that a reader must still see. */
@@ -104,11 +76,11 @@ final class ReadyRows {
                         || few
                                 && step.kind() == RowMark.CHANGED
                                 && !rewrites(step)
-                                && !step.type().matches("package|service")));
+                                && !step.is(StepRole.PACKAGE) && !step.is(StepRole.SERVICE)));
         List<String> parts = new ArrayList<>();
         List<ReportedStep> counted = kept.getOrDefault(false, List.of());
         LoopRows.groups(counted, step -> rewrites(step) ? step.name() : noun(step), 1).stream()
-                .sorted(Comparator.comparing(same -> !same.get(0).type().equals("package")))
+                .sorted(Comparator.comparing(same -> !same.get(0).is(StepRole.PACKAGE)))
                 .forEach(same -> parts.add(words(same)));
         if (inside > 0) {
             parts.add(Messages.count(inside, "check"));
@@ -135,33 +107,35 @@ final class ReadyRows {
             return first.name() + " (" + DiffLines.count(first.diffs().get(0)) + ")";
         }
         List<String> installed = same.stream()
-                .filter(step -> step.type().equals("package") && step.kind() == RowMark.NEW)
-                .flatMap(step -> Stream.of(step.name().split(", ", -1)))
+                .filter(step -> step.is(StepRole.PACKAGE) && step.kind() == RowMark.NEW)
+                .map(step -> step.name().replace(",", ""))
                 .toList();
         return installed.isEmpty()
-                ? same.size() == 1 && first.type().matches("file|service|")
+                ? same.size() == 1 && (first.is(StepRole.FILE) || first.is(StepRole.SERVICE) || first.is(StepRole.HANDLER))
                         ? first.subject()
                         : Messages.count(same.size(), noun(first))
-                : "package " + String.join(" ", installed);
+                : first.type() + " " + String.join(" ", installed);
     }
 
-    private static String noun(ReportedStep step) {
-        return switch (step.type()) {
-            case "" -> "handler";
-            case "firewall" -> "firewall rule";
-            case "sysctl" -> "kernel setting";
-            default -> step.isEdit() ? "edit" : step.type();
+    static String noun(ReportedStep step) {
+        return switch (step.facts().role()) {
+            case HANDLER -> "handler";
+            case FIREWALL, FIREWALL_RULE -> "firewall rule";
+            case KERNEL_SETTING -> "kernel setting";
+            case EDIT -> "edit";
+            default -> step.type();
         };
     }
 
+    /** A ready module gives a title to each step that runs a command of the user. */
     private static boolean isNamed(ReportedStep step) {
-        return NAMED.matcher(step.type()).matches();
+        return step.is(StepRole.NAMED) || step.title() != null;
     }
 
     /** Whether it replaces a file that a package has brought. */
     private static boolean rewrites(ReportedStep step) {
         return step.kind() == RowMark.CHANGED
-                && step.type().equals("file")
+                && step.is(StepRole.FILE)
                 && step.diffs().stream()
                         .anyMatch(diff -> DiffLines.signed(diff, '-').size() > DiffLines.SHORT_LINES);
     }

@@ -1,5 +1,8 @@
 package dev.suil.ssh.internal.report;
 
+import dev.suil.internal.step.NodeFacts;
+import dev.suil.internal.step.StepRole;
+import dev.suil.plan.StepInfo;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Bytes;
 import dev.suil.ssh.PlannedNode;
@@ -24,23 +27,22 @@ final class RepeatedPlans {
     }
 
     /** The earlier node that has the same plan. */
-    Optional<String> sameAs(PlannedNode node) {
-        List<?> steps = PlanSteps.of(node).stream().map(ReportedStep::identity).toList();
+    Optional<String> sameAs(PlannedNode node, NodeFacts facts) {
+        List<?> steps = PlanSteps.of(node, facts, layout).stream().map(ReportedStep::identity).toList();
         return node.isEmpty() ? Optional.empty() : earlier(List.of(steps, node.risks(), node.leftovers()), node);
     }
 
     /** Its blocks, without the leftovers that ask for nothing. */
-    List<Block> of(PlannedNode node) {
+    List<Block> of(PlannedNode node, NodeFacts facts) {
         List<String> nodes = List.of(node.name());
-        List<ReportedStep> steps = PlanSteps.of(node);
+        List<ReportedStep> steps = PlanSteps.of(node, facts, layout);
         ReportBlocks blocks = new ReportBlocks(layout);
-        blocks.dangers(node, steps);
+        blocks.dangers(node.name(), facts, steps, node.leftovers());
         Map<String, List<ReportedStep>> known = new LinkedHashMap<>();
         List<ReportedStep> own = new ArrayList<>();
         for (ReportedStep step : steps) {
             Optional<String> other = earlier(step.identity(), node)
-                    .filter(any -> !step.removes()
-                            && (!step.type().isEmpty()
+                    .filter(any -> !step.removes() && !step.isIdle() && (!step.is(StepRole.HANDLER)
                                     || !step.module().isEmpty()
                                             && own.stream()
                                                     .noneMatch(
@@ -58,7 +60,7 @@ final class RepeatedPlans {
                             "PlanStream.inModules", Messages.count(same.size(), "step"), String.join(", ", modules));
             blocks.step(
                     nodes,
-                    ReportedStep.of("", RowMark.NONE, " " + Messages.text("PlanStream.asOn", other, what), List.of()));
+                    ReportedStep.sentence(StepInfo.Kind.NONE, Messages.text("PlanStream.asOn", other, what)));
         });
         own.forEach(step -> blocks.step(nodes, step));
         return blocks.list().stream()

@@ -1,6 +1,7 @@
 package dev.suil.ssh.internal.report;
 
-import dev.suil.internal.state.prune.Removing;
+import dev.suil.internal.step.NodeFacts;
+import dev.suil.internal.step.StepRole;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.PlannedNode;
@@ -11,7 +12,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,7 +27,7 @@ final class ReportBlocks {
 
     private final Layout layout;
     private final Map<Row, Set<String>> risks = new LinkedHashMap<>();
-    private final Map<Access, Set<String>> access = new LinkedHashMap<>();
+    private final AccessRows access = new AccessRows();
     private final Map<Row, Set<String>> leftovers = new LinkedHashMap<>();
     private final Map<List<?>, Shared> steps = new LinkedHashMap<>();
     private final Map<Block, Set<String>> failures = new LinkedHashMap<>();
@@ -44,70 +44,44 @@ final class ReportBlocks {
     }
 
     /** Adds the plan of a node. */
-    void add(PlannedNode node) {
-        List<ReportedStep> all = PlanSteps.of(node);
-        dangers(node, all);
+    void add(PlannedNode node, NodeFacts facts) {
+        List<ReportedStep> all = PlanSteps.of(node, facts, layout);
+        dangers(node.name(), facts, all, node.leftovers());
         all.forEach(step -> step(List.of(node.name()), step));
-        leftovers(node);
+        leftovers(node.name(), facts, node.leftovers());
     }
 
-    /** Adds the risks and the access of a plan. */
-    void dangers(PlannedNode node, List<ReportedStep> all) {
-        List<String> nodes = List.of(node.name());
-        Set<String> ending = new HashSet<>();
-        for (String risk : node.risks()) {
-            String module = risk.split(": ", 2)[0];
-            String text = risk.substring(Math.min(risk.length(), module.length() + 2));
-            Optional<PlannedLeftover> ends = node.leftovers().stream()
-                    .filter(one -> text.equals(Messages.text("Removing.accessEnds", one.name())))
-                    .findFirst();
-            ends.ifPresentOrElse(
-                    one -> ending.add(one.name()),
-                    () -> risk(nodes, PlanSteps.module(module).isEmpty() ? text : risk));
-        }
-        for (ReportedStep step : all) {
-            if (!PlanSteps.notNeeded().equals(step.doubt())) {
-                access(nodes, step, ending.remove(step.subject()));
-            }
-        }
-        ending.forEach(name -> access(nodes, ReportedStep.of("", RowMark.REMOVED, name, List.of()), true));
-        node.leftovers().stream()
-                .filter(LeftoverText::isUrgent)
-                .forEach(one -> add(risks, LeftoverText.row(List.of(one)), nodes));
+    /** Adds the risks and the access of a node's steps, and the leftovers that ask for something. */
+    void dangers(String node, NodeFacts facts, List<ReportedStep> steps, List<PlannedLeftover> left) {
+        List<String> nodes = List.of(node);
+        facts.risks().forEach(text -> risk(nodes, text, true));
+        steps.stream().filter(step -> !step.isIdle()).forEach(step -> dangers(nodes, step));
+        left.stream().filter(LeftoverText::isUrgent).forEach(one -> add(risks, LeftoverText.row(List.of(one), node, layout), nodes));
     }
 
-    /** Adds the leftovers that this plan does not remove. */
-    void leftovers(PlannedNode node) {
-        Set<String> removed =
-                node.resources().stream().map(PlannedNode.Resource::resource).collect(Collectors.toSet());
-        List<PlannedLeftover> staying = node.leftovers().stream()
-                .filter(one -> !LeftoverText.isUrgent(one) && !removed.contains(Removing.TYPE + " " + one.name()))
+    void dangers(List<String> nodes, ReportedStep step) {
+        boolean certain = step.doubt() == null;
+        step.facts().risks().forEach(text -> risk(nodes, step.module().isEmpty() ? text : step.module() + ": " + text, certain));
+        step.facts().access().forEach(one -> access.add(one, certain, nodes));
+    }
+
+    /** Adds the leftovers that no step removes. One that stays on purpose is listed until an apply has done so. */
+    void leftovers(String node, NodeFacts facts, List<PlannedLeftover> left) {
+        List<PlannedLeftover> staying = left.stream()
+                .filter(one -> !LeftoverText.isUrgent(one) && facts.steps().stream().noneMatch(step -> PlanSteps.prunes(step, one)))
+                .filter(one -> !layout.folds() || !one.fate().equals(PlannedLeftover.KEPT) || !facts.noted().contains(one.name()))
                 .toList();
-        // Those that stay on purpose are in every plan, so they share a row for each reason.
-        LoopRows.groups(
-                        staying,
-                        one -> one.fate().equals(PlannedLeftover.KEPT)
-                                ? Arrays.asList(one.module(), one.reason())
-                                : one,
-                        1)
-                .forEach(same -> add(leftovers, LeftoverText.row(same), List.of(node.name())));
+        LoopRows.groups(staying, one -> one.fate().equals(PlannedLeftover.KEPT) ? Arrays.asList(one.module(), one.reason()) : one, 1)
+                .forEach(same -> add(leftovers, LeftoverText.row(same, node, layout), List.of(node)));
     }
 
     void failure(String node, Failure failure) {
         add(failures, failure.block(layout), List.of(node));
     }
 
-    void risk(List<String> nodes, String text) {
-        add(risks, sentence(text), nodes);
-    }
-
-    /** @param ends whether it is known to end some access, even if its changes do not show which */
-    void access(List<String> nodes, ReportedStep step, boolean ends) {
-        List<Access> found = new ArrayList<>(Access.of(step));
-        if (ends && found.stream().noneMatch(one -> one.mark() == RowMark.REMOVED)) {
-            found.add(Access.ending(step));
-        }
-        found.forEach(one -> add(access, one, nodes));
+    void risk(List<String> nodes, String text, boolean certain) {
+        Row row = sentence(text);
+        add(risks, certain ? row : Row.of(RowMark.UNKNOWN, row.subject()).withNotes(row.notes()), nodes);
     }
 
     void step(List<String> nodes, ReportedStep step) {
@@ -152,7 +126,7 @@ final class ReportBlocks {
             ReportedStep step = shared.step().withPlaces(List.copyOf(shared.places()));
             boolean inside =
                     layout.isBrief(step.module()) && ReadyRows.effect(step).isEmpty();
-            (step.removes() && !inside && !PlanSteps.notNeeded().equals(step.doubt()) ? removals : changes)
+            (step.removes() && !inside ? removals : changes)
                     .computeIfAbsent(shared.nodes(), any -> new ArrayList<>())
                     .add(step);
         }
@@ -160,12 +134,13 @@ final class ReportBlocks {
         removals.forEach((nodes, own) -> removalRows(own).forEach(row -> add(removed, row, List.copyOf(nodes))));
         List<Block> blocks = new ArrayList<>();
         listed(Kind.RISKS, Messages.text("ReportBlocks.risks"), risks).ifPresent(blocks::add);
-        listed(Kind.ACCESS, Messages.text("ReportBlocks.access"), AccessRows.of(access))
+        listed(Kind.ACCESS, Messages.text("ReportBlocks.access"), access.rows())
                 .ifPresent(blocks::add);
         listed(Kind.REMOVALS, Messages.text("ReportBlocks.removals"), removed).ifPresent(blocks::add);
+        String above = ModuleRows.text(blocks.stream().flatMap(block -> block.groups().stream()));
         changes.entrySet().stream()
                 .sorted(Comparator.comparingInt(one -> -one.getKey().size()))
-                .forEach(one -> blocks.add(ModuleRows.block(List.copyOf(one.getKey()), one.getValue(), isNew, layout)));
+                .forEach(one -> blocks.add(ModuleRows.block(List.copyOf(one.getKey()), one.getValue(), isNew, above, layout)));
         listed(Kind.LEFTOVERS, Messages.text("ReportBlocks.leftovers"), leftovers)
                 .ifPresent(blocks::add);
         failures.forEach((one, nodes) -> blocks.add(new Block(
@@ -185,14 +160,14 @@ final class ReportBlocks {
         Map<String, Set<Set<String>>> changing = new HashMap<>();
         List<Shared> all = new ArrayList<>();
         for (Shared one : steps.values()) {
-            if (!one.step().type().isEmpty() && !one.step().removes()) {
+            if (!one.step().is(StepRole.HANDLER) && !one.step().removes()) {
                 changing.computeIfAbsent(one.step().module(), any -> new LinkedHashSet<>())
                         .add(one.nodes());
             }
         }
         for (Shared one : steps.values()) {
             Set<String> rest = new LinkedHashSet<>(one.nodes());
-            Set<Set<String>> blocks = one.step().type().isEmpty()
+            Set<Set<String>> blocks = one.step().is(StepRole.HANDLER)
                     ? changing.getOrDefault(one.step().module(), Set.of())
                     : Set.of();
             for (Set<String> nodes : blocks.contains(rest) ? Set.<Set<String>>of() : blocks) {

@@ -1,109 +1,135 @@
 package dev.suil.ssh.internal.report;
 
-import dev.suil.internal.step.StepKind;
-import dev.suil.ssh.RunEvent.ShownChange;
+import dev.suil.internal.secret.PlainSecretMask;
+import dev.suil.internal.step.ChangeFacts;
+import dev.suil.internal.step.StepFacts;
+import dev.suil.internal.step.StepRole;
+import dev.suil.plan.StepInfo;
+import dev.suil.ssh.RunEvent;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import dev.suil.plan.StepInfo.Certainty;
+import dev.suil.plan.StepInfo.Outcome;
 
 /**
- * What happens to one thing, as events, saved plans, records and diffs have it. Every report is made from these.
+ * What happens to one thing: the stored form of a step, with the values and the words that a report shows beside it.
  *
- * @param module empty for what belongs to no module
- * @param kind never {@link RowMark#UNKNOWN}: that is the mark of any step with a doubt
- * @param type empty for a handler or a command of a phase that runs
- * @param doubt why it only may happen; null if it is certain
+ * @param doubt why it only may happen, or has not happened; null if it is certain
  * @param remarks sentences that come before the changes
  * @param places where it is declared, or the edits behind it
+ * @param notes lines below its row
  */
 record ReportedStep(
-        String module,
-        RowMark kind,
-        String type,
-        String name,
+        StepFacts facts,
         @Nullable String title,
-        List<ShownChange> changes,
-        @Nullable String doubt,
+        List<ReportedChange> changes,
+        @Nullable Doubt doubt,
         List<String> remarks,
         List<String> places,
-        List<String> operations) {
+        List<String> notes) {
 
-    /** The types that change a part of a file. Their names start with its path. */
-    private static final Set<String> EDITS = Set.of("line", "block", "replace");
-
-    /** @param id a type and a name */
-    static ReportedStep of(String module, RowMark kind, String id, List<ShownChange> changes) {
-        String[] words = id.split(" ", 2);
-        String name = words.length > 1 ? words[1] : "";
-        return new ReportedStep(module, kind, words[0], name, null, changes, null, List.of(), List.of(), List.of());
+    /** @param reason null if there is no more to say */
+    record Doubt(String words, @Nullable String reason) {
+        @Override
+        public String toString() {
+            return reason == null ? words : words + ": " + reason;
+        }
     }
 
-    static ReportedStep running(String module, String name) {
-        return of(module, RowMark.RUNS, " " + name, List.of());
+    static ReportedStep of(StepFacts facts, List<RunEvent.ShownChange> changes) {
+        return new ReportedStep(facts, null, ReportedChange.of(changes, facts.changes()), null, List.of(), List.of(), List.of());
     }
 
-    ReportedStep withChanges(List<ShownChange> other) {
-        return new ReportedStep(module, kind, type, name, title, other, doubt, remarks, places, operations);
+    /** A row that belongs to no module, and stays at its place. */
+    static ReportedStep sentence(StepInfo.Kind kind, String text) {
+        return of(StepFacts.of("", "", text, kind, StepRole.HANDLER), List.of());
     }
 
-    ReportedStep withDoubt(@Nullable String other) {
-        return new ReportedStep(module, kind, type, name, title, changes, other, remarks, places, operations);
+    ReportedStep withChanges(List<ReportedChange> other) {
+        return new ReportedStep(facts, title, other, doubt, remarks, places, notes);
+    }
+
+    ReportedStep withDoubt(@Nullable Doubt other) {
+        return new ReportedStep(facts, title, changes, other, remarks, places, notes);
     }
 
     ReportedStep withRemarks(List<String> other) {
-        return new ReportedStep(module, kind, type, name, title, changes, doubt, other, places, operations);
+        return new ReportedStep(facts, title, changes, doubt, other, places, notes);
     }
 
     ReportedStep withPlaces(List<String> other) {
-        return new ReportedStep(module, kind, type, name, title, changes, doubt, remarks, other, operations);
+        return new ReportedStep(facts, title, changes, doubt, remarks, other, notes);
     }
 
-    ReportedStep described(@Nullable String itsTitle, List<String> itsOperations) {
-        return new ReportedStep(module, kind, type, name, itsTitle, changes, doubt, remarks, places, itsOperations);
+    ReportedStep withTitle(@Nullable String other) {
+        return new ReportedStep(facts, other, changes, doubt, remarks, places, notes);
+    }
+
+    ReportedStep withNotes(List<String> other) {
+        return new ReportedStep(facts, title, changes, doubt, remarks, places, other);
+    }
+
+    String module() {
+        return facts.module();
+    }
+
+    String type() {
+        return facts.type();
+    }
+
+    String name() {
+        return PlainSecretMask.ofName(facts.name());
     }
 
     String subject() {
-        return (type + " " + name).strip();
+        return (type() + " " + name()).strip();
+    }
+
+    boolean is(StepRole role) {
+        return facts.role() == role;
+    }
+
+    RowMark kind() {
+        return switch (facts.kind()) {
+            case CREATE -> RowMark.NEW;
+            case CHANGE -> RowMark.CHANGED;
+            case REMOVE -> RowMark.REMOVED;
+            case RUN -> RowMark.RUNS;
+            case NONE -> RowMark.NONE;
+        };
     }
 
     RowMark mark() {
-        return doubt == null ? kind : RowMark.UNKNOWN;
+        return doubt == null ? kind() : RowMark.UNKNOWN;
     }
 
-    boolean isEdit() {
-        return EDITS.contains(type);
+    /** Whether its item is right, so that a report only counts it. */
+    boolean isIdle() {
+        return facts.outcome() == null ? facts.certainty() == Certainty.RECHECKED : facts.outcome() == Outcome.NOT_NEEDED;
     }
 
     /** The name, without the text that follows the path of an edit. */
     String path() {
-        return isEdit() ? name.split(": ", 2)[0] : name;
-    }
-
-    Optional<ShownChange> change(String what) {
-        return changes.stream().filter(change -> change.what().equals(what)).findFirst();
+        return Objects.requireNonNullElse(facts.path(), name());
     }
 
     /** Whether the thing goes, or something in it, such as the other files of a folder. */
     boolean removes() {
-        return kind == RowMark.REMOVED || changes.stream().anyMatch(ReportedStep::isRemoval);
-    }
-
-    static boolean isRemoval(ShownChange change) {
-        return StepKind.isGone(change.to());
+        return !isIdle() && (kind() == RowMark.REMOVED || changes.stream().anyMatch(change -> change.is(ChangeFacts.Trait.REMOVAL)));
     }
 
     List<String> diffs() {
-        return DiffLines.among(changes);
+        return changes.stream().flatMap(change -> change.lines().stream()).toList();
     }
 
     /** Equal for steps that make the same difference, whatever surrounds it and wherever it is declared. */
     List<?> identity() {
         return Arrays.asList(
-                module,
-                kind,
-                subject(),
+                module(),
+                kind(),
+                facts.subject(),
                 title,
                 doubt,
                 remarks,

@@ -1,11 +1,21 @@
 package dev.suil.ssh.internal.report;
 
-import dev.suil.internal.step.StepKind;
+import dev.suil.internal.plan.StepDescriptions;
+import dev.suil.internal.step.NodeFacts;
+import dev.suil.internal.step.NodeGroup;
+import dev.suil.internal.step.StepFacts;
+import dev.suil.internal.step.StepRole;
+import dev.suil.ssh.PlannedLeftover;
+import dev.suil.ssh.internal.released.OlderSteps;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import dev.suil.plan.StepInfo.Outcome;
 import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.PastRun;
-import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunEvent.OperationEnded;
 import dev.suil.ssh.internal.report.ChangeReport.Block;
 import dev.suil.ssh.internal.report.ChangeReport.Kind;
@@ -14,22 +24,14 @@ import dev.suil.ssh.report.Diffs;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The report for a past run. */
 public final class RunReport {
-
-    /** Steps of these types can share the operation of the step before. */
-    private static final Set<String> JOINED = Set.of("package", "sysctl", "file", "firewall");
-
-    private static final String HANDLER = "handler ";
 
     private final PastRun run;
     private final List<String> nodes;
@@ -63,7 +65,9 @@ public final class RunReport {
         ReportBlocks blocks = new ReportBlocks(layout);
         for (NodeRecord node :
                 nodes.stream().flatMap(name -> run.node(name).stream()).toList()) {
-            add(node, blocks);
+            NodeFacts facts = run.outcomes(node.node()).orElse(null) instanceof NodeFacts stored ? stored : OlderSteps.of(node);
+            layout.groups().put(node.node(), Objects.requireNonNullElse(facts.group(), new NodeGroup("", node.role())));
+            add(node, facts, blocks);
             if (layout.verbose()) {
                 blocks.block(times(node));
             }
@@ -90,26 +94,8 @@ public final class RunReport {
                                 one.outcome().equals("done")
                                         ? List.of()
                                         : one.output().lines().map("| "::concat).toList())
-                        .withAside(PlanSteps.module(one.module()))));
+                        .withAside(StepDescriptions.shown(one.module()))));
         return Block.of(Kind.CHANGES, Messages.text("RunReport.operations", node.node()), List.of(node.node()), rows);
-    }
-
-    private static boolean isCertain(ReportedStep step) {
-        return step.kind() != RowMark.RUNS
-                && !step.type().equals("service")
-                && step.changes().stream().noneMatch(change -> StepKind.isUnknown(change.from()));
-    }
-
-    /** Only the message of a record says what was taken back. */
-    private static boolean isTakenBack(ReportedStep step, String message) {
-        return message.lines()
-                .map(String::strip)
-                .anyMatch(line -> line.startsWith(Messages.text("Confirmation.undone", ""))
-                        || Stream.of(Messages.text("WentBack.restored", ""), Messages.text("WentBack.removed", ""))
-                                .anyMatch(start -> line.startsWith(start)
-                                        && List.of(line.substring(start.length())
-                                                        .split(", | and ", -1))
-                                                .contains(step.path())));
     }
 
     /** The message, and what else the record says of the failure. */
@@ -122,69 +108,20 @@ public final class RunReport {
         return message + Stream.concat(remaining, problems).map("\n"::concat).collect(Collectors.joining());
     }
 
-    private static void add(NodeRecord node, ReportBlocks blocks) {
-        Set<String> started =
-                node.operations().stream().map(NodeRecord.Operation::resource).collect(Collectors.toSet());
-        Set<String> done = node.operations().stream()
-                .filter(operation -> operation.outcome().equals("done"))
-                .map(NodeRecord.Operation::resource)
-                .collect(Collectors.toCollection(HashSet::new));
-        // A handler that has failed runs again with the old files.
-        node.operations().stream()
-                .filter(one -> node.message() != null && !one.outcome().equals("done"))
-                .forEach(one -> done.remove(one.resource()));
-        List<PlannedNode.Handler> handlers = node.operations().stream()
-                .filter(one -> one.resource().startsWith(HANDLER))
-                .map(one ->
-                        new PlannedNode.Handler(one.module(), one.resource().substring(HANDLER.length()), false, null))
+    private static void add(NodeRecord node, NodeFacts facts, ReportBlocks blocks) {
+        Map<String, NodeRecord.Planned> planned = new HashMap<>();
+        node.planned().forEach(one -> planned.put(one.resource(), one));
+        List<ReportedStep> steps = facts.steps().stream()
+                .sorted(Comparator.comparing(step -> step.role() == StepRole.HANDLER))
+                .map(step -> step(step, planned.get(step.resource()), node.leftovers()))
                 .toList();
-        List<PlannedNode.Resource> resources = node.planned().stream()
-                .map(one -> new PlannedNode.Resource(
-                        one.module(), one.resource(), one.place(), one.changes(), List.of(), false, null, one.title()))
+        steps.forEach(step -> blocks.step(List.of(node.node()), step));
+        // A step that has failed, or whose outcome is unknown, may have done a part of its work.
+        List<ReportedStep> made = steps.stream()
+                .filter(step -> step.facts().outcome() != Outcome.NOT_REACHED && step.facts().outcome() != Outcome.TAKEN_BACK)
                 .toList();
-        PlannedNode plan = new PlannedNode(
-                node.node(),
-                node.phase(),
-                node.result(),
-                node.message(),
-                List.of(),
-                resources,
-                handlers,
-                node.risks(),
-                node.leftovers());
-        List<ReportedStep> steps = PlanSteps.of(plan);
-        List<ReportedStep> made = new ArrayList<>();
-        String message = node.message();
-        Set<String> joined = new HashSet<>();
-        boolean finished = message == null && !node.result().equals("interrupted");
-        boolean ran = false;
-        for (int i = 0; i < steps.size(); i++) {
-            ReportedStep step = steps.get(i);
-            String id = i < resources.size() ? resources.get(i).resource() : HANDLER + step.name();
-            boolean joins = finished
-                    || ran
-                            && steps.get(i - 1).module().equals(step.module())
-                            && steps.get(i - 1).type().equals(step.type())
-                            && JOINED.contains(step.type());
-            ran = started.contains(id) ? done.contains(id) : joins && isCertain(step);
-            String doubt;
-            if (ran) {
-                if (!started.contains(id)) {
-                    joined.add(id);
-                }
-                doubt = message != null && isTakenBack(step, message) ? Messages.text("RunReport.takenBack") : null;
-            } else if (started.contains(id)) {
-                doubt = "failed";
-            } else {
-                doubt = finished ? PlanSteps.notNeeded() : Messages.text("RunReport.notDone");
-            }
-            if (doubt == null) {
-                made.add(step);
-            }
-            blocks.step(List.of(node.node()), step.withDoubt(doubt));
-        }
-        blocks.dangers(plan, made);
-        blocks.leftovers(plan);
+        blocks.dangers(node.node(), facts, made, node.leftovers());
+        blocks.leftovers(node.node(), facts, node.leftovers());
         if (node.message() != null) {
             List<OperationEnded> operations = node.operations().stream()
                     .map(one -> new OperationEnded(
@@ -196,12 +133,18 @@ public final class RunReport {
                             one.output(),
                             Duration.ofMillis(one.took())))
                     .toList();
-            Map<String, String> planned = new LinkedHashMap<>();
-            resources.forEach(one -> planned.put(one.resource(), Objects.toString(one.place(), "")));
-            blocks.failure(
-                    node.node(),
-                    new Failure(
-                            node.result(), message(node, node.message()), node.hint(), planned, joined, operations));
+            Map<String, String> places = new HashMap<>();
+            node.planned().forEach(one -> Optional.ofNullable(one.place()).ifPresent(place -> places.put(one.resource(), place)));
+            blocks.failure(node.node(), new Failure(node.result(), message(node, node.message()), node.hint(), facts, places, operations));
         }
+    }
+
+    /** @param shown null for a handler, and for an undecided step that was never sent */
+    private static ReportedStep step(StepFacts facts, NodeRecord.@Nullable Planned shown, List<PlannedLeftover> leftovers) {
+        Outcome outcome = Objects.requireNonNullElse(facts.outcome(), Outcome.UNKNOWN);
+        ReportedStep step = shown == null
+                ? ReportedStep.of(facts, List.of())
+                : PlanSteps.of(facts, shown.changes(), shown.place(), leftovers).withTitle(shown.title());
+        return outcome == Outcome.DONE ? step : step.withDoubt(new ReportedStep.Doubt(Failure.words(outcome), null));
     }
 }

@@ -279,6 +279,7 @@ final class Applier {
         ledger = late.ledger();
         settled.clear(); // the later plans have assumed another result
         planned.forEach(one -> settled.put(one.id(), one.reads()));
+        laterSteps.decided(current(), module, planned, List.of());
         return planned;
     }
 
@@ -310,6 +311,11 @@ final class Applier {
             settled.put(step.id(), step.reads());
             ids.remove(step.id());
         }
+        laterSteps.decided(
+                desired,
+                turns.moduleOf(resources.get(0)),
+                steps.stream().filter(step -> !looks.contains(step.id())).toList(),
+                turns.rest().stream().flatMap(part -> part.handlers().stream()).toList());
         ids.stream().filter(id -> !looks.contains(id)).forEach(id -> journal.set(id, ChangeStatus.SKIPPED));
         return steps;
     }

@@ -170,6 +170,7 @@ public final class Confirmation {
     }
 
     private NodeFailure alone(String why) {
+        journal.awaitsUndo();
         return new NodeFailure(
                 FailureCode.LOCKED_OUT,
                 Messages.text("Confirmation.undoPending", why, limit.toSeconds(), TIME.format(noticed.plus(limit))),

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.node.apply;
 
+import dev.suil.internal.step.NodeFacts;
 import dev.suil.Node;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.PathScript;
@@ -86,36 +87,36 @@ final class OperationLog {
         int status = outcome.status();
         String output = shown(outcome);
         Task task = Culprit.of(sent, output);
-        String where = task.titled() + (task.place() == null ? "" : " (" + task.place() + ")");
         String reason = Reason.in(output).map(line -> ": " + line).orElse("");
-        if (status == Outcome.TIMED_OUT) {
-            return new NodeFailure(
-                    FailureCode.TIMED_OUT,
-                    Messages.text(
-                            "Applier.timedOut",
-                            where,
-                            task.summary(),
-                            task.request().timeout().toSeconds(),
-                            reason),
-                    Messages.text("Applier.timeoutHint"));
-        }
-        if (Replans.isOutdated(task, status)) {
-            return new NodeFailure(
-                    FailureCode.STEP_FAILED,
-                    Messages.text("Applier.failed", where, task.summary(), status, reason),
-                    Messages.text("Replans.keepsChanging", Replans.MOST + 1));
-        }
         String said = reason.isEmpty() ? Messages.text("OperationLog.silent") : reason;
-        if (isRejected(outcome)) {
-            return new NodeFailure(
+        if (status == Outcome.TIMED_OUT) {
+            String text = Messages.text("Applier.timedOut", task.summary(), task.request().timeout().toSeconds(), reason);
+            return failure(FailureCode.TIMED_OUT, task, text, Messages.text("Applier.timeoutHint"));
+        } else if (Replans.isOutdated(task, status)) {
+            return failure(
                     FailureCode.STEP_FAILED,
-                    Messages.text("OperationLog.rejected", where, task.summary(), said),
-                    hint(task.module(), reason).orElse(Messages.text("OperationLog.rejectedHint")));
+                    task,
+                    Messages.text("Applier.failed", task.summary(), status, reason),
+                    Messages.text("Replans.keepsChanging", Replans.MOST + 1));
+        } else if (isRejected(outcome)) {
+            String hint = hint(task.module(), reason).orElse(Messages.text("OperationLog.rejectedHint"));
+            return failure(FailureCode.STEP_FAILED, task, Messages.text("OperationLog.rejected", task.summary(), said), hint)
+                    .and(new NodeFailure(Messages.text("OperationLog.leftAsItWas"), hint));
         }
-        return new NodeFailure(
+        return failure(
                 FailureCode.STEP_FAILED,
-                Messages.text("Applier.failed", where, task.summary(), status, said),
+                task,
+                Messages.text("Applier.failed", task.summary(), status, said),
                 hint(task.module(), reason).or(() -> Reason.advice(output)).orElseGet(() -> usualAdvice(output)));
+    }
+
+    private static NodeFailure failure(FailureCode code, Task task, String reason, String hint) {
+        String where = task.titled() + (task.place() == null ? "" : " (" + task.place() + ")");
+        // The name of a handler is that of its operation.
+        boolean handler = task.resource().equals("handler " + task.summary());
+        NodeFacts.Failed parts = handler ? new NodeFacts.Failed("handler " + reason, null) : new NodeFacts.Failed(reason, where);
+        return new NodeFailure(code, where + ": " + reason, hint)
+                .startingWith((where + reason).contains("\n") ? null : parts);
     }
 
     private String usualAdvice(String output) {

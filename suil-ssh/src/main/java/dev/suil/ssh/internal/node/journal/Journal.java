@@ -1,5 +1,12 @@
 package dev.suil.ssh.internal.node.journal;
 
+import dev.suil.internal.plan.StepDescriptions;
+import dev.suil.internal.step.StepFacts;
+import dev.suil.internal.step.StepRole;
+import dev.suil.plan.HandlerRef;
+import java.util.LinkedHashMap;
+import dev.suil.plan.StepInfo.Certainty;
+import dev.suil.plan.StepInfo.Outcome;
 import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.state.prune.LedgerChange;
 import dev.suil.plan.NodePlan;
@@ -33,12 +40,14 @@ public final class Journal {
     private final List<HandlerRun> handlers = new ArrayList<>();
     private final List<NodeRecord.Operation> operations = new ArrayList<>();
     private final List<NodeRecord.Planned> laterSteps = new ArrayList<>();
+    private final List<StepFacts> laterFacts = new ArrayList<>();
 
     /** What the host no longer has copies of: these entries, and this many handlers. */
     private final Set<Integer> confirmed = new HashSet<>();
 
     private int confirmedHandlers;
     private int rounds;
+    private boolean awaitsUndo;
 
     public record HandlerRun(PlannedHandler handler, ChangeStatus status) {}
 
@@ -147,9 +156,65 @@ public final class Journal {
                 .collect(Collectors.toSet());
     }
 
-    /** Notes steps that were not in the node's plan, as the record shows them. */
-    public void reported(List<NodeRecord.Planned> steps) {
+    /** Notes steps that were not in the node's plan, or were planned again, as the record shows them. */
+    public void reported(List<NodeRecord.Planned> steps, List<StepFacts> facts) {
         laterSteps.addAll(steps);
+        laterFacts.addAll(facts);
+    }
+
+    /** Notes that the host will undo the apply by itself, if it can. */
+    public void awaitsUndo() {
+        awaitsUndo = true;
+    }
+
+    /**
+     * Gives each step its outcome.
+     *
+     * @param planned the steps of the node's plan
+     * @param stopped whether the apply has failed, or was interrupted or refused
+     */
+    public List<StepFacts> outcomes(List<StepFacts> planned, boolean stopped) {
+        Map<List<String>, StepFacts> steps = new LinkedHashMap<>();
+        Stream.concat(planned.stream(), laterFacts.stream()).forEach(step -> steps.put(key(step), step));
+        Map<List<String>, Outcome> known = new HashMap<>();
+        for (JournalEntry entry : entries) {
+            boolean open = awaitsUndo && !confirmed.contains(entry.number());
+            note(known, List.of(entry.id().toString()), entry.status(), open);
+        }
+        for (int at = 0; at < handlers.size(); at++) {
+            HandlerRef name = handlers.get(at).handler().handler();
+            StepFacts step = StepFacts.handler(StepDescriptions.shown(name.module()), name.name());
+            if (handlers.get(at).status() != ChangeStatus.SKIPPED) {
+                steps.putIfAbsent(key(step), step);
+            }
+            note(known, key(step), handlers.get(at).status(), awaitsUndo && at >= confirmedHandlers);
+        }
+        return steps.values().stream()
+                .map(step -> step.with(known.getOrDefault(
+                        key(step), stopped && step.certainty() != Certainty.RECHECKED ? Outcome.NOT_REACHED : Outcome.NOT_NEEDED)))
+                .toList();
+    }
+
+    private static List<String> key(StepFacts step) {
+        return step.role() == StepRole.HANDLER ? List.of(step.module(), step.name()) : List.of(step.resource());
+    }
+
+    /** A step can have several turns. One that was not needed or not reached hides no other, and none hides a failure. */
+    private static void note(Map<List<String>, Outcome> known, List<String> step, ChangeStatus status, boolean open) {
+        Outcome outcome =
+                switch (status) {
+                    case PLANNED -> null;
+                    case SKIPPED -> known.getOrDefault(step, Outcome.NOT_NEEDED);
+                    case DONE -> open ? Outcome.UNKNOWN : Outcome.DONE;
+                    case FAILED -> Outcome.FAILED;
+                    case RESTORED -> Outcome.TAKEN_BACK;
+                    case SENT, UNKNOWN -> Outcome.UNKNOWN;
+                };
+        if (outcome == null) {
+            known.remove(step, Outcome.NOT_NEEDED);
+        } else if (known.get(step) != Outcome.FAILED) {
+            known.put(step, outcome);
+        }
     }
 
     public List<NodeRecord.Planned> laterSteps() {

@@ -1,5 +1,14 @@
 package dev.suil.ssh.internal.node.plan;
 
+import dev.suil.internal.step.AccessChange;
+import dev.suil.internal.step.StepFacts;
+import dev.suil.plan.PlannedHandler;
+import dev.suil.plan.StepInfo;
+import dev.suil.ssh.internal.node.RunContext;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import dev.suil.internal.step.Step;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
@@ -24,15 +33,39 @@ public record LaterSteps(NodeSession session, CheckedPlan plan, Journal journal)
                 .filter(step -> !step.undecided())
                 .forEach(step -> session.notice(
                         NoticeCode.NEWLY_NEEDED, Messages.text("NodeApply.newlyNeeded", described(step))));
+        note(session.context(), desired, fresh);
+    }
+
+    /**
+     * Records the steps that were planned again at their turn. One is reported too if the plan took its item for right,
+     * or did not know its access.
+     */
+    public void decided(List<Desired> desired, String module, List<PlannedResource> steps, List<PlannedHandler> handlers) {
+        Map<String, StepFacts> planned = new HashMap<>();
+        plan.reported().facts().steps().forEach(step -> planned.put(step.resource(), step));
+        for (PlannedResource step : steps) {
+            StepFacts before = planned.get(step.id().toString());
+            List<AccessChange> access = Step.of(step).access();
+            boolean right = before == null || before.certainty() == StepInfo.Certainty.RECHECKED;
+            boolean news = right || before != null && before.access().isEmpty() && !access.isEmpty();
+            List<PlannedHandler> unannounced = handlers.stream()
+                    .filter(handler -> handler.notifiedBy().contains(step.id()))
+                    .filter(handler -> Optional.ofNullable(planned.get("handler " + handler.handler().name()))
+                            .filter(one -> one.certainty() == StepInfo.Certainty.RECHECKED)
+                            .isPresent())
+                    .toList();
+            note(
+                    news ? session.context() : session.context().with(event -> {}),
+                    desired,
+                    new NodePlan(List.of(new ModulePlan(module, List.of(step), unannounced)), Set.of(), List.of(), List.of()));
+        }
+    }
+
+    private void note(RunContext context, List<Desired> desired, NodePlan steps) {
         ShownChanges shown = new ShownChanges(
-                session.context(),
-                session.safe(),
-                plan.found().probe().memory().secrets(),
-                desired,
-                fresh,
-                fresh,
-                Message.TODAY);
-        journal.reported(new PlanReporter(session.context(), shown, Message.TODAY).steps(session.name(), fresh));
+                context, session.safe(), plan.found().probe().memory().secrets(), desired, steps, steps, Message.TODAY);
+        PlanReporter.Reported reported = new PlanReporter(context, shown, Message.TODAY).steps(session.name(), steps);
+        journal.reported(reported.planned(), reported.facts().steps());
     }
 
     /** Its name, and what differs. */

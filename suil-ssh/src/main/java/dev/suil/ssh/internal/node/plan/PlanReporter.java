@@ -1,5 +1,11 @@
 package dev.suil.ssh.internal.node.plan;
 
+import dev.suil.internal.plan.StepDescriptions;
+import dev.suil.internal.step.NodeFacts;
+import dev.suil.internal.step.StepFacts;
+import java.util.HashMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import dev.suil.Node;
 import dev.suil.data.Origin;
 import dev.suil.internal.declared.Desired;
@@ -32,7 +38,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Reports a node's plan. */
+/** Reports a node's plan. Use each instance only once. */
 public final class PlanReporter {
 
     /** Stands for the module in a risk that has none. */
@@ -41,6 +47,8 @@ public final class PlanReporter {
     private final RunContext context;
     private final ShownChanges shown;
     private final UnaryOperator<String> wording;
+    private final List<StepFacts> steps = new ArrayList<>();
+    private final Map<ResourceId, Step> byId = new HashMap<>();
 
     /** @param wording gives the template of each message in a step */
     PlanReporter(RunContext context, ShownChanges shown, UnaryOperator<String> wording) {
@@ -50,16 +58,17 @@ public final class PlanReporter {
     }
 
     /** The part of a plan that the record keeps. */
-    public record Reported(List<NodeRecord.Planned> planned, List<String> risks, List<PlannedLeftover> leftovers) {
-        public static final Reported NOTHING = new Reported(List.of(), List.of(), List.of());
+    public record Reported(List<NodeRecord.Planned> planned, List<String> risks, List<PlannedLeftover> leftovers, NodeFacts facts) {
+        public static final Reported NOTHING = new Reported(List.of(), List.of(), List.of(), NodeFacts.NONE);
     }
 
     /**
+     * @param templates gives the wording that the steps have used
      * @param behind what the checkout lacks of the host's applies
      * @param changes whether the run has anything to send, so that the commands of the phase run
      */
     Reported report(
-            Inspection found, NodePlanner.Result result, List<Message> behind, boolean changes, boolean afterPending) {
+            Inspection found, NodePlanner.Result result, Supplier<Map<String, String>> templates, List<Message> behind, boolean changes, boolean afterPending) {
         Node node = found.node();
         NodePlan plan = result.plan();
         ResolvedRun run = ResolvedRun.of(context.directory());
@@ -112,15 +121,23 @@ public final class PlanReporter {
         }
         notChecked(node, result.desired(), result.due());
         run.after(node).filter(command -> changes || afterPending).ifPresent(command -> report(node, "after", command));
-        return new Reported(List.copyOf(planned), List.copyOf(risks), leftovers);
+        NodeFacts facts = new NodeFacts(
+                steps, behind.stream().map(Message::toString).toList(), result.leftovers().noted(), null, null, templates.get());
+        if (!steps.isEmpty() || !risks.isEmpty() || !leftovers.isEmpty()) {
+            context.listener().on(new RunEvent.StepsPlanned(node.name(), facts));
+        }
+        return new Reported(List.copyOf(planned), List.copyOf(risks), leftovers, facts);
     }
 
     /** Reports only the risks, resources and handlers of {@code plan}. */
-    List<NodeRecord.Planned> steps(String node, NodePlan plan) {
+    Reported steps(String node, NodePlan plan) {
         List<NodeRecord.Planned> planned = new ArrayList<>();
         risks(node, plan);
         plan.modules().forEach(part -> report(node, part, plan.certain(), planned));
-        return planned;
+        if (!steps.isEmpty()) {
+            context.listener().on(new RunEvent.StepsPlanned(node, NodeFacts.of(steps)));
+        }
+        return new Reported(planned, List.of(), List.of(), NodeFacts.of(steps));
     }
 
     private List<String> risks(String node, NodePlan plan) {
@@ -181,6 +198,8 @@ public final class PlanReporter {
             @Nullable String title = resource.declared().title();
             planned.add(new NodeRecord.Planned(
                     module, id, place == null ? null : place.toString(), changes.recorded(), title));
+            steps.add(shown.facts(module, resource, changes));
+            byId.put(resource.id(), Step.of(resource));
             List<String> operations =
                     resource.operations().stream().map(Operation::summary).toList();
             context.listener()
@@ -195,14 +214,19 @@ public final class PlanReporter {
                             title));
         }
         List<PlannedHandler> due = plan.due(certain);
-        due.forEach(handler -> report(node, handler.handler(), false));
+        due.forEach(handler -> report(node, handler, false));
         plan.handlers().stream()
                 .filter(handler -> !handler.isDue(certain))
                 .filter(handler -> due.stream().noneMatch(other -> other.covers(handler)))
-                .forEach(handler -> report(node, handler.handler(), true));
+                .forEach(handler -> report(node, handler, true));
     }
 
-    private void report(String node, HandlerRef handler, boolean undecided) {
+    private void report(String node, PlannedHandler planned, boolean undecided) {
+        HandlerRef handler = planned.handler();
+        if (!context.settings().handlersLater()) {
+            steps.add(StepDescriptions.of(
+                    planned, !undecided, planned.notifiedBy().stream().flatMap(id -> Stream.ofNullable(byId.get(id)))));
+        }
         context.listener()
                 .on(
                         context.settings().handlersLater()

@@ -16,7 +16,6 @@ import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.internal.node.NodeDigests;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.node.PlanCopies;
@@ -70,6 +69,11 @@ final class PlanReview {
         return used.computeIfAbsent(key, any -> reviewedWording.getOrDefault(key, Messages.text(key)));
     }
 
+    /** The templates that {@link #wording} has given so far. */
+    Map<String, String> used() {
+        return Map.copyOf(used);
+    }
+
     /**
      * Compares the changes. Call this after all of them have been reported.
      *
@@ -98,7 +102,8 @@ final class PlanReview {
         PlannedNode now = withoutReload(PlannedNode.of(node.name(), node.phase(), "", null, reported));
         PlannedNode saved = withoutReload(plan.node(node.name())
                 .orElseThrow(() -> refusal(plan, List.of(Messages.text("PlanReview.nodeNotInPlan")))));
-        PlannedNode whole = released == null ? saved : released.completed(saved, now, this::wording);
+        PlannedNode whole = ReleasedPlan.withLaterRisks(
+                plan, released == null ? saved : released.completed(saved, now, this::wording), planned.plan(), this::wording);
         Optional<UnfinishedPlan> unfinished = whole.differences(now).isEmpty()
                 ? Optional.empty()
                 : UnfinishedPlan.read(session, probe.memory().after());
@@ -115,13 +120,9 @@ final class PlanReview {
     }
 
     private void announce(Map<String, String> digests) throws TransportException {
-        // The listener would copy an event that is not safe yet, and leave out its messages.
-        RunEvent.NodePlanned safe = session.safe()
-                .all(new RunEvent.NodePlanned(
-                        node.name(), digests, session.link().address()));
         context()
                 .listener()
-                .on(new RunEvent.NodePlanned(safe.node(), new NodeDigests(safe.digests(), used), safe.address()));
+                .on(new RunEvent.NodePlanned(node.name(), digests, session.link().address()));
     }
 
     /** No plan binds the reloads of systemd: the host decides on them. */

@@ -66,7 +66,7 @@ public final class Planning {
                                 planned.due(),
                                 review::wording),
                         review::wording)
-                .report(found, planned, consent.risks(), !work.isEmpty(), afterPending);
+                .report(found, planned, review::used, consent.risks(), !work.isEmpty(), afterPending);
         Assertions assertions = new Assertions(session, found, planned);
         Assertions.Judgement judged;
         try {

@@ -1,5 +1,15 @@
 package dev.suil.ssh.internal.node.plan;
 
+import dev.suil.internal.plan.StepDescriptions;
+import dev.suil.internal.secret.PlainSecretMask;
+import dev.suil.internal.step.AccessChange;
+import dev.suil.internal.step.StepFacts;
+import dev.suil.plan.StepInfo;
+import dev.suil.resource.Bytes;
+import dev.suil.ssh.internal.text.ChangeMask;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
+import dev.suil.resource.Access;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.plan.ContentDiff;
 import dev.suil.internal.plan.node.MaskedDiff;
@@ -65,7 +75,7 @@ final class ShownChanges {
         List<ShownChange> reported = new ArrayList<>();
         List<ShownChange> recorded = new ArrayList<>();
         for (StepChange planned : Step.of(resource).changes()) {
-            ShownChange one = shown(resource, planned, room || allDiffs);
+            ShownChange one = ChangeMask.of(shown(resource, planned, room || allDiffs));
             String diff = one.diff() == null
                     ? null
                     : room ? ContentDiff.cut(one.diff()) : Messages.text("ShownChanges.leftOut");
@@ -86,7 +96,7 @@ final class ShownChanges {
             }
             // Redact now. The record may truncate the diff in the middle of a secret, which redaction would then miss.
             String diff =
-                    withDiff ? safe.of(ContentDiff.of(content).in(wording)) : Messages.text("ShownChanges.leftOut");
+                    withDiff ? PlainSecretMask.ofDiff(safe.of(ContentDiff.of(content).in(wording)), hasPrivateKey(content)) : Messages.text("ShownChanges.leftOut");
             Object source = resource.declared().fields().get("source");
             String copy = source != null && content.from() == null ? Messages.text("ShownChanges.copy", source) : null;
             return new ShownChange(content.what(), null, null, diff, false, copy);
@@ -97,12 +107,32 @@ final class ShownChanges {
         }
         String preview = !due.contains(resource.id())
                 ? Messages.text("ShownChanges.holds")
-                : planned.from() != null && planned.from().is("Change.unknown") ? MaskedDiff.ofUnread(declared) : null;
+                : planned.isUnread() ? MaskedDiff.ofUnread(declared) : null;
         if (attribute.to() != null && BuiltInResource.innermost(declared) instanceof AuthorizedKeyResource keys) {
             preview = keys.optionsOfShown(attribute.to())
                     .map(options -> "@@\n+" + options + "\n")
                     .orElse(preview);
         }
         return new ShownChange(attribute.what(), attribute.from(), attribute.to(), null, false, preview);
+    }
+
+    private static boolean hasPrivateKey(Change.Content content) {
+        Bytes to = content.toBytes();
+        return Stream.of(content.from(), to == null || to.isInMemory() ? content.to() : null)
+                .anyMatch(bytes -> bytes != null && PlainSecretMask.hasPrivateKey(new String(bytes, StandardCharsets.ISO_8859_1)));
+    }
+
+    /** The stored form of the step. The lines that leave a file with a secret are not named. */
+    StepFacts facts(String module, PlannedResource resource, Both changes) {
+        StepFacts facts = StepDescriptions.of(module, Step.of(resource));
+        boolean hidden = changes.reported().stream().anyMatch(ShownChange::secret) && Step.of(resource).changes(StepChange.Aspect.CONTENT);
+        return facts.withDangers(
+                facts.access().stream()
+                        .map(one -> hidden && one.effect() == StepInfo.Effect.ENDS
+                                ? AccessChange.of(one.effect(), Access.Way.RIGHT, "", facts.subject())
+                                : one.withWhat(PlainSecretMask.of(one.what())))
+                        .distinct()
+                        .toList(),
+                facts.risks());
     }
 }

@@ -1,5 +1,8 @@
 package dev.suil.ssh.internal.node.record;
 
+import dev.suil.internal.plan.NodeGroups;
+import dev.suil.internal.step.NodeFacts;
+import dev.suil.ssh.RunEvent;
 import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.internal.declared.Desired;
@@ -137,6 +140,10 @@ public final class NodeRecorder {
 
     /** @param folder the folder of the run's record; null if it is not recorded */
     public void write(@Nullable RunFolder folder, NodeResult result, @Nullable NodeFailure failure) throws IOException {
+        NodeFacts outcomes = outcomes(result, failure);
+        if (context.applies() && !outcomes.steps().isEmpty()) {
+            session.report(new RunEvent.StepsEnded(session.name(), outcomes));
+        }
         Facts facts = session.reader().known();
         for (Desired module : desired()) {
             if (module.touched() && !RemovalOrder.isOwn(module.module())) {
@@ -144,8 +151,18 @@ public final class NodeRecorder {
             }
         }
         if (folder != null) {
-            folder.write(nodeRecord(result, failure), node().config());
+            RecordMask mask = new RecordMask(safe, desired());
+            folder.write(
+                    mask.of(nodeRecord(result, failure)),
+                    mask.of(safe.all(outcomes)).stored(NodeGroups.of(context.directory(), node())),
+                    RecordMask.config(node().config()));
         }
+    }
+
+    private NodeFacts outcomes(NodeResult result, @Nullable NodeFailure failure) {
+        NodeFacts planned = plan == null ? NodeFacts.NONE : plan.reported().facts();
+        boolean stopped = result == NodeResult.INTERRUPTED || failure != null;
+        return planned.ended(journal.outcomes(planned.steps(), stopped), failure == null ? null : failure.firstLine());
     }
 
     private Node node() {

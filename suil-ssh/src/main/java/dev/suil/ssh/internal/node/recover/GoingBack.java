@@ -86,7 +86,7 @@ record GoingBack(NodeSession session, CheckedPlan plan, OperationRunner runner, 
                     && blame.changed().anyMatch(entry -> blame.notifiesAny(entry, rejecting))) {
                 WentBack nothing = new WentBack(false, false);
                 nothing.add(Messages.text("GoingBack.noCopies"));
-                done.add(nothing.failure(blame.staying(), failure.cause().hint()));
+                done.add(nothing.failure(failure.cause().hint()));
             }
             return done;
         }
@@ -114,7 +114,7 @@ record GoingBack(NodeSession session, CheckedPlan plan, OperationRunner runner, 
         } catch (NodeFailure | TransportException | ApplyRefusedException e) {
             report.failed(e);
         }
-        done.add(report.failure(blame.staying(), failure.cause().hint()));
+        done.add(report.failure(failure.cause().hint()));
         return done;
     }
 
@@ -153,7 +153,7 @@ record GoingBack(NodeSession session, CheckedPlan plan, OperationRunner runner, 
         if (!pending.isEmpty()) {
             report.add(Messages.text("GoingBack.pending", names(pending)));
         }
-        return report.failure(blame.staying(), hint);
+        return report.failure(hint);
     }
 
     private Optional<String> obstacle(
@@ -340,7 +340,7 @@ record GoingBack(NodeSession session, CheckedPlan plan, OperationRunner runner, 
         }
         return report.isEmpty()
                 ? Optional.empty()
-                : Optional.of(report.failure(blame.staying(), failure.cause().hint()));
+                : Optional.of(report.failure(failure.cause().hint()));
     }
 
     /** For changes that the host has taken back without its copies. A part of them can stay, such as a volume. */

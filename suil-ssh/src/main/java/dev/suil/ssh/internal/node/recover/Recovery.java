@@ -33,14 +33,10 @@ public final class Recovery {
     public ApplyResult recover(ApplyResult applied) {
         @Nullable ApplyFailure stopped = applied.failure();
         @Nullable
-        NodeFailure failure = stopped == null
+        Repair repair = stopped == null
                 ? null
-                : new Repair(
-                                new ServiceWatch(session, plan, runner, new HandlerUnits(applied.desired())),
-                                steps,
-                                applied,
-                                stopped)
-                        .run();
+                : new Repair(new ServiceWatch(session, plan, runner, new HandlerUnits(applied.desired())), steps, applied, stopped);
+        @Nullable NodeFailure failure = repair == null ? null : repair.run();
         try {
             // The cause of a failure could lock out the next run too.
             runner.confirmation().confirm(runner.channel());
@@ -52,6 +48,6 @@ public final class Recovery {
                     ? applied.failed(next, List.of())
                     : applied.failed(failure.and(next), applied.remaining());
         }
-        return failure == null ? applied : applied.failed(failure, applied.remaining());
+        return repair == null || failure == null ? applied : applied.failed(repair.withWhatStays(failure), applied.remaining());
     }
 }

@@ -170,4 +170,12 @@ final class Repair {
     private boolean goesBack() {
         return watch.plan().found().deployment().goesBack();
     }
+
+    /** Adds what stays changed. Call it when nothing more is taken back. */
+    NodeFailure withWhatStays(NodeFailure whole) {
+        List<String> staying = blame.staying();
+        return staying.isEmpty()
+                ? whole
+                : whole.and(new NodeFailure(Messages.text("WentBack.staying", WentBack.names(staying)), whole.hint()));
+    }
 }

@@ -139,15 +139,10 @@ final class WentBack {
         lines.add(Messages.text("WentBack.failed", reason));
     }
 
-    /**
-     * @param staying the resources that stay changed
-     * @param hint what to do about the cause
-     */
-    NodeFailure failure(List<String> staying, @Nullable String hint) {
+    /** @param hint what to do about the cause */
+    NodeFailure failure(@Nullable String hint) {
         List<String> all = new ArrayList<>(lines);
-        if (!staying.isEmpty()) {
-            all.add(Messages.text("WentBack.staying", names(staying)));
-        }
+        
         if (rejected && !kept.isEmpty()) {
             all.add(Messages.text("WentBack.kept", kept));
         }
@@ -158,7 +153,7 @@ final class WentBack {
         return new NodeFailure(String.join("\n  ", all), failed ? Messages.text("WentBack.failedHint") : hint);
     }
 
-    private static String names(Collection<?> all) {
+    static String names(Collection<?> all) {
         String first = all.stream().limit(MOST_NAMES).map(Object::toString).collect(Collectors.joining(", "));
         return all.size() <= MOST_NAMES ? first : Messages.text("WentBack.more", first, all.size() - MOST_NAMES);
     }

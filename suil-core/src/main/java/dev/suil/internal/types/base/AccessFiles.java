@@ -1,4 +1,4 @@
-package dev.suil.internal.types.file;
+package dev.suil.internal.types.base;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Bytes;
@@ -70,7 +70,7 @@ public final class AccessFiles {
     }
 
     /** The lines of a file. A line that ends in a backslash includes the next. */
-    static List<String> rules(String content) {
+    public static List<String> rules(String content) {
         return List.of(content.split("(?<=(?<!\\\\)\n)"));
     }
 

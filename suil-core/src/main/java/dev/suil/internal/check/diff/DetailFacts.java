@@ -1,0 +1,99 @@
+package dev.suil.internal.check.diff;
+
+import dev.suil.diff.Difference;
+import dev.suil.internal.secret.PlainSecretMask;
+import dev.suil.internal.step.ChangeFacts;
+import dev.suil.internal.step.ListChange;
+import dev.suil.internal.step.StepFacts;
+import dev.suil.internal.step.StepRole;
+import dev.suil.internal.types.account.SshKey;
+import dev.suil.resource.UnknownField;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import dev.suil.internal.step.ChangeFacts.Trait;
+import dev.suil.plan.StepInfo.Kind;
+
+/** Says what each detail of a difference means. */
+final class DetailFacts {
+
+    private static final Set<String> BOOKKEEPING = Set.of("notify", "revoke", "declared", "declared as", "order");
+    private static final Set<String> METHODS = Set.of("validate", "unless", "only_if", "template", "when");
+    /** What a ready module writes into its own commands and handlers. */
+    private static final Set<String> SCRIPT = Set.of("command", "name", "creates", "triggers", "chdir", "stdin", "environment");
+    /** Switches that matter only for a thing that exists already. */
+    private static final Set<String> OF_EXISTING = Set.of("exact", "groups_exact", "password_expire_max", "end_processes");
+
+    private DetailFacts() {}
+
+    /**
+     * @param old the fields in the old revision, like {@code now}
+     * @param copy whether a new file comes from a source that the commit does not touch
+     */
+    static List<ChangeFacts> of(
+            Difference difference, StepFacts step, Map<String, Object> old, Map<String, Object> now, boolean copy) {
+        return difference.details().stream()
+                .map(detail -> {
+                    String field = detail.what();
+                    boolean content = field.equals("content");
+                    return new ChangeFacts(List.of(), items(detail, old.get(field), now.get(field)))
+                            .with(Trait.IMPLIED, isImplied(detail, step) || copy && field.equals("source"))
+                            .with(Trait.BOOKKEEPING, BOOKKEEPING.contains(field))
+                            .with(
+                                    Trait.METHOD,
+                                    METHODS.contains(field)
+                                            || step.role() == StepRole.COMMAND && SCRIPT.contains(field.split("\\.", 2)[0])
+                                            || step.kind() != Kind.CHANGE && OF_EXISTING.contains(field))
+                            .with(Trait.COPY, content && copy)
+                            .with(Trait.GENERATED, content && step.kind() == Kind.NONE);
+                })
+                .toList();
+    }
+
+    private static boolean isImplied(Difference.Detail detail, StepFacts step) {
+        String field = detail.what();
+        String to = detail.to();
+        return field.equals(EditsWithoutEffect.DETAIL)
+                || step.kind() == Kind.REMOVE && (field.equals("absent") || field.equals("state"))
+                || detail.from() == null
+                        && to != null
+                        && step.kind() != Kind.CHANGE
+                        && (to.isEmpty()
+                                || field.equals(step.type()) && to.equals(step.name())
+                                || step.role() == StepRole.EDIT && step.name().equals(step.path() + ": " + to));
+    }
+
+    private static @Nullable ListChange items(Difference.Detail detail, @Nullable Object old, @Nullable Object now) {
+        if (!(old instanceof List<?> || now instanceof List<?>)
+                || old instanceof UnknownField
+                || now instanceof UnknownField
+                || detail.what().equals("command")
+                || PlainSecretMask.hidesField(detail.what())) {
+            return null;
+        }
+        return ListChange.between(texts(old), texts(now));
+    }
+
+    private static List<String> texts(@Nullable Object value) {
+        return (value instanceof List<?> items ? items.stream() : Stream.ofNullable(value))
+                .map(item -> shortened(String.valueOf(item)))
+                .toList();
+    }
+
+    /** Only the end of an SSH key, and no password. */
+    static String shortened(String value) {
+        return PlainSecretMask.of(SshKey.find(value).map(SshKey::withOptions).orElse(value));
+    }
+
+    /** Whether the new side of a difference has a password that is not encrypted, and the old side has not that line. */
+    static boolean addsPassword(Difference difference) {
+        return difference.details().stream()
+                .flatMap(detail -> Stream.concat(
+                        Stream.ofNullable(detail.to()),
+                        Objects.toString(detail.diff(), "").lines().filter(line -> line.startsWith("+"))))
+                .anyMatch(text -> text.contains(PlainSecretMask.MARK));
+    }
+}

@@ -1,0 +1,62 @@
+package dev.suil.internal.check.diff;
+
+import dev.suil.diff.Difference;
+import dev.suil.internal.step.StepFacts;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+/**
+ * A difference with what it does on a host that has the old revision.
+ *
+ * @param facts their changes describe the details of the difference
+ * @param handlers those that run because of it, in order
+ * @param possibleRisks the risks that depend on what else the host has
+ * @param listed false if only reports have it
+ */
+public record DiffStep(
+        Difference difference,
+        StepFacts facts,
+        List<StepFacts> handlers,
+        List<String> remarks,
+        List<String> possibleRisks,
+        @Nullable String title,
+        Scope scope,
+        boolean listed) {
+
+    /** The larger change that a step is a part of. */
+    public enum Scope {
+        OWN,
+        /** A new node inherits it. */
+        NEW_NODE,
+        NEW_MODULE,
+        DROPPED_MODULE
+    }
+
+    /** A step that is about no resource. */
+    static DiffStep of(Difference difference, StepFacts facts) {
+        return new DiffStep(difference, facts, List.of(), List.of(), List.of(), null, Scope.OWN, true);
+    }
+
+    DiffStep with(Difference other) {
+        return new DiffStep(other, facts, handlers, remarks, possibleRisks, title, scope, listed);
+    }
+
+    DiffStep with(StepFacts other) {
+        return new DiffStep(difference, other, handlers, remarks, possibleRisks, title, scope, listed);
+    }
+
+    DiffStep in(Scope other) {
+        return new DiffStep(difference, facts, handlers, remarks, possibleRisks, title, other, listed);
+    }
+
+    DiffStep withHandlers(List<StepFacts> others) {
+        return new DiffStep(difference, facts, others, remarks, possibleRisks, title, scope, listed);
+    }
+
+    DiffStep withRemark(String remark) {
+        return new DiffStep(difference, facts, handlers, List.of(remark), possibleRisks, title, scope, listed);
+    }
+
+    DiffStep unlisted() {
+        return new DiffStep(difference, facts, handlers, remarks, possibleRisks, title, scope, false);
+    }
+}

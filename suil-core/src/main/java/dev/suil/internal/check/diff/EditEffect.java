@@ -1,0 +1,158 @@
+package dev.suil.internal.check.diff;
+
+import dev.suil.internal.module.config.ItemFields;
+import dev.suil.internal.plan.StepDescriptions;
+import dev.suil.internal.step.AccessChange;
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
+import dev.suil.internal.support.text.Message;
+import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.CommandCheck;
+import dev.suil.internal.types.base.EditedFields;
+import dev.suil.internal.types.base.OnceFields;
+import dev.suil.internal.types.base.PathAttributes;
+import dev.suil.internal.types.base.PredictedAccess;
+import dev.suil.internal.types.remark.Remark;
+import dev.suil.resource.Access;
+import dev.suil.resource.DeclaredResource;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Removal;
+import dev.suil.resource.Resource;
+import dev.suil.resource.UnknownField;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import dev.suil.plan.StepInfo.Certainty;
+import dev.suil.plan.StepInfo.Effect;
+
+/**
+ * What a new or edited declaration does on a host that has the old ones. What it no longer declares is not included.
+ *
+ * @param certainty null if it does nothing
+ * @param risks those that the planner finds
+ */
+record EditEffect(@Nullable Certainty certainty, boolean runs, List<AccessChange> access, List<Message> risks) {
+
+    private static final EditEffect NOTHING = new EditEffect(null, false, List.of(), List.of());
+
+    /** @param old all declarations of the same thing, the closest last */
+    static EditEffect of(List<DeclaredResource> old, DeclaredResource now) {
+        Resource resource = now.resource();
+        if (BuiltInResource.innermost(resource) instanceof Remark
+                || old.stream().anyMatch(one -> one.resource().equals(resource) && isKnown(one) && isKnown(now))) {
+            return NOTHING;
+        }
+        AssumedHost host = new AssumedHost();
+        Map<Fact<?, ?>, Object> made = new HashMap<>();
+        old.forEach(one -> made.putAll(host.apply(one.resource())));
+        DeclaredResource last = old.isEmpty() ? null : old.get(old.size() - 1);
+        Optional<Work> due = host.plan(resource, assuming(last, now, made, true));
+        Optional<Work> notDue = host.plan(resource, assuming(last, now, made, false));
+        if (due.isEmpty() || notDue.isEmpty()) {
+            return unplanned(last, now);
+        }
+        Work work = due.get();
+        Certainty certainty;
+        if (last != null && !(isSettled(host, last, made) && isKnown(last) && isKnown(now))) {
+            certainty = unplanned(last, now).certainty();
+        } else if (work.isNothing()) {
+            certainty = last == null || asksMore(old, resource) ? Certainty.UNDECIDED : null;
+        } else {
+            boolean open = notDue.get().isNothing() || asksMore(old, resource) && hasSameGoal(made, resource);
+            certainty = open ? Certainty.UNDECIDED : Certainty.CERTAIN;
+        }
+        return certainty == null
+                ? NOTHING
+                : new EditEffect(
+                        certainty,
+                        work.changes(StepChange.Aspect.RUN),
+                        PredictedAccess.of(resource, host.before(resource), work),
+                        work.risks());
+    }
+
+    /** The answers that only the real host has, and what its ledger says of the fields that leave no trace. */
+    private static Map<Fact<?, ?>, Object> assuming(
+            @Nullable DeclaredResource old, DeclaredResource now, Map<Fact<?, ?>, Object> made, boolean due) {
+        Map<Fact<?, ?>, Object> answers = new HashMap<>();
+        boolean sameWords = old != null && Objects.equals(old.fields().get("command"), now.fields().get("command"));
+        BuiltInResource.conditionsOf(now.resource()).forEach((fact, answer) -> {
+            if (!made.containsKey(fact) && (sameWords || !(fact.key() instanceof CommandCheck.Exists))) {
+                answers.put(fact, answer == due);
+            }
+        });
+        OnceFields fields = OnceFields.of(now.resource()).orElse(null);
+        if (old != null && fields != null) {
+            Map<String, Object> before = OnceFields.of(old.resource()).map(OnceFields::values).orElse(Map.of());
+            answers.put(
+                    EditedFields.of(BuiltInResource.innermost(now.resource()).id()),
+                    fields.edited(before.keySet(), name -> Objects.equals(before.get(name), fields.values().get(name)))
+                            .filter(fields.enforced()::contains)
+                            .toList());
+        }
+        return answers;
+    }
+
+    /** Whether the assumed host shows that the old declaration is done. */
+    private static boolean isSettled(AssumedHost host, DeclaredResource old, Map<Fact<?, ?>, Object> made) {
+        return (!made.isEmpty() || StepDescriptions.isAbsent(old))
+                && host.plan(old.resource(), Map.of()).filter(Work::isNothing).isPresent();
+    }
+
+    /** Whether it decides about something that the old declarations have left to the host. */
+    private static boolean asksMore(List<DeclaredResource> old, Resource now) {
+        Set<Object> decided = new HashSet<>();
+        old.forEach(one -> decided.addAll(decisions(one.resource())));
+        return !old.isEmpty() && !decided.containsAll(decisions(now));
+    }
+
+    private static Set<Object> decisions(Resource resource) {
+        Set<Object> all = new HashSet<>(resource.reads());
+        resource.footprint().claims().stream()
+                .filter(claim -> claim.removal().equals(Removal.CLEARED))
+                .forEach(claim -> all.add(claim.toString()));
+        for (PathAttributes set : PathAttributes.of(resource)) {
+            Attributes stated = set.attributes();
+            Stream.of(stated.owner(), stated.group(), stated.mode())
+                    .filter(Objects::nonNull)
+                    .forEach(value -> all.add(List.of(set.path(), value, set.deep())));
+        }
+        return all;
+    }
+
+    /** Whether it leads to the state that the old declarations have made, and only asks the host in another way. */
+    private static boolean hasSameGoal(Map<Fact<?, ?>, Object> made, Resource now) {
+        return new HashSet<>(made.values()).containsAll(new AssumedHost().apply(now).values());
+    }
+
+    /** Without a plan, the fields decide. */
+    private static EditEffect unplanned(@Nullable DeclaredResource old, DeclaredResource now) {
+        boolean absent = StepDescriptions.isAbsent(now);
+        List<Access> before = old == null || StepDescriptions.isAbsent(old) ? List.of() : PredictedAccess.stated(old.resource());
+        List<Access> stated = PredictedAccess.stated(now.resource());
+        List<AccessChange> access = new ArrayList<>();
+        stated.stream()
+                .filter(one -> absent || !before.contains(one))
+                .forEach(one -> access.add(AccessChange.of(absent ? Effect.ENDS : Effect.BEGINS, one)));
+        before.stream().filter(one -> !stated.contains(one)).forEach(one -> access.add(AccessChange.of(Effect.ENDS, one)));
+        if (old != null && !EditsWithoutEffect.acts(old, now)) {
+            return NOTHING;
+        }
+        boolean unseen = absent && (old == null || StepDescriptions.isAbsent(old));
+        return new EditEffect(unseen ? Certainty.UNDECIDED : Certainty.CERTAIN, false, access, List.of());
+    }
+
+    /** A file takes its content as it is, also with unknown parts. A type is built without its other unknown fields. */
+    static boolean isKnown(DeclaredResource declared) {
+        return declared.fields() instanceof ItemFields
+                || declared.fields().entrySet().stream()
+                        .noneMatch(field -> field.getValue() instanceof UnknownField);
+    }
+}

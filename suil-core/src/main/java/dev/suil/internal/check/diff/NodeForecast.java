@@ -1,0 +1,313 @@
+package dev.suil.internal.check.diff;
+
+import dev.suil.diff.Difference;
+import dev.suil.internal.declared.BuiltInHandlers;
+import dev.suil.internal.declared.Declarations;
+import dev.suil.internal.module.ModuleFolder;
+import dev.suil.internal.plan.StepDescriptions;
+import dev.suil.internal.secret.PlainSecretMask;
+import dev.suil.internal.state.prune.AssumedLeftovers;
+import dev.suil.internal.step.AccessChange;
+import dev.suil.internal.step.ChangeFacts;
+import dev.suil.internal.step.StepFacts;
+import dev.suil.internal.step.StepRole;
+import dev.suil.internal.support.text.Message;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.account.AuthorizedKeyResource;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.file.DirectoryResource;
+import dev.suil.internal.types.remark.Remark;
+import dev.suil.resource.Access;
+import dev.suil.resource.DeclaredResource;
+import dev.suil.resource.Resource;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import dev.suil.internal.check.diff.DiffStep.Scope;
+import dev.suil.plan.StepInfo.Certainty;
+import dev.suil.plan.StepInfo.Effect;
+import dev.suil.plan.StepInfo.Kind;
+
+/** Turns the differences in one node's modules into steps, on a host that has the old revision. */
+final class NodeForecast {
+
+    private final BothRevisions node;
+    private final Edits edits;
+    private final Losses losses;
+    private final List<ModuleComparison.Result> modules;
+    private final List<DiffStep> steps = new ArrayList<>();
+
+    private NodeForecast(List<ModuleComparison.Result> modules, BothRevisions node, Edits edits) {
+        this.modules = modules;
+        this.node = node;
+        this.edits = edits;
+        this.losses = new Losses(modules, node);
+    }
+
+    static List<DiffStep> of(List<ModuleComparison.Result> modules, BothRevisions node, Edits edits) {
+        return new NodeForecast(modules, node, edits).steps();
+    }
+
+    private List<DiffStep> steps() {
+        List<DiffStep> all = new ArrayList<>();
+        for (ModuleComparison.Result result : modules) {
+            String name = result.module().name();
+            steps.clear();
+            Set<String> seen = new HashSet<>();
+            result.differences().forEach(one -> add(result.module(), one, seen.add(one.subject())));
+            Optional<DiffStep> values = node.input(name)
+                    .flatMap(input -> new TypedValues(edits)
+                            .of(name, node.oldInput(name).map(ModuleComparison.Input::configuration).orElse(null), input.configuration()));
+            boolean named = values.filter(step -> !step.facts().risks().isEmpty()).isPresent();
+            Scope scope = scope(name);
+            withoutCoveredHandlers(steps).forEach(step -> all.add((named ? step : withPassword(step)).in(scope)));
+            values.ifPresent(step -> all.add(step.in(scope)));
+        }
+        return all;
+    }
+
+    private Scope scope(String module) {
+        Optional<ModuleComparison.Input> input = node.input(module);
+        if (input.isEmpty()) {
+            return Scope.DROPPED_MODULE;
+        } else if (node.isNew() && !edits.touches(input.get().code())) {
+            return Scope.NEW_NODE;
+        }
+        return node.oldInput(module).isEmpty() ? Scope.NEW_MODULE : Scope.OWN;
+    }
+
+    /** @param first false for the unknown fields of a subject whose known ones have their own difference */
+    private void add(ComparedModule module, Difference difference, boolean first) {
+        String subject = difference.subject();
+        List<DeclaredResource> old = module.old(subject);
+        List<DeclaredResource> now = module.now(subject);
+        if (old.isEmpty() && now.isEmpty()) {
+            steps.add(OtherSteps.ofModule(module, difference));
+        } else if (now.isEmpty()) {
+            undeclared(module, difference, old);
+        } else {
+            declared(module, difference, first);
+        }
+    }
+
+    private void declared(ComparedModule module, Difference found, boolean first) {
+        String subject = found.subject();
+        List<DeclaredResource> edited = module.edited(subject);
+        DeclaredResource now = edited.isEmpty() ? module.now(subject).get(0) : edited.get(edited.size() - 1);
+        List<DeclaredResource> old = module.old(subject);
+        Difference difference = found;
+        EditEffect effect;
+        if (old.isEmpty() && !node.old(subject).isEmpty()) {
+            // It has moved here, or another module has it too. Only other values are a change.
+            old = node.old(subject).stream().map(BothRevisions.Owned::declared).toList();
+            effect = EditEffect.of(old, now);
+            List<Difference> other = new ResourceComparison(module.name(), module.isReady())
+                    .of(new Declarations(List.of(old.get(old.size() - 1)), Map.of()), new Declarations(List.of(now), Map.of()));
+            boolean moved = node.now(subject).size() <= old.size();
+            if (other.isEmpty() || effect.certainty() == null && !moved) {
+                return;
+            }
+            difference = moved && found.doubt() == null ? DifferenceCopies.placed(other.get(0), found.causes(), List.of()) : found;
+        } else {
+            effect = module.effect(subject, now);
+            if (found.kind() == Difference.Kind.ADDED && !old.isEmpty() && effect.certainty() == null) {
+                return;
+            }
+        }
+        Losses.Loss loss = first ? losses.of(old, false) : Losses.Loss.NONE;
+        // An unknown condition or field can make any difference.
+        Certainty certainty = difference.doubt() != null
+                ? Certainty.UNDECIDED
+                : loss.goes() ? Certainty.CERTAIN : effect.certainty();
+        boolean checks = BuiltInResource.innermost(now.resource()) instanceof BuiltInResource own && own.role() == StepRole.CHECK;
+        Kind kind = certainty == null || checks
+                ? Kind.NONE
+                : StepDescriptions.isAbsent(now)
+                        ? Kind.REMOVE
+                        : effect.runs() ? Kind.RUN : old.stream().allMatch(StepDescriptions::isAbsent) ? Kind.CREATE : Kind.CHANGE;
+        List<AccessChange> access = new ArrayList<>(loss.access());
+        if (first) {
+            access.addAll(DeclaredPorts.isItem(now) ? DeclaredPorts.of(module, subject, node) : effect.access());
+        }
+        if (first && access.isEmpty() && kind == Kind.REMOVE && certainty == Certainty.UNDECIDED) {
+            access.addAll(OtherSteps.mayEnd(now));
+        }
+        List<Message> risks = new ArrayList<>(first ? effect.risks() : List.of());
+        risks.addAll(loss.risks());
+        if (first && kind != Kind.NONE) {
+            risks.addAll(OtherSteps.openSecret(now, node, module.name()));
+        }
+        StepFacts facts = StepDescriptions.of(module.name(), now.resource(), kind)
+                .with(kind == Kind.NONE ? Certainty.CERTAIN : Objects.requireNonNull(certainty), null)
+                .withDangers(access, risks.stream().map(Message::toString).toList());
+        Map<String, Object> before = old.isEmpty() ? Map.of() : ResourceFields.of(old.get(old.size() - 1));
+        Optional<String> source = unchangedSource(module.name(), now).filter(any -> kind == Kind.CREATE);
+        facts = facts.withChanges(DetailFacts.of(difference, facts, before, ResourceFields.of(now), source.isPresent()));
+        List<String> remarks = new ArrayList<>();
+        difference.details().stream()
+                .filter(detail -> detail.what().equals(EditsWithoutEffect.DETAIL))
+                .forEach(detail -> remarks.add(String.valueOf(detail.to())));
+        source.ifPresent(name -> remarks.add(Messages.text("NodeForecast.copy", name)));
+        if (effect.certainty() == null && loss.needsPruning()) {
+            remarks.add(Messages.text("NodeForecast.withPruning"));
+        }
+        boolean acts = first && kind != Kind.NONE && (effect.certainty() != null || difference.doubt() != null);
+        List<String> possible = first && (acts || checks) ? possibleRisks(old, now, risks) : List.of();
+        steps.add(step(difference, facts, acts ? now.notifies() : loss.handlers(), remarks, possible, now.title()));
+    }
+
+    /** What the declaration warns of, and the assumed host does not show. */
+    private List<String> possibleRisks(List<DeclaredResource> old, DeclaredResource now, List<Message> found) {
+        Resource own = BuiltInResource.innermost(now.resource());
+        Set<String> risks = new LinkedHashSet<>(now.resource().declaredRisks());
+        found.forEach(risk -> risks.remove(risk.toString()));
+        if (own instanceof BuiltInResource builtIn && (builtIn.hasStandingRisks() || own instanceof Remark)) {
+            old.forEach(one -> one.resource().declaredRisks().forEach(risks::remove));
+        }
+        if (own instanceof AuthorizedKeyResource keys && !risks.isEmpty() && isNewUser(keys.file().user())) {
+            risks.clear(); // a new account has no other keys
+        }
+        return List.copyOf(risks);
+    }
+
+    private boolean isNewUser(String name) {
+        return node.old("user " + name).isEmpty() && !node.now("user " + name).isEmpty();
+    }
+
+    /** The name of the file that a resource copies, unless the commit has written that file. */
+    private Optional<String> unchangedSource(String module, DeclaredResource declared) {
+        ModuleFolder folder = node.input(module).map(input -> input.code().folder()).orElse(null);
+        return folder != null
+                        && declared.fields().get("source") instanceof String name
+                        && declared.fields().containsKey("content")
+                        && !edits.touches(folder.place("files/" + name))
+                        && node.input(module).filter(input -> !isFolderOfCommit(input, name, declared)).isPresent()
+                ? Optional.of(name)
+                : Optional.empty();
+    }
+
+    /** A file of a copied folder has only the folder as its source. */
+    private boolean isFolderOfCommit(ModuleComparison.Input input, String source, DeclaredResource declared) {
+        ModuleFolder folder = Objects.requireNonNull(input.code().folder());
+        String path = declared.resource().id().name();
+        return IntStream.range(0, path.length())
+                .filter(at -> path.charAt(at) == '/')
+                .anyMatch(at -> edits.touches(folder.place("files/" + source.replaceFirst("/$", "") + path.substring(at))));
+    }
+
+    private void undeclared(ComparedModule module, Difference found, List<DeclaredResource> old) {
+        String subject = found.subject();
+        Losses.Loss loss = losses.of(old, true);
+        boolean elsewhere = !node.now(subject).isEmpty();
+        if (elsewhere && !loss.goes() || found.kind() == Difference.Kind.REMOVED && node.isBroken()) {
+            return;
+        }
+        DeclaredResource was = old.get(0);
+        Kind kind = !loss.goes() ? Kind.NONE : elsewhere ? Kind.CHANGE : Kind.REMOVE;
+        List<AccessChange> access = loss.access();
+        if (module.traces().mayBeRenamed(subject)) {
+            access = List.of();
+        } else if (DeclaredPorts.isItem(was) && loss.goes()) {
+            access = DeclaredPorts.of(module, subject, node).stream()
+                    .map(port -> loss.needsPruning() ? port.onlyIfPruned() : port)
+                    .toList();
+        }
+        StepFacts facts = StepDescriptions.of(module.name(), was.resource(), kind)
+                .with(found.doubt() == null || kind == Kind.NONE ? Certainty.CERTAIN : Certainty.UNDECIDED, null)
+                .withDangers(access, loss.risks().stream().map(Message::toString).toList());
+        facts = facts.withChanges(DetailFacts.of(found, facts, ResourceFields.of(was), Map.of(), false));
+        List<String> remarks = new ArrayList<>();
+        if (loss.goes() || !loss.stays().isEmpty()) {
+            remarks.add(Messages.text("NodeForecast.undeclared"));
+        }
+        if (loss.needsPruning()) {
+            remarks.add(Messages.text("NodeForecast.withPruning"));
+        }
+        loss.stays().stream()
+                .limit(1)
+                .forEach(why -> remarks.add(
+                        loss.goes() ? Messages.text("NodeForecast.partStays", why) : Messages.text("NodeForecast.stays", why)));
+        steps.add(step(found, facts, loss.handlers(), remarks, List.of(), was.title()));
+        loss.cleaners().stream()
+                .filter(by -> BuiltInResource.innermost(by.declared().resource()) instanceof DirectoryResource folder && folder.purge())
+                .forEach(by -> cleared(by, found));
+    }
+
+    private void cleared(AssumedLeftovers.Cleaner by, Difference removal) {
+        Resource folder = by.declared().resource();
+        Difference difference = new Difference(
+                Difference.Kind.CHANGED,
+                by.module(),
+                folder.id().toString(),
+                List.of(new Difference.Detail(by.path(), "present", "absent", null)),
+                List.of(),
+                removal.doubt(),
+                null,
+                removal.causes(),
+                List.of());
+        StepFacts facts = StepDescriptions.of(by.module(), folder, Kind.CHANGE)
+                .with(removal.doubt() == null ? Certainty.CERTAIN : Certainty.UNDECIDED, null)
+                .withChanges(List.of(ChangeFacts.PLAIN));
+        steps.add(step(difference, facts, by.declared().notifies(), List.of(), List.of(), null));
+    }
+
+    private static DiffStep step(
+            Difference difference,
+            StepFacts facts,
+            List<String> handlers,
+            List<String> remarks,
+            List<String> possibleRisks,
+            @Nullable String title) {
+        List<String> risks = new ArrayList<>(facts.risks());
+        risks.addAll(possibleRisks);
+        if (facts.access().stream().anyMatch(one -> one.effect() == Effect.ENDS && one.way() != Access.Way.PORT && one.way() != Access.Way.OTHER_PORTS)) {
+            risks.add(Messages.text("ResourceComparison.access"));
+        }
+        return new DiffStep(
+                DifferenceCopies.withEffects(difference, handlers, risks),
+                facts,
+                handlers.stream()
+                        .map(name -> StepFacts.handler(facts.module(), name).with(facts.certainty(), null))
+                        .toList(),
+                remarks,
+                possibleRisks,
+                title,
+                Scope.OWN,
+                true);
+    }
+
+    /** A handler runs once, and a restart does the work of a reload. */
+    private static List<DiffStep> withoutCoveredHandlers(List<DiffStep> steps) {
+        Set<String> certain = steps.stream()
+                .flatMap(step -> step.handlers().stream())
+                .filter(handler -> handler.certainty() == Certainty.CERTAIN)
+                .map(StepFacts::name)
+                .collect(Collectors.toSet());
+        return steps.stream()
+                .map(step -> step.withHandlers(step.handlers().stream()
+                        .filter(handler -> certain.stream()
+                                .noneMatch(other -> !other.equals(handler.name()) && BuiltInHandlers.covers(other, handler.name())))
+                        .map(handler -> certain.contains(handler.name()) ? handler.with(Certainty.CERTAIN, null) : handler)
+                        .toList()))
+                .toList();
+    }
+
+    private static DiffStep withPassword(DiffStep step) {
+        if (!DetailFacts.addsPassword(step.difference()) && !PlainSecretMask.ofName(step.facts().name()).contains(PlainSecretMask.MARK)
+                || step.facts().kind() == Kind.REMOVE
+                || step.difference().kind() == Difference.Kind.REMOVED) {
+            return step;
+        }
+        List<String> risks = new ArrayList<>(step.facts().risks());
+        risks.add(Messages.text("NodeForecast.password", step.facts().type() + " " + PlainSecretMask.ofName(step.facts().name())));
+        return step.with(step.facts().withDangers(step.facts().access(), risks));
+    }
+}

@@ -1,0 +1,154 @@
+package dev.suil.internal.plan;
+
+import dev.suil.internal.state.prune.Removing;
+import dev.suil.internal.step.AccessChange;
+import dev.suil.internal.step.ChangeFacts;
+import dev.suil.internal.step.Step;
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.StepFacts;
+import dev.suil.internal.step.StepRole;
+import dev.suil.internal.support.text.Message;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.PredictedAccess;
+import dev.suil.internal.types.edit.EditResource;
+import dev.suil.internal.types.packages.RestartResource;
+import dev.suil.plan.PlannedHandler;
+import dev.suil.resource.DeclaredResource;
+import dev.suil.resource.Resource;
+import dev.suil.resource.ResourceId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import dev.suil.internal.step.ChangeFacts.Trait;
+import dev.suil.internal.step.StepChange.Aspect;
+import dev.suil.plan.StepInfo.Certainty;
+import dev.suil.plan.StepInfo.Effect;
+import dev.suil.plan.StepInfo.Kind;
+
+/** Makes the stored form of the steps and handlers of a plan. */
+public final class StepDescriptions {
+
+    private static final Pattern WORD = Pattern.compile("[a-z]+");
+
+    private StepDescriptions() {}
+
+    public static StepFacts of(String module, Step step) {
+        Resource resource = step.declared().resource();
+        Kind kind = kind(step.declared(), step.changes());
+        ResourceId cause = step.recheckedAfter();
+        List<AccessChange> access = new ArrayList<>(step.access());
+        if (cause == null) {
+            Effect effect = kind == Kind.CREATE ? Effect.BEGINS : kind == Kind.REMOVE ? Effect.ENDS : Effect.CHANGES;
+            PredictedAccess.stated(resource).forEach(one -> access.add(AccessChange.of(effect, one)));
+        }
+        return of(module, resource, kind)
+                .with(
+                        cause != null ? Certainty.RECHECKED : step.undecided() ? Certainty.UNDECIDED : Certainty.CERTAIN,
+                        cause == null ? null : cause.toString())
+                .withChanges(step.changes().stream()
+                        .map(change -> describe(step, change, kind))
+                        .toList())
+                .withDangers(access, risks(resource, step.risks()).map(Message::toString).toList());
+    }
+
+    /** Saved plans have the end of a leftover's access as a risk too. */
+    public static Stream<Message> risks(Resource resource, List<Message> all) {
+        return all.stream().filter(risk -> !(resource instanceof Removing && risk.is("Removing.accessEnds")));
+    }
+
+    /** A certain step without changes. */
+    public static StepFacts of(String module, Resource resource, Kind kind) {
+        ResourceId id = resource.id();
+        Resource own = BuiltInResource.innermost(resource);
+        StepFacts facts;
+        if (own instanceof Removing removal) {
+            String[] words = (removal.holding().name() + " ").split(" ", 2);
+            facts = StepFacts.of(removal.holding().applied().module(), words[0], words[1].strip(), kind, StepRole.OTHER);
+        } else if (own instanceof RestartResource) {
+            // Hosts and saved plans store its id, so that cannot change.
+            facts = StepFacts.of(module, "reboot", Messages.text("StepDescriptions.afterUpgrades"), kind, StepRole.OTHER);
+        } else {
+            StepRole role = own instanceof BuiltInResource builtIn ? builtIn.role() : StepRole.OTHER;
+            facts = StepFacts.of(shown(module), id.type(), id.name(), kind, role);
+        }
+        return facts.named(id.toString(), own instanceof EditResource edit ? edit.file().path() : null);
+    }
+
+    /** Empty for the names under which suil files its own work. */
+    public static String shown(String module) {
+        return module.startsWith("(") ? "" : module;
+    }
+
+    public static boolean isAbsent(DeclaredResource declared) {
+        return Boolean.TRUE.equals(declared.fields().get("absent"))
+                || "absent".equals(declared.fields().get("state"));
+    }
+
+    private static Kind kind(DeclaredResource declared, List<StepChange> changes) {
+        Resource own = BuiltInResource.innermost(declared.resource());
+        if (own instanceof Removing || isAbsent(declared)) {
+            return Kind.REMOVE;
+        } else if (own instanceof BuiltInResource builtIn) {
+            boolean runs = builtIn.role() == StepRole.COMMAND
+                    || changes.stream().anyMatch(change -> change.aspect() == Aspect.RUN);
+            return runs ? Kind.RUN : builtIn.isCreatedBy(changes) ? Kind.CREATE : Kind.CHANGE;
+        }
+        Aspect first = changes.isEmpty() ? Aspect.OTHER : ofCustomType(changes.get(0));
+        return first == Aspect.CREATION ? Kind.CREATE : first == Aspect.REMOVAL ? Kind.REMOVE : Kind.CHANGE;
+    }
+
+    /** A custom type says with the value {@code absent} in its first change that its thing comes or goes. */
+    private static Aspect ofCustomType(StepChange change) {
+        Message absent = Message.from(Check.presence(false));
+        return absent.equals(change.from()) ? Aspect.CREATION : absent.equals(change.to()) ? Aspect.REMOVAL : Aspect.OTHER;
+    }
+
+    private static ChangeFacts describe(Step step, StepChange change, Kind kind) {
+        Resource own = BuiltInResource.innermost(step.declared().resource());
+        if (change.secret()) {
+            return ChangeFacts.PLAIN;
+        }
+        Aspect aspect = own instanceof BuiltInResource ? change.aspect() : ofCustomType(change);
+        ChangeFacts usual = new ChangeFacts(List.of(), change.items())
+                .with(Trait.IMPLIED, isImplied(change, aspect, kind))
+                .with(Trait.REMOVAL, aspect == Aspect.REMOVAL)
+                .with(Trait.UNREAD, change.isUnread())
+                .with(
+                        Trait.COPY,
+                        change.content() != null
+                                && change.content().from() == null
+                                && step.declared().fields().containsKey("source"));
+        return own instanceof BuiltInResource builtIn ? builtIn.describe(change, usual, step.changes()) : usual;
+    }
+
+    /** A version, a server or a list of files says more than the mark of the row. */
+    private static boolean isImplied(StepChange change, Aspect aspect, Kind kind) {
+        String to = change.to() == null || change.to().key() != null ? null : change.to().toString();
+        return switch (kind) {
+            case CREATE ->
+                aspect == Aspect.CREATION && to != null && WORD.matcher(to).matches()
+                        || change.from() == null && "".equals(to);
+            case REMOVE ->
+                aspect == Aspect.REMOVAL
+                        && (change.isUnread() || change.from() != null && change.from().key() == null && WORD.matcher(change.from()).matches());
+            case RUN -> aspect == Aspect.RUN;
+            default -> false;
+        };
+    }
+
+    /** @param notifying the steps that notify it, of all modules */
+    public static StepFacts of(PlannedHandler handler, boolean certain, Stream<Step> notifying) {
+        StepFacts facts = StepFacts.handler(shown(handler.handler().module()), handler.handler().name());
+        if (certain) {
+            return facts;
+        }
+        List<Step> steps = notifying.toList();
+        boolean rechecked = !steps.isEmpty() && steps.stream().allMatch(step -> step.recheckedAfter() != null);
+        return rechecked
+                ? facts.with(Certainty.RECHECKED, String.valueOf(steps.get(0).recheckedAfter()))
+                : facts.with(Certainty.UNDECIDED, null);
+    }
+}

@@ -1,0 +1,50 @@
+package dev.suil.internal.step;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import dev.suil.plan.StepInfo;
+import dev.suil.plan.StepInfo.Effect;
+import dev.suil.resource.Access;
+import dev.suil.resource.Access.Way;
+
+/** @param ifPruned true if it happens only in a run that prunes; null for false */
+public record AccessChange(Effect effect, Way way, String who, String what, @Nullable Boolean ifPruned)
+        implements StepInfo.AccessInfo {
+
+    public static AccessChange of(Effect effect, Way way, String who, String what) {
+        return new AccessChange(effect, way, who, what, null);
+    }
+
+    public static AccessChange of(Effect effect, Access access) {
+        return of(effect, access.way(), access.who(), access.what());
+    }
+
+    /** A setting that limits access has another value. */
+    public static AccessChange changed(String who, CharSequence setting, CharSequence from, CharSequence to) {
+        return of(Effect.CHANGES, Way.RIGHT, who, setting + ": " + from + " -> " + to);
+    }
+
+    /** The items that only {@code after} has begin, and those that only {@code before} has end. */
+    public static List<AccessChange> between(Way way, String who, Collection<String> before, Collection<String> after) {
+        ListChange items = ListChange.between(before, after);
+        return Stream.concat(
+                        items.added().stream().map(what -> of(Effect.BEGINS, way, who, what)),
+                        items.removed().stream().map(what -> of(Effect.ENDS, way, who, what)))
+                .toList();
+    }
+
+    public AccessChange withWhat(String other) {
+        return new AccessChange(effect, way, who, other, ifPruned);
+    }
+
+    public AccessChange onlyIfPruned() {
+        return new AccessChange(effect, way, who, what, true);
+    }
+
+    /** Equal for access that begins in one place and ends in another. */
+    public List<?> identity() {
+        return List.of(way, who, what);
+    }
+}

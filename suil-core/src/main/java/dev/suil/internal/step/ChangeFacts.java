@@ -1,0 +1,50 @@
+package dev.suil.internal.step;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import com.fasterxml.jackson.annotation.JsonValue;
+
+/**
+ * What one change of a step means. Its values are in the change at the same position of the event, plan or record.
+ *
+ * @param items null unless the values are lists
+ */
+public record ChangeFacts(List<Trait> traits, @Nullable ListChange items) {
+
+    public static final ChangeFacts PLAIN = new ChangeFacts(List.of(), null);
+
+    public enum Trait {
+        /** It says no more than the kind and the name of its step. */
+        IMPLIED,
+        /** Something goes. */
+        REMOVAL,
+        /** The old value is known only during the apply. */
+        UNREAD,
+        /** It is about how the step is checked or done, and not about the state of the host. */
+        METHOD,
+        /** It only tells suil how to keep its books, as {@code notify} does. */
+        BOOKKEEPING,
+        /** The new file is a copy of a source that the reader knows. */
+        COPY,
+        /** Its lines are suil's own, or repeat another change. */
+        GENERATED;
+
+        @JsonValue
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    public boolean is(Trait trait) {
+        return traits.contains(trait);
+    }
+
+    public ChangeFacts with(Trait trait, boolean applies) {
+        return !applies || is(trait)
+                ? this
+                : new ChangeFacts(Stream.concat(traits.stream(), Stream.of(trait)).toList(), items);
+    }
+}

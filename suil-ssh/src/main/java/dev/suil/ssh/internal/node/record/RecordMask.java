@@ -1,0 +1,57 @@
+package dev.suil.ssh.internal.node.record;
+
+import dev.suil.data.Entries;
+import dev.suil.data.Mapping;
+import dev.suil.data.Scalar;
+import dev.suil.data.Sequence;
+import dev.suil.data.Value;
+import dev.suil.internal.declared.Desired;
+import dev.suil.internal.secret.PlainSecretMask;
+import dev.suil.ssh.internal.node.SafeText;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+/** Hides the unencrypted passwords of the data in a node's record. Its changes have the mask already. */
+final class RecordMask {
+
+    private final SafeText safe;
+
+    /** The names of resources that have a password, such as that of a line, each with its masked form. */
+    private final Map<String, String> names = new LinkedHashMap<>();
+
+    RecordMask(SafeText safe, List<Desired> desired) {
+        this.safe = safe;
+        desired.stream().flatMap(module -> module.resources().stream()).forEach(item -> {
+            String name = item.id().name();
+            String masked = PlainSecretMask.ofName(name);
+            if (!masked.equals(name)) {
+                names.put(name, masked);
+            }
+        });
+    }
+
+    <T> T of(T value) {
+        return names.isEmpty() ? value : safe.replacing(names).all(value);
+    }
+
+    static Mapping config(Mapping config) {
+        return (Mapping) masked("", config);
+    }
+
+    private static Value masked(String key, Value value) {
+        if (value instanceof Mapping mapping) {
+            Entries<Value> entries = mapping.entries();
+            Entries.Builder<Value> shown = new Entries.Builder<>();
+            for (int i = 0; i < entries.size(); i++) {
+                shown.add(entries.key(i), entries.keyOrigin(i), masked(entries.key(i), entries.value(i)));
+            }
+            return new Mapping(shown.build(), mapping.origin());
+        } else if (value instanceof Sequence list) {
+            return new Sequence(list.items().stream().map(item -> masked(key, item)).toList(), list.origin());
+        } else if (value instanceof Scalar scalar && !scalar.isNull()) {
+            String text = PlainSecretMask.of(key, scalar.text());
+            return text.equals(scalar.text()) ? value : Scalar.text(text, scalar.origin());
+        }
+        return value;
+    }
+}
