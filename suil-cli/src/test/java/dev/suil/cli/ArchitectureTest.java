@@ -1,5 +1,12 @@
 package dev.suil.cli;
 
+import dev.suil.internal.module.config.TypeRecord;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
@@ -51,6 +58,8 @@ final class ArchitectureTest {
 
     /** They serve the first apply to a host of format 0 or 1. */
     private static final String FOR_OLDER_HOSTS = "UpgradeWarnings|NewlyReadFiles|RecordedMemory";
+
+    private static final String REPORT = "dev.suil.ssh.internal.report";
 
     private static final String NIXOS = "dev\\.suil\\.internal\\..*\\.(Nixos|BuiltSystem).*";
 
@@ -261,8 +270,28 @@ final class ArchitectureTest {
                     "are inside released",
                     used -> used.getPackageName().contains(".internal.released")
                             && !used.getSimpleName()
-                                    .matches("ReleasedPlan|StoredDigests|NotInOlderDigests|HostEdits|"
+                                    .matches("ReleasedPlan|OlderSteps|StoredDigests|NotInOlderDigests|HostEdits|"
                                             + FOR_OLDER_HOSTS)));
+
+    @ArchTest
+    static final ArchRule reportsUseNoType = noClasses()
+            .that()
+            .resideInAPackage(REPORT)
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("dev.suil.internal.types..", "dev.suil.internal.state..");
+
+    /** The compiler puts a text that is compared into the class, where no rule can see it. */
+    @ArchTest
+    static void reportsKnowNoTypeByNameAndTakeNoTextApart(JavaClasses classes) throws IOException {
+        String types = TypeRecord.installed().stream().map(TypeRecord::name).collect(Collectors.joining("|"));
+        // A noun after a number is only counted.
+        Pattern guess = Pattern.compile("(?<!, )\"(" + types + "|leftover) ?\"|\\.split\\(|type\\(\\)\\s*\\.(equals|matches|startsWith)\\(");
+        try (Stream<Path> files = Files.list(Path.of("../suil-ssh/src/main/java", REPORT.replace('.', '/')))) {
+            assertThat(files.toList()).hasSizeGreaterThan(10).allSatisfy(file -> assertThat(Files.readString(file))
+                    .doesNotContainPattern(guess));
+        }
+    }
 
     /** The package directly below {@code dev.suil.internal}; empty for other classes. */
     private static String topLevelPackage(JavaClass type) {

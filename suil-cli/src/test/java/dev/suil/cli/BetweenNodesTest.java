@@ -321,8 +321,8 @@ final class BetweenNodesTest {
 
         assertThat(Report.of(WorkspaceDiff.of(Suil.open(old), open(), Run.node("db"), null), "")
                         .text())
-                .contains("port 81 opens to <c.key of q>", "? access may end: ann <c.key of p>")
-                .doesNotContain("everyone", "no longer logs in");
+                .contains("port 81 opens to <c.key of q>", "? maybe: - ann no longer logs in with the key <c.key of p>")
+                .doesNotContain("everyone", "  - ann");
     }
 
     @Test

@@ -52,7 +52,7 @@ class EveryFieldTest {
         WorkspaceDiff diff = WorkspaceDiff.of(open("old", fields.keySet()), open("new", fields.keySet()));
 
         assertThat(diff.problems()).isEmpty();
-        assertThat(diff.warnings()).isEmpty();
+        assertThat(diff.warnings()).allMatch(warning -> warning.message().contains("'key_file' has no effect"));
         for (Difference one : diff.differences()) {
             for (Difference.Detail detail : one.details()) {
                 if (!detail.what().equals("absent") || one.kind() == Difference.Kind.REMOVED) {

@@ -96,7 +96,7 @@ class OrdinaryCommitsTest {
     /** Matches the lines that {@code shown} can stand for. */
     private static Predicate<String> known(String shown) {
         return Pattern.compile(
-                        Stream.of(shown.split("<.*>", -1)).map(Pattern::quote).collect(Collectors.joining(".*")))
+                        Stream.of(shown.split("<.*>|\\[unencrypted]", -1)).map(Pattern::quote).collect(Collectors.joining(".*")))
                 .asMatchPredicate();
     }
 

@@ -25,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Lets Ansible judge everyday work. Each {@link AnsiblePair} is applied to twin hosts, and again after a change. Both
- * hosts must give the same answers. {@code -Dsuil.rows='timer|drop-in'} runs only the pairs with such names.
+ * hosts must give the same answers, and the change must keep the {@link PlanLaw}.
+ * {@code -Dsuil.rows='timer|drop-in'} runs only the pairs with such names.
  */
 @Tag(Tier.CI)
 @Tag(Subject.DOCUMENTS)
@@ -146,9 +147,21 @@ final class RealNodesAnsiblePairsTest {
         Path empty = Files.createDirectories(scratch.resolve("empty"));
         ExampleSite site = ExampleSite.copy(empty, Files.createTempDirectory(scratch, "suil"), nodes.host(SUIL))
                 .node(nodes.host(SUIL), "web", "deploy");
-        pair.writeWorkspace(site.folder(), round);
-
-        SuilCommand.Result applied = site.suil().line("suil apply --all --confirm");
+        List<String> untrue = new ArrayList<>();
+        SuilCommand.Result applied;
+        if (round == Round.FIRST || pair.stated("suil", Round.FIRST).filter(AnsiblePair.REFUSED::equals).isPresent()) {
+            pair.writeWorkspace(site.folder(), round);
+            applied = site.suil().line("suil apply --all --confirm");
+        } else {
+            pair.writeWorkspace(site.folder(), Round.FIRST);
+            site.suil().line("suil facts --all");
+            PlanLaw law = new PlanLaw(nodes, SUIL, site).commit();
+            pair.writeWorkspace(site.folder(), round);
+            PlanLaw.Verdict verdict = law.judge(pair.name(), false);
+            applied = verdict.applied();
+            verdict.faults().forEach(fault -> untrue.add(fault + "\n"));
+            untrue.addAll(untrue.isEmpty() ? List.of() : List.of(verdict.reports()));
+        }
         if (applied.exit() == ExitCode.DATA && pair.stated("suil", round).isPresent()) {
             return new Outcome(AnsiblePair.REFUSED, "");
         }
@@ -158,7 +171,7 @@ final class RealNodesAnsiblePairsTest {
             return new Outcome(answer, applied.all());
         }
         SuilCommand.Result further = site.suil().line("suil apply --all --dry-run --detailed-exit-code");
-        return new Outcome(answer, further.exit() == 0 ? "" : "a further run has work to do: " + further.all());
+        return new Outcome(answer, further.exit() == 0 ? String.join("", untrue) : "a further run has work to do: " + further.all());
     }
 
     private String ask(String host, AnsiblePair pair, String option) {

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The history does not matter. One host gets the old data and then the new, with pruning. Its twin gets only the new
- * data. Both end alike, or the plan has said that the edit has no effect. {@code -Dsuil.new=COMMIT} judges another suil.
+ * data. Both end alike, or the plan has said that the edit has no effect. Each edit keeps the {@link PlanLaw} too. {@code -Dsuil.new=COMMIT} judges another suil.
  */
 @Tag(Tier.CI)
 @Tag(Subject.HISTORY)
@@ -79,7 +79,7 @@ final class RealNodesHistoryLawTest {
                 () -> prepared.apply(NEW).apply(List.of(edit.named(edit.to())), edit.question()));
         Twin used = prepared.apply(USED);
         Outcome first = used.apply(List.of(edit.named(edit.from())), edit.question());
-        Outcome second = used.apply(List.of(edit.named(edit.to())), edit.question());
+        Outcome second = used.edit(edit.toString(), List.of(edit.named(edit.to())), edit.question());
         Outcome fresh = twin.join();
 
         assertThat(first.succeeded()).as(first.output()).isTrue();
@@ -112,7 +112,7 @@ final class RealNodesHistoryLawTest {
                         .apply(modules(drawn.forNewHost(), 2), drawn.question()));
         Twin used = new Twin(USED, drawn.name(), drawn.preparation());
         Outcome first = used.apply(modules(drawn.stepFirst(), 1), drawn.named("rm -f $P.log"));
-        Outcome second = used.apply(modules(drawn, 2), drawn.question());
+        Outcome second = used.edit(drawn.name(), modules(drawn, 2), drawn.question());
         Outcome fresh = twin.join();
 
         assertThat(List.of(first, second, fresh))
@@ -166,6 +166,20 @@ final class RealNodesHistoryLawTest {
         }
 
         Outcome apply(List<String> modules, String question) {
+            write(modules);
+            return outcome(suil("--confirm"), question);
+        }
+
+        /** Like {@link #apply}, for a host that has the workspace as it is now. */
+        Outcome edit(String label, List<String> modules, String question) {
+            PlanLaw law = new PlanLaw(nodes, host, site).commit();
+            write(modules);
+            PlanLaw.Verdict verdict = law.judge(label, true);
+            verdict.assertHolds();
+            return outcome(verdict.applied(), question);
+        }
+
+        private void write(List<String> modules) {
             for (int number = 0; number < modules.size(); number++) {
                 write(
                         "modules/m" + number,
@@ -173,7 +187,9 @@ final class RealNodesHistoryLawTest {
                                 .replaceAll(script -> Matcher.quoteReplacement(shell(script.group(1)))));
             }
             site.file("data/roles/server.yaml", modules.size() == 1 ? "modules: [m0]\n" : "modules: [m0, m1]\n");
-            SuilCommand.Result result = suil("--confirm");
+        }
+
+        private Outcome outcome(SuilCommand.Result result, String question) {
             return new Outcome(result.exit() == 0, result.all(), shell("exec 2>/dev/null; " + question + "\n:"));
         }
 

@@ -1,5 +1,9 @@
 package dev.suil.cli.render;
 
+import dev.suil.internal.step.NodeFacts;
+import dev.suil.internal.step.StepFacts;
+import dev.suil.internal.step.StepRole;
+import dev.suil.plan.StepInfo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -287,6 +291,11 @@ final class ProgressTest {
                         "a", "nginx", new ResourceId("file", "/x"), null, List.of(MODE), List.of("chmod /x"), false),
                 next(),
                 operation("a", "write /etc/motd", 1, "writing\nfull\n", TOOK),
+                new RunEvent.StepsEnded(
+                        "a",
+                        NodeFacts.NONE.ended(
+                                List.of(StepFacts.of("nginx", "file", "/x", StepInfo.Kind.CHANGE, StepRole.FILE).with(StepInfo.Outcome.NOT_REACHED)),
+                                new NodeFacts.Failed("'write /etc/motd' failed with status 1: full", "file /etc/motd (modules/nginx/module.yaml:3:5)"))),
                 new RunEvent.NodeEnded(
                         "a", NodeResult.FAILED, 0, message + "\nthe host undid it", "free some space", TOOK),
                 recorded(Map.of("a", NodeResult.FAILED, "b", NodeResult.NOT_REACHED)));

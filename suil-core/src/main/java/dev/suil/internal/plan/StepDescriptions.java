@@ -1,5 +1,6 @@
 package dev.suil.internal.plan;
 
+import dev.suil.resource.Removal;
 import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.ChangeFacts;
@@ -94,7 +95,12 @@ public final class StepDescriptions {
         } else if (own instanceof BuiltInResource builtIn) {
             boolean runs = builtIn.role() == StepRole.COMMAND
                     || changes.stream().anyMatch(change -> change.aspect() == Aspect.RUN);
-            return runs ? Kind.RUN : builtIn.isCreatedBy(changes) ? Kind.CREATE : Kind.CHANGE;
+            // A resource that only removes other things, as a purged folder does, still claims its own.
+            boolean goes = !changes.isEmpty()
+                    && changes.get(0).aspect() == Aspect.REMOVAL
+                    && own.footprint().claims().stream()
+                            .allMatch(claim -> claim.removal().equals(Removal.CLEARED) || claim.removal().equals(Removal.NONE));
+            return runs ? Kind.RUN : goes ? Kind.REMOVE : builtIn.isCreatedBy(changes) ? Kind.CREATE : Kind.CHANGE;
         }
         Aspect first = changes.isEmpty() ? Aspect.OTHER : ofCustomType(changes.get(0));
         return first == Aspect.CREATION ? Kind.CREATE : first == Aspect.REMOVAL ? Kind.REMOVE : Kind.CHANGE;

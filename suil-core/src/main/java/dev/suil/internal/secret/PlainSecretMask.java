@@ -1,5 +1,14 @@
 package dev.suil.internal.secret;
 
+import dev.suil.data.Entries;
+import dev.suil.data.Mapping;
+import dev.suil.data.Scalar;
+import dev.suil.data.Sequence;
+import dev.suil.data.Value;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -11,6 +20,8 @@ public final class PlainSecretMask {
 
     /** It differs from {@link Redactor#MARK}, so that no reader takes the value for an encrypted one. */
     public static final String MARK = "[unencrypted]";
+
+    private static final int SEARCHED = 6;
 
     /** A text without any of these has nothing to hide. */
     private static final Pattern CUES = Pattern.compile("(?i)pass|pw|secret|token|key|credential|auth|://");
@@ -94,5 +105,47 @@ public final class PlainSecretMask {
 
     public static boolean hasPrivateKey(String content) {
         return content.contains("PRIVATE KEY-----");
+    }
+
+    /**
+     * The unencrypted passwords in some data that can be searched for in any text. A short one or a plain word would
+     * hide other things too, and so would one that is also another value, such as the name of its account.
+     */
+    public static Set<String> valuesIn(Value data) {
+        Set<String> passwords = new HashSet<>();
+        walk("", data, (key, text) -> {
+            if (text.length() >= SEARCHED && CUES.matcher(key).find() && namesSecret(key) && isPrivate(text) && !text.matches("[a-z]+")) {
+                passwords.add(text);
+            }
+        });
+        if (!passwords.isEmpty()) {
+            walk("", data, (key, text) -> {
+                if (!namesSecret(key)) {
+                    passwords.remove(text);
+                }
+            });
+        }
+        return passwords;
+    }
+
+    public static String without(Collection<String> passwords, String text) {
+        String shown = text;
+        for (String password : passwords) {
+            shown = shown.replace(password, MARK);
+        }
+        return shown;
+    }
+
+    private static void walk(String key, Value value, BiConsumer<String, String> scalars) {
+        if (value instanceof Mapping mapping) {
+            Entries<Value> entries = mapping.entries();
+            for (int i = 0; i < entries.size(); i++) {
+                walk(entries.key(i), entries.value(i), scalars);
+            }
+        } else if (value instanceof Sequence list) {
+            list.items().forEach(item -> walk(key, item, scalars));
+        } else if (value instanceof Scalar scalar) {
+            scalars.accept(key, scalar.text());
+        }
     }
 }

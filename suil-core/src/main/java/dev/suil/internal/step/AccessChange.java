@@ -9,9 +9,16 @@ import dev.suil.plan.StepInfo.Effect;
 import dev.suil.resource.Access;
 import dev.suil.resource.Access.Way;
 
-/** @param ifPruned true if it happens only in a run that prunes; null for false */
-public record AccessChange(Effect effect, Way way, String who, String what, @Nullable Boolean ifPruned)
+/** @param condition in a diff, what else it depends on; null for nothing */
+public record AccessChange(Effect effect, Way way, String who, String what, @Nullable Condition condition)
         implements StepInfo.AccessInfo {
+
+    public enum Condition {
+        /** It happens only in a run that prunes. */
+        PRUNING,
+        /** Only the host can tell. */
+        HOST
+    }
 
     public static AccessChange of(Effect effect, Way way, String who, String what) {
         return new AccessChange(effect, way, who, what, null);
@@ -36,11 +43,11 @@ public record AccessChange(Effect effect, Way way, String who, String what, @Nul
     }
 
     public AccessChange withWhat(String other) {
-        return new AccessChange(effect, way, who, other, ifPruned);
+        return new AccessChange(effect, way, who, other, condition);
     }
 
-    public AccessChange onlyIfPruned() {
-        return new AccessChange(effect, way, who, what, true);
+    public AccessChange dependingOn(Condition other) {
+        return new AccessChange(effect, way, who, what, other);
     }
 
     /** Equal for access that begins in one place and ends in another. */

@@ -67,19 +67,31 @@ public final class Unknown {
 
     /** The items of a rendered list. A comma inside an unknown part separates none. */
     public static List<String> items(String list) {
+        return split(list, ",").stream().map(String::strip).filter(item -> !item.isEmpty()).toList();
+    }
+
+    /** Like {@link #items}, for the lines of a text. */
+    public static List<String> lines(String text) {
+        return split(text, "\n");
+    }
+
+    private static List<String> split(String text, String separator) {
         List<String> items = new ArrayList<>();
         StringBuilder item = new StringBuilder();
-        for (String part : parts(list)) {
-            if (part.equals(",")) {
-                items.add(item.toString().strip());
+        for (String part : parts(text)) {
+            if (part.equals(separator)) {
+                items.add(item.toString());
                 item.setLength(0);
             } else {
                 item.append(part);
             }
         }
-        items.add(item.toString().strip());
-        items.removeIf(String::isEmpty);
+        items.add(item.toString());
         return items;
+    }
+
+    public static boolean startsWithOne(String text) {
+        return text.replace(OpenLists.MARK, "").indexOf(OPEN) == 0;
     }
 
     /** The unknown at a key of the unknown {@code owner}. */

@@ -1,5 +1,13 @@
 package dev.suil.internal.check.diff;
 
+import dev.suil.internal.types.base.PathFacts;
+import dev.suil.internal.types.base.PathKey;
+import dev.suil.internal.types.base.Replaced;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Resource;
+import java.util.Collections;
+import java.util.Set;
 import dev.suil.Node;
 import dev.suil.internal.check.Rendered;
 import dev.suil.internal.declared.Declarations;
@@ -7,7 +15,6 @@ import dev.suil.internal.declared.Desired;
 import dev.suil.internal.resolve.Lazy;
 import dev.suil.resource.DeclaredResource;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +62,7 @@ final class BothRevisions {
     }
 
     private static Map<String, List<Owned>> index(Map<String, Rendered> modules) {
-        Map<String, List<Owned>> all = new HashMap<>();
+        Map<String, List<Owned>> all = new LinkedHashMap<>();
         modules.forEach((module, rendered) -> ResourceComparison.byName(new Declarations(rendered.certain(), Map.of()))
                 .forEach((subject, items) -> items.forEach(
                         one -> all.computeIfAbsent(subject, any -> new ArrayList<>()).add(new Owned(module, one)))));
@@ -84,6 +91,20 @@ final class BothRevisions {
 
     List<Owned> now(String subject) {
         return now.get().getOrDefault(subject, List.of());
+    }
+
+    /** The declarations of the new revision whose paths lie in a folder that {@code step} replaces. */
+    List<Owned> in(Replaced folder, Resource step) {
+        List<Owned> all = now.get().values().stream().map(same -> same.get(0)).toList();
+        Facts facts = new AssumedHost()
+                .facts(all.stream()
+                        .flatMap(one -> one.declared().resource().reads().stream())
+                        .filter(fact -> fact.key() instanceof PathKey)
+                        .toList());
+        Set<Fact<?, ?>> replaced = new PathFacts(facts, all.stream().map(one -> one.declared().resource())).in(folder, step);
+        return all.stream()
+                .filter(one -> !Collections.disjoint(one.declared().resource().reads(), replaced))
+                .toList();
     }
 
     /** Whether a module has an error. It may still declare what seems to be gone. */

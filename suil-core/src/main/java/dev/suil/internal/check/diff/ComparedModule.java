@@ -1,5 +1,11 @@
 package dev.suil.internal.check.diff;
 
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.edit.EditResource;
+import dev.suil.resource.Claim;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.stream.Stream;
 import dev.suil.internal.check.Rendered;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.resolve.Lazy;
@@ -17,6 +23,7 @@ final class ComparedModule {
     private final Traces traces;
     private final Lazy<Map<String, List<DeclaredResource>>> old = new Lazy<>(() -> index(true));
     private final Lazy<Map<String, List<DeclaredResource>>> now = new Lazy<>(() -> index(false));
+    private final Lazy<Map<String, List<DeclaredResource>>> byPart = new Lazy<>(this::indexParts);
     private final Map<String, EditEffect> effects = new ConcurrentHashMap<>();
 
     ComparedModule(String name, boolean ready, Rendered before, Rendered after) {
@@ -74,6 +81,28 @@ final class ComparedModule {
     EditEffect effect(String subject, DeclaredResource edited) {
         return now(subject).size() > 1
                 ? EditEffect.of(old(subject), edited)
-                : effects.computeIfAbsent(subject, any -> EditEffect.of(old(subject), edited));
+                : effects.computeIfAbsent(subject, any -> EditEffect.of(old(subject), edited, related(subject, edited)));
+    }
+
+    /** The old declarations that share a file with a new one, such as the other keys of an account. */
+    private List<DeclaredResource> related(String subject, DeclaredResource edited) {
+        return !old(subject).isEmpty()
+                ? List.of()
+                : parts(edited).flatMap(part -> byPart.get().getOrDefault(part, List.of()).stream()).distinct().toList();
+    }
+
+    /** Edits are left out: a file can have thousands, and each is about its own lines. */
+    private static Stream<String> parts(DeclaredResource declared) {
+        return BuiltInResource.innermost(declared.resource()) instanceof EditResource
+                ? Stream.empty()
+                : declared.resource().footprint().claims().stream()
+                        .filter(claim -> claim.kind().equals(Claim.PATH) && claim.share() == Claim.Share.PART)
+                        .map(Claim::name);
+    }
+
+    private Map<String, List<DeclaredResource>> indexParts() {
+        Map<String, List<DeclaredResource>> index = new HashMap<>();
+        before.certain().forEach(one -> parts(one).forEach(part -> index.computeIfAbsent(part, any -> new ArrayList<>()).add(one)));
+        return index;
     }
 }

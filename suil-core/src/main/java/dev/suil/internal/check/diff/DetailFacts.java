@@ -1,5 +1,6 @@
 package dev.suil.internal.check.diff;
 
+import java.util.function.UnaryOperator;
 import dev.suil.diff.Difference;
 import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.step.ChangeFacts;
@@ -95,5 +96,15 @@ final class DetailFacts {
                         Stream.ofNullable(detail.to()),
                         Objects.toString(detail.diff(), "").lines().filter(line -> line.startsWith("+"))))
                 .anyMatch(text -> text.contains(PlainSecretMask.MARK));
+    }
+
+    /** Masks the passwords of the data, also where no name gives them away. */
+    static Difference without(Set<String> passwords, Difference difference) {
+        UnaryOperator<@Nullable String> masked = text -> text == null ? null : PlainSecretMask.without(passwords, text);
+        return DifferenceCopies.withDetails(
+                difference,
+                difference.details().stream()
+                        .map(one -> new Difference.Detail(one.what(), masked.apply(one.from()), masked.apply(one.to()), masked.apply(one.diff())))
+                        .toList());
     }
 }

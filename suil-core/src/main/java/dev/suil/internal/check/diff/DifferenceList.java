@@ -1,5 +1,6 @@
 package dev.suil.internal.check.diff;
 
+import dev.suil.internal.step.AccessChange;
 import dev.suil.diff.Difference;
 import dev.suil.internal.step.NodeGroup;
 import dev.suil.plan.StepInfo;
@@ -67,7 +68,11 @@ public final class DifferenceList extends AbstractList<Difference> {
         return new DifferenceList(
                 steps.stream()
                         .map(step -> step.with(DifferenceCopies.doubted(step.difference(), reason))
-                                .with(step.facts().with(StepInfo.Certainty.UNDECIDED, null)))
+                                .with(step.facts()
+                                        .with(StepInfo.Certainty.UNDECIDED, null)
+                                        .withDangers(
+                                                step.facts().access().stream().map(one -> one.dependingOn(AccessChange.Condition.HOST)).toList(),
+                                                step.facts().risks())))
                         .toList(),
                 groups,
                 newWarnings);

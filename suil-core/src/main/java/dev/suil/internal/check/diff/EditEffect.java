@@ -1,5 +1,7 @@
 package dev.suil.internal.check.diff;
 
+import dev.suil.internal.types.edit.EditResource;
+import dev.suil.internal.types.base.Replaced;
 import dev.suil.internal.module.config.ItemFields;
 import dev.suil.internal.plan.StepDescriptions;
 import dev.suil.internal.step.AccessChange;
@@ -38,13 +40,21 @@ import dev.suil.plan.StepInfo.Effect;
  *
  * @param certainty null if it does nothing
  * @param risks those that the planner finds
+ * @param replaced the folder that has other content afterwards; null for none
  */
-record EditEffect(@Nullable Certainty certainty, boolean runs, List<AccessChange> access, List<Message> risks) {
+record EditEffect(@Nullable Certainty certainty, boolean runs, List<AccessChange> access, List<Message> risks, @Nullable Replaced replaced) {
 
-    private static final EditEffect NOTHING = new EditEffect(null, false, List.of(), List.of());
+    private static final EditEffect NOTHING = new EditEffect(null, false, List.of(), List.of(), null);
 
-    /** @param old all declarations of the same thing, the closest last */
     static EditEffect of(List<DeclaredResource> old, DeclaredResource now) {
+        return of(old, now, List.of());
+    }
+
+    /**
+     * @param old all declarations with the same id, the closest last
+     * @param related old declarations with other ids, which have made some of its things
+     */
+    static EditEffect of(List<DeclaredResource> old, DeclaredResource now, List<DeclaredResource> related) {
         Resource resource = now.resource();
         if (BuiltInResource.innermost(resource) instanceof Remark
                 || old.stream().anyMatch(one -> one.resource().equals(resource) && isKnown(one) && isKnown(now))) {
@@ -52,6 +62,7 @@ record EditEffect(@Nullable Certainty certainty, boolean runs, List<AccessChange
         }
         AssumedHost host = new AssumedHost();
         Map<Fact<?, ?>, Object> made = new HashMap<>();
+        related.forEach(one -> host.apply(one.resource()));
         old.forEach(one -> made.putAll(host.apply(one.resource())));
         DeclaredResource last = old.isEmpty() ? null : old.get(old.size() - 1);
         Optional<Work> due = host.plan(resource, assuming(last, now, made, true));
@@ -64,7 +75,12 @@ record EditEffect(@Nullable Certainty certainty, boolean runs, List<AccessChange
         if (last != null && !(isSettled(host, last, made) && isKnown(last) && isKnown(now))) {
             certainty = unplanned(last, now).certainty();
         } else if (work.isNothing()) {
-            certainty = last == null || asksMore(old, resource) ? Certainty.UNDECIDED : null;
+            // An edit that looks at other lines may find some in the real file.
+            boolean open = last == null
+                    ? related.isEmpty() || asksMore(related, resource)
+                    : asksMore(old, resource)
+                            || BuiltInResource.innermost(resource) instanceof EditResource && EditsWithoutEffect.acts(last, now);
+            certainty = open ? Certainty.UNDECIDED : null;
         } else {
             boolean open = notDue.get().isNothing() || asksMore(old, resource) && hasSameGoal(made, resource);
             certainty = open ? Certainty.UNDECIDED : Certainty.CERTAIN;
@@ -75,7 +91,8 @@ record EditEffect(@Nullable Certainty certainty, boolean runs, List<AccessChange
                         certainty,
                         work.changes(StepChange.Aspect.RUN),
                         PredictedAccess.of(resource, host.before(resource), work),
-                        work.risks());
+                        work.risks(),
+                        Replaced.by(resource, work.changes()).orElse(null));
     }
 
     /** The answers that only the real host has, and what its ledger says of the fields that leave no trace. */
@@ -146,7 +163,7 @@ record EditEffect(@Nullable Certainty certainty, boolean runs, List<AccessChange
             return NOTHING;
         }
         boolean unseen = absent && (old == null || StepDescriptions.isAbsent(old));
-        return new EditEffect(unseen ? Certainty.UNDECIDED : Certainty.CERTAIN, false, access, List.of());
+        return new EditEffect(unseen ? Certainty.UNDECIDED : Certainty.CERTAIN, false, access, List.of(), null);
     }
 
     /** A file takes its content as it is, also with unknown parts. A type is built without its other unknown fields. */

@@ -24,7 +24,7 @@ final class EditsWithoutEffect {
 
     /** These say how a step is done, and start none. */
     private static final Set<String> METHODS =
-            Set.of("validate", "timeout", "revoke", "update_cache", "cache_valid_time", "irreversible", "affects");
+            Set.of("validate", "create", "timeout", "revoke", "update_cache", "cache_valid_time", "irreversible", "affects");
 
     private EditsWithoutEffect() {}
 

@@ -78,9 +78,9 @@ public final class FleetComparison {
                         .withHint(Messages.text("FleetComparison.oneRevisionHint"))));
             });
         }
-        // The warnings come from one search of the whole workspace.
+        // Nobody asks for the warnings of the old workspace.
         LayeredWorkspace.Search none = (data, any, nodes, overrides) -> List.of();
-        Side now = new Side(after.searching(none), run, os, Map.of());
+        Side now = new Side(after, run, os, Map.of());
         return new FleetComparison(new Side(before.searching(none), run, os, now.systems()), now, unseen).compare(run);
     }
 

@@ -113,7 +113,7 @@ final class Losses {
                 }
                 ending.stream()
                         .filter(one -> one.way() != Access.Way.ACCOUNT || given.contains(one.identity()))
-                        .forEach(one -> access.add(conditional ? one.onlyIfPruned() : one));
+                        .forEach(one -> access.add(conditional ? one.dependingOn(AccessChange.Condition.PRUNING) : one));
             }
         }
         return new Loss(

@@ -1,5 +1,7 @@
 package dev.suil.internal.check.diff;
 
+import java.util.stream.Stream;
+import dev.suil.internal.types.base.Replaced;
 import dev.suil.diff.Difference;
 import dev.suil.internal.declared.BuiltInHandlers;
 import dev.suil.internal.declared.Declarations;
@@ -44,6 +46,8 @@ final class NodeForecast {
     private final Losses losses;
     private final List<ModuleComparison.Result> modules;
     private final List<DiffStep> steps = new ArrayList<>();
+    /** The items in the folders that these steps replace. */
+    private final List<DiffStep> readAgain = new ArrayList<>();
 
     private NodeForecast(List<ModuleComparison.Result> modules, BothRevisions node, Edits edits) {
         this.modules = modules;
@@ -68,9 +72,19 @@ final class NodeForecast {
                             .of(name, node.oldInput(name).map(ModuleComparison.Input::configuration).orElse(null), input.configuration()));
             boolean named = values.filter(step -> !step.facts().risks().isEmpty()).isPresent();
             Scope scope = scope(name);
-            withoutCoveredHandlers(steps).forEach(step -> all.add((named ? step : withPassword(step)).in(scope)));
+            Set<String> passwords = new HashSet<>();
+            Stream.concat(node.oldInput(name).stream(), node.input(name).stream())
+                    .forEach(input -> passwords.addAll(PlainSecretMask.valuesIn(input.configuration())));
+            withoutCoveredHandlers(steps).stream()
+                    .map(step -> passwords.isEmpty() ? step : step.with(DetailFacts.without(passwords, step.difference())))
+                    .forEach(step -> all.add((named ? step : withPassword(step)).in(scope)));
             values.ifPresent(step -> all.add(step.in(scope)));
         }
+        Set<String> acting = all.stream()
+                .filter(step -> step.facts().kind() != Kind.NONE)
+                .map(step -> step.facts().resource())
+                .collect(Collectors.toCollection(HashSet::new));
+        readAgain.stream().filter(step -> acting.add(step.facts().resource())).forEach(all::add);
         return all;
     }
 
@@ -133,12 +147,18 @@ final class NodeForecast {
                 : StepDescriptions.isAbsent(now)
                         ? Kind.REMOVE
                         : effect.runs() ? Kind.RUN : old.stream().allMatch(StepDescriptions::isAbsent) ? Kind.CREATE : Kind.CHANGE;
-        List<AccessChange> access = new ArrayList<>(loss.access());
-        if (first) {
-            access.addAll(DeclaredPorts.isItem(now) ? DeclaredPorts.of(module, subject, node) : effect.access());
-        }
-        if (first && access.isEmpty() && kind == Kind.REMOVE && certainty == Certainty.UNDECIDED) {
-            access.addAll(OtherSteps.mayEnd(now));
+        List<AccessChange> access = new ArrayList<>();
+        if (first && kind != Kind.NONE) {
+            Optional<List<AccessChange>> declared = new DeclaredAccess(module, subject, node).of(now);
+            access.addAll(declared.orElse(effect.access()));
+            access.addAll(loss.access());
+            if (access.isEmpty() && kind == Kind.REMOVE && certainty == Certainty.UNDECIDED) {
+                access.addAll(OtherSteps.mayEnd(now));
+            }
+            // The known lines of a file count, whatever its unknown ones turn out to be.
+            boolean sure = certainty == Certainty.CERTAIN
+                    || declared.isPresent() && !EditEffect.isKnown(now) && module.traces().isUnconditional(subject);
+            access.replaceAll(one -> sure ? one : one.dependingOn(AccessChange.Condition.HOST));
         }
         List<Message> risks = new ArrayList<>(first ? effect.risks() : List.of());
         risks.addAll(loss.risks());
@@ -155,13 +175,37 @@ final class NodeForecast {
         difference.details().stream()
                 .filter(detail -> detail.what().equals(EditsWithoutEffect.DETAIL))
                 .forEach(detail -> remarks.add(String.valueOf(detail.to())));
-        source.ifPresent(name -> remarks.add(Messages.text("NodeForecast.copy", name)));
         if (effect.certainty() == null && loss.needsPruning()) {
             remarks.add(Messages.text("NodeForecast.withPruning"));
         }
         boolean acts = first && kind != Kind.NONE && (effect.certainty() != null || difference.doubt() != null);
         List<String> possible = first && (acts || checks) ? possibleRisks(old, now, risks) : List.of();
         steps.add(step(difference, facts, acts ? now.notifies() : loss.handlers(), remarks, possible, now.title()));
+        Replaced folder = effect.replaced();
+        if (acts && folder != null && !node.isNew()) {
+            for (BothRevisions.Owned item : node.in(folder, now.resource())) {
+                readAgain.add(inReplacedFolder(item, folder, difference));
+            }
+        }
+    }
+
+    /** As in a plan, an item is likely to change only if nothing of its old folder stays. */
+    private static DiffStep inReplacedFolder(BothRevisions.Owned item, Replaced folder, Difference cause) {
+        DeclaredResource declared = item.declared();
+        StepFacts facts = StepDescriptions.of(item.module(), declared.resource(), Kind.CHANGE);
+        facts = facts.with(facts.role() == StepRole.COMMAND ? Kind.RUN : StepDescriptions.isAbsent(declared) ? Kind.REMOVE : Kind.CHANGE)
+                .with(folder.wholly() ? Certainty.UNDECIDED : Certainty.RECHECKED, folder.wholly() ? null : cause.subject());
+        Difference difference = new Difference(
+                Difference.Kind.CHANGED,
+                item.module(),
+                facts.resource(),
+                List.of(),
+                List.of(),
+                Messages.text("NodeForecast.replaced", folder.path()),
+                null,
+                cause.causes(),
+                List.of());
+        return step(difference, facts, declared.notifies(), List.of(), List.of(), declared.title()).unlisted();
     }
 
     /** What the declaration warns of, and the assumed host does not show. */
@@ -212,14 +256,14 @@ final class NodeForecast {
         }
         DeclaredResource was = old.get(0);
         Kind kind = !loss.goes() ? Kind.NONE : elsewhere ? Kind.CHANGE : Kind.REMOVE;
-        List<AccessChange> access = loss.access();
-        if (module.traces().mayBeRenamed(subject)) {
-            access = List.of();
-        } else if (DeclaredPorts.isItem(was) && loss.goes()) {
-            access = DeclaredPorts.of(module, subject, node).stream()
-                    .map(port -> loss.needsPruning() ? port.onlyIfPruned() : port)
-                    .toList();
-        }
+        List<AccessChange> access = !loss.goes() || module.traces().mayBeRenamed(subject)
+                ? List.of()
+                : new DeclaredAccess(module, subject, node)
+                        .of(was).orElse(loss.access()).stream()
+                                .map(one -> found.doubt() != null
+                                        ? one.dependingOn(AccessChange.Condition.HOST)
+                                        : loss.needsPruning() ? one.dependingOn(AccessChange.Condition.PRUNING) : one)
+                                .toList();
         StepFacts facts = StepDescriptions.of(module.name(), was.resource(), kind)
                 .with(found.doubt() == null || kind == Kind.NONE ? Certainty.CERTAIN : Certainty.UNDECIDED, null)
                 .withDangers(access, loss.risks().stream().map(Message::toString).toList());
@@ -268,14 +312,16 @@ final class NodeForecast {
             @Nullable String title) {
         List<String> risks = new ArrayList<>(facts.risks());
         risks.addAll(possibleRisks);
-        if (facts.access().stream().anyMatch(one -> one.effect() == Effect.ENDS && one.way() != Access.Way.PORT && one.way() != Access.Way.OTHER_PORTS)) {
+        if (facts.access().stream()
+                .filter(one -> one.condition() != AccessChange.Condition.HOST || facts.kind() == Kind.REMOVE)
+                .anyMatch(one -> one.effect() == Effect.ENDS && one.way() != Access.Way.PORT && one.way() != Access.Way.OTHER_PORTS)) {
             risks.add(Messages.text("ResourceComparison.access"));
         }
         return new DiffStep(
                 DifferenceCopies.withEffects(difference, handlers, risks),
                 facts,
                 handlers.stream()
-                        .map(name -> StepFacts.handler(facts.module(), name).with(facts.certainty(), null))
+                        .map(name -> StepFacts.handler(facts.module(), name).with(facts.certainty(), facts.after()))
                         .toList(),
                 remarks,
                 possibleRisks,

@@ -99,9 +99,14 @@ final class Traces {
         return !now.containsKey(subject) && renamed.contains(type(subject, false)) && after.reads().readsUnknownData(reads(subject));
     }
 
-    /** The items of a field as it was rendered, with their {@link Unknown} parts. */
-    List<String> items(String subject, String field, boolean isOld) {
-        return Unknown.items(text(isOld ? old : now, subject, trace -> trace.fields().getOrDefault(field, "")));
+    /** A field as it was rendered, with its {@link Unknown} parts. */
+    String text(String subject, String field, boolean isOld) {
+        return text(isOld ? old : now, subject, trace -> trace.fields().getOrDefault(field, ""));
+    }
+
+    /** Whether a host gets the subject in each revision that has it. */
+    boolean isUnconditional(String subject) {
+        return of(subject).allMatch(OfflineHost.Trace::isCertain);
     }
 
     /** Whether something was declared with an answer to another question. */

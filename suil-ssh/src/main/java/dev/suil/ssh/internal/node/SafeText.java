@@ -49,12 +49,18 @@ public final class SafeText {
 
     /** Returns a copy that also replaces each of these texts. */
     public SafeText replacing(Map<String, String> texts) {
-        return new SafeText(revealers, sudoPassword, texts);
+        Map<String, String> all = new LinkedHashMap<>(texts);
+        all.putAll(replacements);
+        return new SafeText(revealers, sudoPassword, all);
     }
 
     /** Returns a sanitized copy of {@code text}. */
     public String of(String text) {
-        String safe = TerminalSanitizer.of(redactor().redact(text));
+        return TerminalSanitizer.of(replaced(redactor().redact(text)));
+    }
+
+    private String replaced(String text) {
+        String safe = text;
         for (Map.Entry<String, String> one : replacements.entrySet()) {
             safe = safe.replace(one.getKey(), one.getValue());
         }
@@ -63,7 +69,7 @@ public final class SafeText {
 
     /** Sanitizes command output, even if it is truncated in the middle of a secret. */
     public String ofOutput(String output) {
-        return TerminalSanitizer.of(redactor().redactCut(output));
+        return TerminalSanitizer.of(replaced(redactor().redactCut(output)));
     }
 
     /** Returns a sanitized copy of {@code text}, or null if {@code text} is null. */
@@ -142,7 +148,7 @@ public final class SafeText {
 
     /** Sanitizes a resource or handler name. The name is always shown after its type. */
     private String name(String name) {
-        return TerminalSanitizer.inLine(redactor().redact(name));
+        return TerminalSanitizer.inLine(replaced(redactor().redact(name)));
     }
 
     /** Sanitizes a type-prefixed resource or handler name, so that it matches the name in the event. */

@@ -21,7 +21,7 @@ final class AccessRows {
     /** The access of a step, and whether that step is certain. */
     private record Entry(AccessChange access, boolean certain) {
         Entry as(Way way, String who, String what) {
-            return new Entry(new AccessChange(access.effect(), way, who, what, access.ifPruned()), certain);
+            return new Entry(new AccessChange(access.effect(), way, who, what, access.condition()), certain);
         }
     }
 
@@ -31,7 +31,7 @@ final class AccessRows {
     private final Map<Entry, Set<String>> all = new LinkedHashMap<>();
 
     void add(AccessChange access, boolean certain, List<String> nodes) {
-        all.computeIfAbsent(new Entry(access, certain), any -> new LinkedHashSet<>()).addAll(nodes);
+        all.computeIfAbsent(new Entry(access, certain && access.condition() != AccessChange.Condition.HOST), any -> new LinkedHashSet<>()).addAll(nodes);
     }
 
     /** Each row with its nodes. */
@@ -48,7 +48,7 @@ final class AccessRows {
         Map<Row, Set<String>> rows = new LinkedHashMap<>();
         along.forEach((entry, own) -> {
             AccessChange access = entry.access();
-            Row row = row(access.effect(), words(access, own), entry.certain(), access.ifPruned() != null);
+            Row row = row(access.effect(), words(access, own), entry.certain(), access.condition() == AccessChange.Condition.PRUNING);
             rows.computeIfAbsent(row, any -> new LinkedHashSet<>()).addAll(left.getOrDefault(entry, Set.of()));
         });
         ports(left).forEach((change, ports) -> rows.computeIfAbsent(row(ports, change), any -> new LinkedHashSet<>())
@@ -76,7 +76,8 @@ final class AccessRows {
 
     private static Row row(Effect effect, String words, boolean certain, boolean ifPruned) {
         RowMark mark = effect == Effect.BEGINS ? RowMark.NEW : effect == Effect.ENDS ? RowMark.REMOVED : RowMark.CHANGED;
-        return Row.of(certain ? mark : RowMark.UNKNOWN, ifPruned ? Messages.text("AccessRows.ifPruned", words) : words);
+        String text = ifPruned ? Messages.text("AccessRows.ifPruned", words) : words;
+        return certain ? Row.of(mark, text) : Row.of(RowMark.UNKNOWN, Messages.text("AccessRows.maybe", mark.before(text)));
     }
 
     private static String words(AccessChange access, List<AccessChange> along) {
@@ -126,7 +127,7 @@ final class AccessRows {
             Ports change = new Ports(
                     new ListChange(senders.apply(Effect.BEGINS), senders.apply(Effect.ENDS)),
                     first.certain(),
-                    port.stream().allMatch(one -> one.access().ifPruned() != null),
+                    port.stream().allMatch(one -> one.access().condition() == AccessChange.Condition.PRUNING),
                     entries.getOrDefault(first, Set.of()));
             alike.computeIfAbsent(change, any -> new ArrayList<>()).add(first.access().what());
         }

@@ -101,7 +101,7 @@ public final class DiffReport {
         boolean values = step.is(StepRole.VALUES);
         boolean inherited = one.scope() == Scope.NEW_NODE && layout.folds();
         if (values || !inherited) {
-            blocks.dangers(nodes, step);
+            blocks.dangers(nodes, step, true);
         }
         if (inherited || layout.folds() && step.is(StepRole.NODE) && step.kind() == RowMark.NEW) {
             newNodes.add(nodes, step, one.possibleRisks().size());
@@ -144,8 +144,14 @@ public final class DiffReport {
 
     private static ReportedStep step(DiffStep one) {
         Difference difference = one.difference();
+        String source = difference.details().stream()
+                .filter(detail -> detail.what().equals("source"))
+                .map(detail -> Messages.text("ShownChanges.copy", detail.to()))
+                .findFirst()
+                .orElse(null);
         List<ShownChange> changes = difference.details().stream()
-                .map(detail -> new ShownChange(detail.what(), detail.from(), detail.to(), detail.diff(), false))
+                .map(detail -> new ShownChange(
+                        detail.what(), detail.from(), detail.to(), detail.diff(), false, detail.diff() == null ? null : source))
                 .toList();
         return ReportedStep.of(one.facts(), changes)
                 .withTitle(one.title())
@@ -158,6 +164,9 @@ public final class DiffReport {
     }
 
     private static ReportedStep.@Nullable Doubt doubt(StepFacts step, @Nullable String reason) {
+        if (step.certainty() == StepInfo.Certainty.RECHECKED) {
+            return new ReportedStep.Doubt(Messages.text("ShownChanges.holds"), null);
+        }
         String words =
                 switch (step.kind()) {
                     case CREATE -> Messages.text("DiffReport.mayCome");

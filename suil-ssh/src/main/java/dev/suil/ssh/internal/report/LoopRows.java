@@ -1,11 +1,11 @@
 package dev.suil.ssh.internal.report;
 
+import dev.suil.resource.Access;
 import dev.suil.internal.step.ChangeFacts;
 import dev.suil.internal.step.StepFacts;
 import dev.suil.internal.step.StepRole;
 import dev.suil.plan.StepInfo;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.AccessFiles;
 import dev.suil.ssh.RunEvent.ShownChange;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
@@ -71,7 +71,7 @@ final class LoopRows {
         groups(edits, step -> Arrays.asList(step.path(), step.title(), step.doubt()), EDITS)
                 .forEach(this::join);
         List<ReportedStep> others = rest(steps).stream()
-                .filter(step -> !step.is(StepRole.HANDLER) && step.notes().isEmpty() && !AccessFiles.grants(step.path()))
+                .filter(step -> !step.is(StepRole.HANDLER) && step.notes().isEmpty() && step.facts().access().stream().noneMatch(one -> one.way() == Access.Way.SUDO || one.way() == Access.Way.RIGHT))
                 .toList();
         for (List<ReportedStep> item :
                 groups(others, step -> Arrays.asList(step.places(), step.type(), step.mark()), ALIKE)) {

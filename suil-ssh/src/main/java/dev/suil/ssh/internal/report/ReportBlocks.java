@@ -55,14 +55,15 @@ final class ReportBlocks {
     void dangers(String node, NodeFacts facts, List<ReportedStep> steps, List<PlannedLeftover> left) {
         List<String> nodes = List.of(node);
         facts.risks().forEach(text -> risk(nodes, text, true));
-        steps.stream().filter(step -> !step.isIdle()).forEach(step -> dangers(nodes, step));
+        steps.stream().filter(step -> !step.isIdle()).forEach(step -> dangers(nodes, step, step.doubt() == null));
         left.stream().filter(LeftoverText::isUrgent).forEach(one -> add(risks, LeftoverText.row(List.of(one), node, layout), nodes));
     }
 
-    void dangers(List<String> nodes, ReportedStep step) {
+    /** @param certainAccess false if its access is as doubtful as the step */
+    void dangers(List<String> nodes, ReportedStep step, boolean certainAccess) {
         boolean certain = step.doubt() == null;
         step.facts().risks().forEach(text -> risk(nodes, step.module().isEmpty() ? text : step.module() + ": " + text, certain));
-        step.facts().access().forEach(one -> access.add(one, certain, nodes));
+        step.facts().access().forEach(one -> access.add(one, certainAccess, nodes));
     }
 
     /** Adds the leftovers that no step removes. One that stays on purpose is listed until an apply has done so. */

@@ -1,5 +1,7 @@
 package dev.suil.ssh.internal.run;
 
+import dev.suil.internal.secret.PlainSecretMask;
+import java.util.stream.Collectors;
 import dev.suil.Node;
 import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.support.text.Messages;
@@ -79,7 +81,9 @@ final class NodeRun {
         NodeLink link = open != null ? open : run.links().create(revealer);
         SafeText safe = new SafeText(
                 open == null ? List.of(revealer) : List.of(revealer, open.revealer()),
-                run.settings().sudoPassword());
+                run.settings().sudoPassword())
+                .replacing(PlainSecretMask.valuesIn(node.config()).stream()
+                        .collect(Collectors.toMap(password -> password, password -> PlainSecretMask.MARK)));
         this.context = run.with(safe.before(run.listener()));
         this.session = new NodeSession(
                 node.name(),

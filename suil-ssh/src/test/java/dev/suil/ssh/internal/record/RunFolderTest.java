@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.record;
 
+import dev.suil.internal.step.NodeFacts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -39,7 +40,7 @@ final class RunFolderTest {
     @Test
     void foldersAndFilesArePrivate() throws IOException {
         RunFolder folder = create();
-        folder.write(record("a", "changed", null), NOTHING);
+        folder.write(record("a", "changed", null), NodeFacts.NONE, NOTHING);
 
         try (Stream<Path> all = Files.walk(workspace.resolve(".runs"))) {
             assertThat(all)
@@ -54,9 +55,9 @@ final class RunFolderTest {
 
     @Test
     void lastLookupsComeFromTheNewestRunThatReachedTheNode() throws IOException {
-        create().write(record("a", "changed", Set.of("a")), NOTHING);
-        create().write(record("a", "failed", Set.of("a", "b")), NOTHING);
-        create().write(record("a", "failed", null), NOTHING);
+        create().write(record("a", "changed", Set.of("a")), NodeFacts.NONE, NOTHING);
+        create().write(record("a", "failed", Set.of("a", "b")), NodeFacts.NONE, NOTHING);
+        create().write(record("a", "failed", null), NodeFacts.NONE, NOTHING);
 
         assertThat(new LastLookups(workspace).of("a")).isEqualTo(Map.of("m.peers", Set.of("a", "b")));
     }
@@ -85,9 +86,9 @@ final class RunFolderTest {
 
     @Test
     void truncatedRecordIsSkipped() throws IOException {
-        create().write(record("a", "changed", Set.of("a")), NOTHING);
+        create().write(record("a", "changed", Set.of("a")), NodeFacts.NONE, NOTHING);
         RunFolder damaged = create();
-        damaged.write(record("a", "changed", Set.of("b")), NOTHING);
+        damaged.write(record("a", "changed", Set.of("b")), NodeFacts.NONE, NOTHING);
         Files.writeString(damaged.path().resolve("a/record.json"), "{\"result\": ");
 
         assertThat(new LastLookups(workspace).of("a")).containsEntry("m.peers", Set.of("a"));
@@ -97,7 +98,7 @@ final class RunFolderTest {
     void damagedRecordDoesNotPreventPruning() throws IOException {
         for (String result : List.of("failed", "changed", "failed")) {
             try (RunFolder folder = create()) {
-                folder.write(record("a", result, null), NOTHING);
+                folder.write(record("a", result, null), NodeFacts.NONE, NOTHING);
             }
         }
         Files.writeString(RunFolders.newestFirst(workspace).get(1).resolve("a/record.json"), "{\"result\": ");
@@ -109,9 +110,9 @@ final class RunFolderTest {
     @Test
     void failureToRecordANodeLeavesNoFiles() throws IOException {
         RunFolder folder = create();
-        folder.write(record("a", "changed", null), NOTHING);
+        folder.write(record("a", "changed", null), NodeFacts.NONE, NOTHING);
 
-        assertThatThrownBy(() -> folder.write(record("a", "failed", null), NOTHING))
+        assertThatThrownBy(() -> folder.write(record("a", "failed", null), NodeFacts.NONE, NOTHING))
                 .isInstanceOf(IOException.class);
         assertThat(folder.path()).isDirectoryContaining("glob:**/a").isDirectoryNotContaining("glob:**/.*");
     }

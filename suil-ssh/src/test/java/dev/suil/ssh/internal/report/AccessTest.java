@@ -11,7 +11,7 @@ import dev.suil.ssh.report.Report;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The rows below the heading {@code Access}, for the steps of a plan. */
+/** The rows below the heading {@code Access}, for a plan without the stored form of its steps, as up to 0.5.0. */
 final class AccessTest {
 
     private static final String KEY =
@@ -82,7 +82,7 @@ final class AccessTest {
                         step("firewall a", diff("-tcp dport { 80 } accept")),
                         step("firewall b", diff("+tcp dport { 80 } accept"))))
                 .containsExactly(
-                        "- the ports of the firewall rule old close", "- port 53/udp closes to all but 192.0.2.0/24");
+                        "- access ends: the ports of the firewall rule old", "- port 53/udp closes to all but 192.0.2.0/24");
     }
 
     private static List<String> access(PlannedNode.Resource... steps) {

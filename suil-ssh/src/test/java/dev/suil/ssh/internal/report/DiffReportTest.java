@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.report;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.OsFacts;
@@ -36,13 +37,13 @@ final class DiffReportTest {
     }
 
     @Test
-    void newNodeIsOneRowBesideItsDangersAndItsEffectOnOthers() throws IOException {
+    void newNodeIsOneRowWithItsOwnValuesBesideItsEffectOnOthers() throws IOException {
         both("data/nodes/lb.yaml", "role: lb");
         both(
                 "data/roles/lb.yaml",
                 "modules: [m]\nm: {webs: !LOOKUP {field: deployment.ssh_host, role: web, optional: yes}}");
         both("modules/m/module.yaml", "resources: [{file: /etc/webs, content: \"{{ webs | join(' ') }}\\n\"}]");
-        write("new", "data/nodes/web-02.yaml", "role: web\ndeployment: {ssh_host: 192.0.2.2}");
+        write("new", "data/nodes/web-02.yaml", "role: web\ndeployment: {ssh_host: 192.0.2.2}\nsshd: {settings: {PermitRootLogin: yes}}");
 
         String markdown = report().markdown();
 
@@ -50,11 +51,11 @@ final class DiffReportTest {
         assertThat(markdown)
                 .contains(
                         "`+ node web-02, role web: hardening, ",
-                        "`+ port 22 opens to everyone`",
+                        "sshd.settings.PermitRootLogin yes",
                         "`~ file /etc/webs`",
                         "192.0.2.2")
-                .containsOnlyOnce("deletes configuration files")
-                .doesNotContain("sysctl");
+                .containsPattern("\\d+ steps with \\d+ risks and \\d+ changes of access")
+                .doesNotContain("sysctl", "deletes configuration files", "ssh_port");
     }
 
     @Test
@@ -146,8 +147,9 @@ final class DiffReportTest {
         String full = report.text();
         String usual = report.withDiffs(Diffs.SHORT).text();
         for (Difference one : diff.differences()) {
-            assertThat(full).containsPattern("(?m)^ +[-+~?] " + Pattern.quote(one.subject()));
-            if (one.risk() != null || one.kind() == Difference.Kind.REMOVED) {
+            assertThat(full).containsPattern("(?m)^ +([-+~>?] )?" + Pattern.quote(one.subject()));
+            boolean inherited = one.nodes().equals(List.of("web-02"));
+            if (!inherited && (one.risk() != null || one.kind() == Difference.Kind.REMOVED)) {
                 assertThat(usual).contains(one.subject().split(" ", 2)[1]);
             }
         }

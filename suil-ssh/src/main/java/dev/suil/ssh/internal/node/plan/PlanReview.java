@@ -101,6 +101,7 @@ final class PlanReview {
         }
         PlannedNode now = withoutReload(PlannedNode.of(node.name(), node.phase(), "", null, reported));
         PlannedNode saved = withoutReload(plan.node(node.name())
+                .map(session.safe()::all) // older plans have the unencrypted passwords of the data
                 .orElseThrow(() -> refusal(plan, List.of(Messages.text("PlanReview.nodeNotInPlan")))));
         PlannedNode whole = ReleasedPlan.withLaterRisks(
                 plan, released == null ? saved : released.completed(saved, now, this::wording), planned.plan(), this::wording);

@@ -25,7 +25,7 @@ final class RecordMask {
             String name = item.id().name();
             String masked = PlainSecretMask.ofName(name);
             if (!masked.equals(name)) {
-                names.put(name, masked);
+                names.put(safe.of(name), safe.of(masked));
             }
         });
     }

@@ -2,7 +2,6 @@ package dev.suil.ssh.internal.node.recover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +22,7 @@ final class WentBackTest {
 
         report.files(Map.of(path, isNew), secret ? Set.of(path) : Set.of());
 
-        assertThat(report.failure(List.of(), null).getMessage())
+        assertThat(report.failure(null).getMessage())
                 .contains(path)
                 .matches(text -> text.contains("open again") == warns);
     }

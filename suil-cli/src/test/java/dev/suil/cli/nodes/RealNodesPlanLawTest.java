@@ -1,0 +1,139 @@
+package dev.suil.cli.nodes;
+
+import dev.suil.testing.Needs;
+import dev.suil.testing.Sample;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import static org.assertj.core.api.Assertions.assertThat;
+import dev.suil.cli.SuilCommand;
+
+/**
+ * Holds the reports against a real host, as {@link PlanLaw} says: for written edits, also of ready modules, and for a
+ * failure at each step of an apply. {@code -Dsuil.new=COMMIT} judges another suil.
+ */
+@Tag(Tier.CI)
+@Tag(Subject.HISTORY)
+@Needs(hosts = "web-01", packages = "curl fail2ban git htop logrotate nftables nginx python3-systemd redis restic sqlite3 sudo")
+final class RealNodesPlanLawTest {
+
+    private static final String HOST = "web-01.example.com";
+
+    /** Each of these changes the host in the second revision, and all but the last notify the service. */
+    private static final List<String> STEPS = List.of(
+            "{directory: /srv/NAME/v$V, notify: reload NAME}",
+            "{each: numbers, file: '/srv/NAME/{{ item }}.conf', content: v$V, validate: 'CHECK', notify: reload NAME}",
+            "{line: /srv/NAME/lines, text: v=$V, match: ^v=, create: yes, notify: reload NAME}",
+            "{link: /srv/NAME/current, target: v$V, notify: reload NAME}",
+            "{user: NAME, comment: v$V}",
+            "{command: mark NAME, name: mark NAME, triggers: v$V}",
+            "{file: /srv/NAME/last, content: v$V}");
+
+    private final RealNodes nodes = RealNodes.of(HOST);
+
+    @TempDir
+    private Path scratch;
+
+    @BeforeAll
+    static void prepareHost() {
+        RealNodes nodes = RealNodes.of(HOST);
+        nodes.copy(HOST, WrittenEdit.FILES.resolve("prepare.sh"), "/root/prepare.sh");
+        nodes.shell(HOST, "sh /root/prepare.sh");
+    }
+
+    static List<WrittenEdit> edits() throws IOException {
+        return Sample.of("edits", WrittenEdit.in("edits.txt"), 6, Sample.ALL);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource
+    void edits(WrittenEdit edit) {
+        ExampleSite site = site(edit.side("sh", ' '));
+        edit.write(site, '-');
+        PlanLaw law = applied(site);
+        edit.write(site, '+');
+        Map<String, String> usual = Map.of(
+                "diff", law.suil("diff").all(),
+                "dry run", edit.parts().containsKey("dry run") ? law.suil("apply", "--all", "--prune", "--dry-run").all() : "");
+
+        PlanLaw.Verdict verdict = law.judge(edit.name(), true);
+
+        verdict.assertHolds();
+        assertThat(verdict.applied().exit() != 0).as(verdict.reports()).isEqualTo(edit.parts().containsKey("fails"));
+        usual.forEach((report, text) -> {
+            assertThat(edit.side(report, '+').lines()).as(text).allMatch(text::contains);
+            assertThat(edit.side(report, '-').lines()).as(text).noneMatch(text::contains);
+        });
+        String records = String.join("\n", verdict.reports(), law.suil("runs", "show", "last", "--json").out());
+        assertThat(records).doesNotContain("hunter2");
+    }
+
+    /** A position has a failing command there. The others fail a validation in the middle of a batch, or a handler. */
+    static List<String> failures() {
+        return Sample.of(
+                "failures",
+                Stream.concat(
+                                Stream.of("reload", "validation", "handler"),
+                                IntStream.rangeClosed(0, STEPS.size()).mapToObj(Integer::toString))
+                        .toList(),
+                3,
+                Sample.ALL);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource
+    void failures(String failure) {
+        String name = "fault" + failure;
+        ExampleSite site = site("unit " + name);
+        site.file("data/modules/m.yaml", "m: {numbers: " + IntStream.rangeClosed(1, 12).boxed().toList() + "}\n");
+        site.file("modules/m/module.yaml", module(name, 1, failure));
+        PlanLaw law = applied(site);
+        site.file("modules/m/module.yaml", module(name, 2, failure));
+        if (failure.equals("reload")) {
+            nodes.shell(HOST, "echo '! grep -q v2 /srv/%s/1.conf' >/run/%<s.check".formatted(name));
+        }
+
+        PlanLaw.Verdict verdict = law.judge("failure at " + failure, true);
+
+        assertThat(verdict.applied().exit()).as(verdict.reports()).isNotZero();
+        verdict.assertHolds();
+    }
+
+    private static String module(String name, int version, String failure) {
+        List<String> steps = new ArrayList<>(STEPS);
+        if (version == 2 && failure.matches("\\d+")) {
+            steps.add(Integer.parseInt(failure), "{command: 'false', creates: /srv/never, notify: reload NAME}");
+        }
+        String text = "resources: [{directory: /srv/NAME}, " + String.join(", ", steps) + "]\nhandlers: {build: {command: 'test $V = 1'}}\n";
+        return (failure.equals("handler") ? text.replace("reload NAME", "build") : text)
+                .replace(", validate: 'CHECK'", version == 2 && failure.equals("validation") ? ", validate: 'test {{ item }} != 7 -a -e %s'" : "")
+                .replace("NAME", name)
+                .replace("$V", Integer.toString(version));
+    }
+
+    /** A workspace that suil has not applied to the host yet. Its role has the module {@code m}. */
+    private ExampleSite site(String preparation) {
+        nodes.shell(HOST, "rm -rf /var/lib/suil; cd /; set -e\n" + preparation);
+        return ExampleSite.copy(WrittenEdit.FILES.resolveSibling("ready/empty"), scratch, nodes.host(HOST))
+                .node(nodes.host(HOST), "server", "deploy", "  workspace: law", "  watch: 0")
+                .file("data/roles/server.yaml", "modules: [m]\n");
+    }
+
+    private PlanLaw applied(ExampleSite site) {
+        PlanLaw law = new PlanLaw(nodes, HOST, site);
+        SuilCommand.Result first = law.suil("apply", "--all", "--confirm");
+        assertThat(first.exit()).as(first.all()).isZero();
+        return law.commit();
+    }
+}

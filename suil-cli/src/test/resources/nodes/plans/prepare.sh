@@ -1,0 +1,35 @@
+# The programs and the repository that the written edits use.
+# shellcheck shell=sh
+set -e
+export DEBIAN_FRONTEND=noninteractive
+apt-get -qq update
+apt-get -qqy --no-install-recommends install curl git nftables >/dev/null
+printf '[user]\nname = Bob\nemail = bob@example.com\n' >/etc/gitconfig
+
+# "mark NAME" lets the observer count how often a command has run.
+printf '#!/bin/sh\necho "$*" >>/run/ran\n' >/usr/bin/mark
+: >/run/ran
+chmod 666 /run/ran
+
+# "unit NAME" starts a service whose reload runs /run/NAME.check, if there is one.
+cat >/usr/bin/unit <<'END'
+#!/bin/sh
+cat >"/lib/systemd/system/$1.service" <<UNIT
+[Service]
+ExecStart=/bin/sleep infinity
+ExecReload=/bin/sh -c 'test ! -e /run/$1.check || sh /run/$1.check'
+UNIT
+systemctl daemon-reload
+systemctl start "$1"
+END
+chmod 755 /usr/bin/mark /usr/bin/unit
+
+git init -q -b main /var/lib/shop.git
+cd /var/lib/shop.git
+for version in 1 2; do
+  printf '#!/bin/sh\n# version %s\nexec sleep infinity\n' "$version" >server
+  chmod 755 server
+  git add server
+  git commit -qm "$version"
+  git tag "v$version"
+done

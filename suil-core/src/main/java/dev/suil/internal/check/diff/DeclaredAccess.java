@@ -1,0 +1,116 @@
+package dev.suil.internal.check.diff;
+
+import dev.suil.internal.plan.StepDescriptions;
+import dev.suil.internal.step.AccessChange;
+import dev.suil.internal.template.Unknown;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.LineAccess;
+import dev.suil.internal.types.edit.EditResource;
+import dev.suil.internal.types.file.FileResource;
+import dev.suil.internal.types.network.FirewallRules;
+import dev.suil.internal.types.network.PortAccess;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.DeclaredResource;
+import dev.suil.resource.Resource;
+import dev.suil.resource.ResourceId;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import dev.suil.plan.StepInfo.Effect;
+import dev.suil.resource.Access;
+
+/**
+ * The access of an edit that no assumed host can show: that of an item with unknown values, and that of a firewall
+ * item, which depends on the whole node. It is the difference between the fields as they were rendered.
+ */
+record DeclaredAccess(ComparedModule module, String subject, BothRevisions node) {
+
+    private static final String FIREWALL = "firewall default";
+
+    /** Empty if the planner's answer holds. */
+    Optional<List<AccessChange>> of(DeclaredResource item) {
+        ResourceId id = item.resource().id();
+        Resource own = BuiltInResource.innermost(item.resource());
+        boolean known = Stream.concat(module.old(subject).stream(), module.now(subject).stream()).allMatch(EditEffect::isKnown);
+        if (id.type().equals("firewall") && !subject.equals(FIREWALL)) {
+            return Optional.of(ofPorts(known));
+        } else if (known) {
+            return Optional.empty();
+        } else if (id.type().equals("authorized_key")) {
+            return Optional.of(ofKeys(id.name().split(" ", 2)[0]));
+        } else if (own instanceof FileResource || own instanceof EditResource) {
+            String path = own instanceof EditResource edit ? edit.file().path() : id.name();
+            return Optional.of(LineAccess.isIn(path) ? LineAccess.between(path, lines(true), lines(false)) : List.of());
+        }
+        return Optional.empty();
+    }
+
+    /** A line that starts with an unknown part can be anything, also a condition or a loop. */
+    private String lines(boolean old) {
+        List<DeclaredResource> items = old ? module.old(subject) : module.now(subject);
+        if (items.isEmpty() || StepDescriptions.isAbsent(items.get(0))) {
+            return "";
+        }
+        String text = module.traces().text(subject, "content", old) + module.traces().text(subject, "text", old);
+        if (!Unknown.is(text) && items.get(0).fields().get("content") instanceof Bytes known) {
+            text = new String(known.toArray(), StandardCharsets.UTF_8);
+        }
+        return Unknown.lines(text).stream()
+                .filter(line -> !Unknown.startsWithOne(line.strip()))
+                .map(Unknown::shown)
+                .collect(Collectors.joining("\n"));
+    }
+
+    /** A new unknown key can be the one that seems to go. */
+    private List<AccessChange> ofKeys(String user) {
+        List<String> before = keys(true);
+        List<String> after = keys(false);
+        boolean open = after.stream().anyMatch(key -> Unknown.is(key) && !before.contains(key));
+        return AccessChange.between(Access.Way.KEY, user, before, after).stream()
+                .map(key -> open && key.effect() == Effect.ENDS ? key.dependingOn(AccessChange.Condition.HOST) : key)
+                .map(key -> key.withWhat(DetailFacts.shortened(Unknown.shown(key.what()))))
+                .toList();
+    }
+
+    private List<String> keys(boolean old) {
+        return (old ? module.old(subject) : module.now(subject)).stream().allMatch(StepDescriptions::isAbsent)
+                ? List.of()
+                : Unknown.items(module.traces().text(subject, "key", old));
+    }
+
+    private List<AccessChange> ofPorts(boolean known) {
+        Set<Access> before = ports(known, true);
+        Set<Access> after = ports(known, false);
+        boolean on = node.now(FIREWALL).stream().anyMatch(one -> !StepDescriptions.isAbsent(one.declared()));
+        boolean unlimited = Stream.concat(before.stream(), after.stream()).allMatch(port -> port.who().isEmpty());
+        if (!on && (unlimited || !node.now(FIREWALL).isEmpty())) {
+            return List.of(); // every port is open anyway
+        }
+        return Stream.concat(
+                        after.stream().filter(port -> !before.contains(port)).map(port -> AccessChange.of(Effect.BEGINS, port)),
+                        before.stream().filter(port -> !after.contains(port)).map(port -> AccessChange.of(Effect.ENDS, port)))
+                .toList();
+    }
+
+    private Set<Access> ports(boolean known, boolean old) {
+        Set<Access> ports = new LinkedHashSet<>();
+        Function<String, List<String>> items = field -> Unknown.items(module.traces().text(subject, field, old));
+        for (DeclaredResource item : old ? module.old(subject) : module.now(subject)) {
+            if (known && BuiltInResource.innermost(item.resource()) instanceof FirewallRules built) {
+                ports.addAll(PortAccess.in(built.rules()));
+            } else if (!StepDescriptions.isAbsent(item)) {
+                String unknownPort = "<" + item.resource().id().name() + ">";
+                ports.addAll(PortAccess.of(
+                        items.apply("ports").stream().map(port -> Unknown.is(port) ? unknownPort : port).toList(),
+                        items.apply("protocol"),
+                        items.apply("from").stream().map(Unknown::shown).toList()));
+            }
+        }
+        return ports;
+    }
+}
