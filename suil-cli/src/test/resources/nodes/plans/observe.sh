@@ -14,6 +14,7 @@ roots='/etc /srv /home /opt /usr/local /root/.ssh /var/spool/cron /var/www/site 
     printf 'content\t%s\t%s\n' "$git" "$(cat "$git/HEAD" "$git/config" "$git"/refs/heads/* | md5sum)"
   done
 }
+find /srv -type f -empty -printf 'touched\t%p\t%T@\n'
 findmnt -rn -o TARGET,SOURCE,FSTYPE,OPTIONS | sed -n 's,^\(/srv[^ ]*\) ,mount\t\1\t,p'
 
 awk -F : '$3 == 0 || $3 >= 900 && $3 < 60000 { print $1, $3, $6, $7 }' /etc/passwd | while read -r name uid home shell; do

@@ -1,12 +1,5 @@
 package dev.suil.cli;
 
-import dev.suil.internal.module.config.TypeRecord;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
@@ -23,9 +16,16 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.suil.OpenWorkspace;
+import dev.suil.internal.module.config.TypeRecord;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Checks which packages may depend on each other. {@code docs/development/architecture.md} explains why. */
@@ -286,10 +286,12 @@ final class ArchitectureTest {
     static void reportsKnowNoTypeByNameAndTakeNoTextApart(JavaClasses classes) throws IOException {
         String types = TypeRecord.installed().stream().map(TypeRecord::name).collect(Collectors.joining("|"));
         // A noun after a number is only counted.
-        Pattern guess = Pattern.compile("(?<!, )\"(" + types + "|leftover) ?\"|\\.split\\(|type\\(\\)\\s*\\.(equals|matches|startsWith)\\(");
+        Pattern guess = Pattern.compile("(?<!, |\\\\)\"(" + types
+                + "|leftover) ?\"|\\.split\\(|type\\(\\)\\s*\\.(equals|matches|startsWith)\\(");
         try (Stream<Path> files = Files.list(Path.of("../suil-ssh/src/main/java", REPORT.replace('.', '/')))) {
-            assertThat(files.toList()).hasSizeGreaterThan(10).allSatisfy(file -> assertThat(Files.readString(file))
-                    .doesNotContainPattern(guess));
+            assertThat(files.toList())
+                    .hasSizeGreaterThan(10)
+                    .allSatisfy(file -> assertThat(Files.readString(file)).doesNotContainPattern(guess));
         }
     }
 

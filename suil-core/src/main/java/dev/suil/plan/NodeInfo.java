@@ -1,6 +1,7 @@
 package dev.suil.plan;
 
 import java.util.List;
+
 /**
  * The steps of one node, as data. Only suil implements this interface, and later versions may add methods.
  *

@@ -1,10 +1,10 @@
 package dev.suil.plan;
 
+import com.fasterxml.jackson.annotation.JsonValue;
+import dev.suil.resource.Access;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
-import com.fasterxml.jackson.annotation.JsonValue;
-import dev.suil.resource.Access;
 
 /**
  * What a step does, as data. Only suil implements this interface, and later versions may add methods and constants.

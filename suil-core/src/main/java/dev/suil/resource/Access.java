@@ -1,9 +1,9 @@
 package dev.suil.resource;
 
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import java.util.Locale;
-import com.fasterxml.jackson.annotation.JsonValue;
 
 /**
  * A way into a host, or a right on it. Reports show the access that begins and ends before all other changes.

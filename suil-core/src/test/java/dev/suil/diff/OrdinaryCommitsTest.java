@@ -95,8 +95,9 @@ class OrdinaryCommitsTest {
 
     /** Matches the lines that {@code shown} can stand for. */
     private static Predicate<String> known(String shown) {
-        return Pattern.compile(
-                        Stream.of(shown.split("<.*>|\\[unencrypted]", -1)).map(Pattern::quote).collect(Collectors.joining(".*")))
+        return Pattern.compile(Stream.of(shown.split("<.*>|\\[unencrypted]", -1))
+                        .map(Pattern::quote)
+                        .collect(Collectors.joining(".*")))
                 .asMatchPredicate();
     }
 

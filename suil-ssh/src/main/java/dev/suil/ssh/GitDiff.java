@@ -1,6 +1,5 @@
 package dev.suil.ssh;
 
-import dev.suil.internal.check.diff.DifferenceList;
 import dev.suil.OpenWorkspace;
 import dev.suil.OsFacts;
 import dev.suil.Run;
@@ -10,6 +9,7 @@ import dev.suil.WorkspaceOptions;
 import dev.suil.data.Origin;
 import dev.suil.diff.Difference;
 import dev.suil.diff.WorkspaceDiff;
+import dev.suil.internal.check.diff.DifferenceList;
 import dev.suil.internal.check.diff.FleetComparison;
 import dev.suil.internal.check.diff.UnseenInput;
 import dev.suil.internal.open.WorkspaceFacade;

@@ -1,8 +1,8 @@
 package dev.suil.ssh;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import dev.suil.internal.json.RecordJson;
 import dev.suil.plan.NodeInfo;
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.suil.ssh.RunEvent.ShownChange;
 import java.io.IOException;
 import java.util.Map;

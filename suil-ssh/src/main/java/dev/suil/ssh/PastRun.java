@@ -1,17 +1,17 @@
 package dev.suil.ssh;
 
-import dev.suil.plan.NodeInfo;
-import dev.suil.ssh.internal.record.StoredSteps;
-import java.util.Objects;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.internal.json.JsonTrees;
+import dev.suil.plan.NodeInfo;
 import dev.suil.ssh.internal.record.RecordReader;
+import dev.suil.ssh.internal.record.StoredSteps;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -81,7 +81,8 @@ public record PastRun(String name, List<Path> folders, RunRecord record) {
         Map<Path, String> results = new LinkedHashMap<>();
         folders.forEach(folder -> read(folder, node).ifPresent(attempt -> results.put(folder, attempt.result())));
         return results.keySet().stream()
-                .filter(folder -> Objects.equals(results.get(folder), record.nodes().get(node)))
+                .filter(folder ->
+                        Objects.equals(results.get(folder), record.nodes().get(node)))
                 .findFirst()
                 .or(() -> results.keySet().stream().findFirst());
     }

@@ -1,20 +1,20 @@
 package dev.suil.ssh;
 
-import dev.suil.internal.plan.NodeGroups;
-import dev.suil.internal.step.NodeFacts;
-import dev.suil.ssh.internal.record.PlannedNodes;
 import dev.suil.Directory;
 import dev.suil.PhaseRule;
 import dev.suil.Run;
 import dev.suil.internal.json.RunJson;
+import dev.suil.internal.plan.NodeGroups;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.revision.Revision;
+import dev.suil.internal.step.NodeFacts;
 import dev.suil.internal.support.problem.KeptCauses;
 import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.internal.git.WorkspaceCommit;
+import dev.suil.ssh.internal.record.PlannedNodes;
 import dev.suil.ssh.internal.released.ReleasedPlan;
 import dev.suil.ssh.internal.run.PlannedRun;
 import java.nio.file.Path;
@@ -168,7 +168,8 @@ public final class PlanRecorder implements RunListener {
         whole.nodes().stream()
                 .filter(node -> nodes.containsKey(node.name()))
                 .forEach(node -> facts.put(
-                        node.name(), steps.getOrDefault(node.name(), NodeFacts.NONE).stored(NodeGroups.of(whole, node))));
+                        node.name(),
+                        steps.getOrDefault(node.name(), NodeFacts.NONE).stored(NodeGroups.of(whole, node))));
         return facts;
     }
 

@@ -1,9 +1,9 @@
 package dev.suil.ssh;
 
-import dev.suil.ssh.internal.text.ChangeMask;
 import dev.suil.internal.plan.review.StepDigest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunEvent.ShownChange;
+import dev.suil.ssh.internal.text.ChangeMask;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -126,7 +126,12 @@ public record PlannedNode(
         private Resource shown() {
             List<ShownChange> bound = changes.stream()
                     .map(one -> new ShownChange(
-                            one.what(), one.from(), one.to(), one.diff(), one.secret(), one.secret() ? one.preview() : null))
+                            one.what(),
+                            one.from(),
+                            one.to(),
+                            one.diff(),
+                            one.secret(),
+                            one.secret() ? one.preview() : null))
                     .map(ChangeMask::forComparison)
                     .toList();
             return new Resource(module, resource, null, bound, List.of(), undecided, null);

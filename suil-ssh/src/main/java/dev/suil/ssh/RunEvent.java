@@ -1,11 +1,11 @@
 package dev.suil.ssh;
 
-import dev.suil.plan.NodeInfo;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.Directory;
 import dev.suil.data.Origin;
 import dev.suil.internal.json.JsonTrees;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.plan.NodeInfo;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.internal.node.Reason;

@@ -1,5 +1,7 @@
 package dev.suil.cli.nodes;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -12,7 +14,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /** What differs between two readings of {@code observe.sh}, and which rows of a report account for it. */
 record HostChanges(List<Change> all) {
 
@@ -91,12 +93,15 @@ record HostChanges(List<Change> all) {
         String type = row.type();
         Matcher user = Pattern.compile("(?:^| of )user (\\S+)").matcher(row.subject());
         if (user.find()) {
-            return matches(OF_USER, user.group(1), change) || !proves && name.equals(user.group(1)) && change.name().startsWith("/");
+            return matches(OF_USER, user.group(1), change)
+                    || !proves && name.equals(user.group(1)) && change.name().startsWith("/");
         } else if (row.subject().matches(".*(postgresql|mariadb)_.*")) {
             return change.kind().equals("database");
         } else if (type.matches("package|upgrade")) {
             return proves
-                    ? change.kind().equals("package") && (type.equals("upgrade") || List.of(name.split(", ")).contains(change.name()))
+                    ? change.kind().equals("package")
+                            && (type.equals("upgrade")
+                                    || List.of(name.split(", ")).contains(change.name()))
                     : !change.kind().equals("ran");
         } else if (type.matches("reload|restart") && !name.contains(" ") && !name.isEmpty()) {
             return matches("unit NAME(\\..*)?|ran " + type + " NAME", name, change)
@@ -108,15 +113,19 @@ record HostChanges(List<Change> all) {
             boolean below = change.name().startsWith(path + "/") && !type.matches("file|line|block|replace");
             return change.name().equals(path)
                     || below
-                    || !proves && (path.startsWith(change.name() + "/") || path.contains("sudoers") && change.kind().equals("sudo")
-                            || path.startsWith("/etc/systemd/") && change.kind().matches("unit|listens"));
+                    || !proves
+                            && (path.startsWith(change.name() + "/")
+                                    || path.contains("sudoers") && change.kind().equals("sudo")
+                                    || path.startsWith("/etc/systemd/")
+                                            && change.kind().matches("unit|listens"));
         } else if (REACH.containsKey(type)) {
             return false;
         }
         // A command or a handler. One that starts with "mark" notes its name on the host.
         String mark = (type.equals("command") ? name : row.subject());
         return mark.startsWith("mark ")
-                ? change.toString().equals("ran " + mark.substring("mark ".length())) || !proves && !change.kind().equals("ran")
+                ? change.toString().equals("ran " + mark.substring("mark ".length()))
+                        || !proves && !change.kind().equals("ran")
                 : !change.kind().equals("ran") || !proves;
     }
 

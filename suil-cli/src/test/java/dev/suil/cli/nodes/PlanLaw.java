@@ -1,7 +1,11 @@
 package dev.suil.cli.nodes;
 
-import dev.suil.cli.process.ExitCode;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.suil.cli.SuilCommand;
+import dev.suil.cli.nodes.HostChanges.Change;
+import dev.suil.cli.nodes.PrintedRows.Row;
+import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.releases.BuiltSuil;
 import dev.suil.testing.HostNetwork;
 import java.io.IOException;
@@ -17,10 +21,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.suil.cli.nodes.HostChanges.Change;
-import dev.suil.cli.nodes.PrintedRows.Row;
 
 /**
  * Every row happens, and everything that happens is a row. It holds {@code diff}, the dry run, the apply and
@@ -31,7 +31,8 @@ final class PlanLaw {
     private static final Path TALLY = Path.of("target/plan-law.txt");
 
     /** Rows about the workspace, and checks. The host has no trace of them. */
-    private static final String NOT_ON_HOST = "node|deployment|module|handler|order|settings|OS|phases|assert|risk|http|wait_for|rotation";
+    private static final String NOT_ON_HOST =
+            "node|deployment|module|handler|order|settings|OS|phases|assert|risk|http|wait_for|rotation";
 
     private final RealNodes nodes;
     private final String host;
@@ -91,19 +92,28 @@ final class PlanLaw {
         String pruning = prune ? "--prune" : "--diff=full";
         Map<String, PrintedRows> plans = new LinkedHashMap<>();
         plans.put("diff", PrintedRows.of(suil("diff", "--diff=full").out()));
-        plans.put("dry run", PrintedRows.of(suil(arguments(pruning, "--dry-run")).out()));
+        plans.put(
+                "dry run", PrintedRows.of(suil(arguments(pruning, "--dry-run")).out()));
         Map<List<String>, String> before = HostChanges.observe(nodes, host);
         SuilCommand.Result applied = suil(arguments(pruning, "--confirm"));
         HostChanges changes = HostChanges.between(before, HostChanges.observe(nodes, host));
         plans.put("apply", PrintedRows.of(applied.out()));
-        PrintedRows past = PrintedRows.of(applied.exit() == ExitCode.DATA ? "" : suil("runs", "show", "last", "--diff=full").out());
+        PrintedRows past = PrintedRows.of(
+                applied.exit() == ExitCode.DATA
+                        ? ""
+                        : suil("runs", "show", "last", "--diff=full").out());
         Verdict verdict = new Verdict(
                 applied,
                 new ArrayList<>(),
                 new ArrayList<>(),
                 new ArrayList<>(),
                 new ArrayList<>(),
-                Stream.of(plans.get("diff").text(), plans.get("dry run").text(), applied.all(), past.text(), "observed: " + changes.all())
+                Stream.of(
+                                plans.get("diff").text(),
+                                plans.get("dry run").text(),
+                                applied.all(),
+                                past.text(),
+                                "observed: " + changes.all())
                         .collect(Collectors.joining("\n--------\n")));
         if (applied.exit() == 0) {
             plans.put("runs show", past);
@@ -116,27 +126,38 @@ final class PlanLaw {
     }
 
     private static String[] arguments(String... more) {
-        return Stream.concat(Stream.of("apply", "--all", "--diff=full"), Stream.of(more)).distinct().toArray(String[]::new);
+        return Stream.concat(Stream.of("apply", "--all", "--diff=full"), Stream.of(more))
+                .distinct()
+                .toArray(String[]::new);
     }
 
     private static List<Row> onHost(PrintedRows report, boolean prune) {
         return report.steps().stream()
-                .filter(row -> !row.type().matches(NOT_ON_HOST) && (prune || !row.rest().contains("--prune")))
+                .filter(row -> !row.type().matches(NOT_ON_HOST)
+                        && (prune || !row.rest().contains("--prune")))
                 .toList();
     }
 
     private static void judge(String name, PrintedRows report, HostChanges changes, boolean prune, Verdict verdict) {
         List<Row> rows = onHost(report, prune);
-        boolean open = report.steps().stream().anyMatch(row -> row.mark() == '?' && row.type().matches("module|OS"));
-        changes.without(rows).stream().filter(any -> !open).forEach(change -> verdict.unannounced().add(name + ": " + change));
+        boolean open = report.steps().stream()
+                .anyMatch(row -> row.mark() == '?' && row.type().matches("module|OS"));
+        changes.without(rows).stream()
+                .filter(any -> !open)
+                .forEach(change -> verdict.unannounced().add(name + ": " + change));
         for (Row row : rows) {
             if (!changes.has(row) && !row.isRecheck()) {
                 (row.mark() == '?' ? verdict.vain() : verdict.untrue()).add(name + ": " + row);
             }
         }
         // What a package or a command does is known only to the host.
-        boolean opaque = open || rows.stream().anyMatch(row -> row.type().equals("package") || row.mark() == '>' && !row.subject().matches("(reload|restart|(command )?mark) .*"));
-        List<String> access = report.access().stream().filter(row -> prune || !row.contains("--prune")).toList();
+        boolean opaque = open
+                || rows.stream()
+                        .anyMatch(row -> row.type().equals("package")
+                                || row.mark() == '>' && !row.subject().matches("(reload|restart|(command )?mark) .*"));
+        List<String> access = report.access().stream()
+                .filter(row -> prune || !row.contains("--prune"))
+                .toList();
         for (Change change : opaque ? List.<Change>of() : changes.access()) {
             if (access.stream().noneMatch(row -> names(row, change))) {
                 verdict.unannounced().add(name + ": access of " + change);
@@ -144,7 +165,8 @@ final class PlanLaw {
         }
         access.stream()
                 .filter(row -> !hasHappened(row, changes))
-                .forEach(row -> (row.startsWith("?") ? verdict.vain() : verdict.untrue()).add(name + ": access " + row));
+                .forEach(
+                        row -> (row.startsWith("?") ? verdict.vain() : verdict.untrue()).add(name + ": access " + row));
         report.risks().stream()
                 .filter(risk -> !risk.startsWith("?") && !hasHappened(risk, rows, changes))
                 .forEach(risk -> verdict.untrue().add(name + ": risk " + risk));
@@ -156,7 +178,9 @@ final class PlanLaw {
         boolean whole = row.matches(".*(account|no longer logs in$|no longer logs in \\(|logs in with \\d).*");
         String sign = "(\\? maybe: )?" + (change.comes() ? "\\+ .*" : "- .*");
         return row.matches(sign)
-                && (row.matches(".*\\b" + Pattern.quote(words[0]) + "\\b.*") || row.contains("rule: %") || row.contains("/etc/sudoers"))
+                && (row.matches(".*\\b" + Pattern.quote(words[0]) + "\\b.*")
+                        || row.contains("rule: %")
+                        || row.contains("/etc/sudoers"))
                 && (whole
                         || switch (change.kind()) {
                             case "member" -> row.contains("group " + words[1]);
@@ -179,7 +203,9 @@ final class PlanLaw {
             kinds = "limits .*";
         } else {
             return changes.access().stream().anyMatch(change -> names(access, change))
-                    || access.contains("key") && changes.all().stream().anyMatch(change -> change.toString().startsWith("content /srv/"));
+                    || access.contains("key")
+                            && changes.all().stream()
+                                    .anyMatch(change -> change.toString().startsWith("content /srv/"));
         }
         return changes.all().stream().anyMatch(change -> change.toString().matches(kinds));
     }
@@ -189,15 +215,19 @@ final class PlanLaw {
         Matcher command = Pattern.compile("the command '(.*)' cannot").matcher(risk);
         return command.find()
                 ? changes.has(new Row('>', "command " + command.group(1), ""))
-                : risk.matches(".*(unencrypted|gives access|waits).*") || rows.stream().anyMatch(changes::has);
+                : risk.matches(".*(unencrypted|gives access|waits).*")
+                        || rows.stream().anyMatch(changes::has);
     }
 
     private static void judgeFailure(PrintedRows past, String failure, HostChanges changes, Verdict verdict) {
         List<Row> rows = onHost(past, true);
-        List<Row> made = rows.stream().filter(row -> row.mark() != '?' || row.rest().matches("(?s).*(failed|unknown).*")).toList();
+        List<Row> made = rows.stream()
+                .filter(row -> row.mark() != '?' || row.rest().matches("(?s).*(failed|unknown).*"))
+                .toList();
         // A service is started again with its old files.
         changes.without(made).stream()
-                .filter(change -> !change.kind().matches("unit|listens") && !change.name().matches("re(load|start) .*"))
+                .filter(change ->
+                        !change.kind().matches("unit|listens") && !change.name().matches("re(load|start) .*"))
                 .forEach(change -> verdict.wrongOutcomes().add("runs show: no step that stays has changed " + change));
         rows.stream()
                 .filter(row -> row.mark() != '?' && !changes.has(row))
@@ -206,8 +236,13 @@ final class PlanLaw {
             for (Row row : rows) {
                 boolean listed = (line + ",").matches(".*[:,] " + Pattern.quote(row.subject()) + ",.*");
                 boolean undone = line.matches("(not reached|done, and taken back): .*");
-                if (listed && row.name().startsWith("/") && (undone ? changes.has(row) : line.matches("(done|these stay changed): .*") && !changes.has(row))) {
-                    verdict.wrongOutcomes().add("apply: " + row.subject() + " is under '" + line.split(":", 2)[0] + "'");
+                if (listed
+                        && row.name().startsWith("/")
+                        && (undone
+                                ? changes.has(row)
+                                : line.matches("(done|these stay changed): .*") && !changes.has(row))) {
+                    verdict.wrongOutcomes()
+                            .add("apply: " + row.subject() + " is under '" + line.split(":", 2)[0] + "'");
                 }
             }
         }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
 /** The rows of a text report for one node, as a reader finds them. */
 record PrintedRows(List<Row> steps, List<String> access, List<String> risks, String text) {
 
@@ -19,7 +20,9 @@ record PrintedRows(List<Row> steps, List<String> access, List<String> risks, Str
 
         /** Without its title. */
         String name() {
-            return subject.substring(type().length()).replaceFirst(" \".*\"$", "").strip();
+            return subject.substring(type().length())
+                    .replaceFirst(" \".*\"$", "")
+                    .strip();
         }
 
         /** Whether the default output only counts it, because its item is right. */

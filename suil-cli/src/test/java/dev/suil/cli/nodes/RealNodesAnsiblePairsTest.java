@@ -149,7 +149,10 @@ final class RealNodesAnsiblePairsTest {
                 .node(nodes.host(SUIL), "web", "deploy");
         List<String> untrue = new ArrayList<>();
         SuilCommand.Result applied;
-        if (round == Round.FIRST || pair.stated("suil", Round.FIRST).filter(AnsiblePair.REFUSED::equals).isPresent()) {
+        if (round == Round.FIRST
+                || pair.stated("suil", Round.FIRST)
+                        .filter(AnsiblePair.REFUSED::equals)
+                        .isPresent()) {
             pair.writeWorkspace(site.folder(), round);
             applied = site.suil().line("suil apply --all --confirm");
         } else {
@@ -171,7 +174,9 @@ final class RealNodesAnsiblePairsTest {
             return new Outcome(answer, applied.all());
         }
         SuilCommand.Result further = site.suil().line("suil apply --all --dry-run --detailed-exit-code");
-        return new Outcome(answer, further.exit() == 0 ? String.join("", untrue) : "a further run has work to do: " + further.all());
+        return new Outcome(
+                answer,
+                further.exit() == 0 ? String.join("", untrue) : "a further run has work to do: " + further.all());
     }
 
     private String ask(String host, AnsiblePair pair, String option) {

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+
 /**
  * One commit of a file in {@code nodes/plans}. It starts with {@code === NAME}, and each of its parts with
  * {@code --- PATH}. The first column of a line says which revision has it: {@code -}, {@code +}, or a space for both.

@@ -4,6 +4,7 @@ import dev.suil.cli.Main;
 import dev.suil.cli.SuilCommand;
 import dev.suil.testing.HostNetwork;
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -15,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -114,5 +116,15 @@ public record BuiltSuil(Path checkout, ClassLoader classes) {
         } finally {
             Thread.currentThread().setContextClassLoader(before);
         }
+    }
+
+    /** This checkout, with the resources in {@code folder} in place of its own. */
+    public static BuiltSuil withResources(Path folder) throws IOException {
+        List<URL> path = new ArrayList<>(List.of(folder.toUri().toURL()));
+        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+            path.add(Path.of(entry).toUri().toURL());
+        }
+        return new BuiltSuil(
+                Path.of(".."), new URLClassLoader(path.toArray(URL[]::new), ClassLoader.getPlatformClassLoader()));
     }
 }

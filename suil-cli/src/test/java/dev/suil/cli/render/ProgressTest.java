@@ -1,9 +1,5 @@
 package dev.suil.cli.render;
 
-import dev.suil.internal.step.NodeFacts;
-import dev.suil.internal.step.StepFacts;
-import dev.suil.internal.step.StepRole;
-import dev.suil.plan.StepInfo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,6 +7,10 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.suil.Run;
 import dev.suil.data.Origin;
 import dev.suil.internal.resolve.ResolvedRun;
+import dev.suil.internal.step.NodeFacts;
+import dev.suil.internal.step.StepFacts;
+import dev.suil.internal.step.StepRole;
+import dev.suil.plan.StepInfo;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.ProgressJson;
@@ -294,8 +294,11 @@ final class ProgressTest {
                 new RunEvent.StepsEnded(
                         "a",
                         NodeFacts.NONE.ended(
-                                List.of(StepFacts.of("nginx", "file", "/x", StepInfo.Kind.CHANGE, StepRole.FILE).with(StepInfo.Outcome.NOT_REACHED)),
-                                new NodeFacts.Failed("'write /etc/motd' failed with status 1: full", "file /etc/motd (modules/nginx/module.yaml:3:5)"))),
+                                List.of(StepFacts.of("nginx", "file", "/x", StepInfo.Kind.CHANGE, StepRole.FILE)
+                                        .with(StepInfo.Outcome.NOT_REACHED)),
+                                new NodeFacts.Failed(
+                                        "'write /etc/motd' failed with status 1: full",
+                                        "file /etc/motd (modules/nginx/module.yaml:3:5)"))),
                 new RunEvent.NodeEnded(
                         "a", NodeResult.FAILED, 0, message + "\nthe host undid it", "free some space", TOOK),
                 recorded(Map.of("a", NodeResult.FAILED, "b", NodeResult.NOT_REACHED)));

@@ -1,7 +1,5 @@
 package dev.suil.internal.check;
 
-import dev.suil.problem.Problem;
-import java.util.function.Predicate;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.OpenWorkspace.Checked;
@@ -20,12 +18,14 @@ import dev.suil.internal.support.problem.ProblemCollector;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.DeploymentReader;
+import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Checks {@code modules.yaml}, every module, every node with lookups over the whole workspace, and the exports. */
@@ -50,7 +50,9 @@ public final class WholeWorkspace {
     /** The warnings of {@link #check}. Only the modules of these nodes are declared. */
     public static List<Problem> warnings(LayeredWorkspace workspace, Set<String> nodes) {
         try {
-            return new WholeWorkspace(workspace).check(node -> nodes.contains(node.name())).warnings();
+            return new WholeWorkspace(workspace)
+                    .check(node -> nodes.contains(node.name()))
+                    .warnings();
         } catch (SuilException e) {
             return List.of(); // the comparison reports it
         }
@@ -69,7 +71,8 @@ public final class WholeWorkspace {
         attempt(workspace::modules).ifPresent(modules -> modules.forEach(module -> names.add(module.name())));
         ModuleChecks modules = ModuleChecks.of(workspace, names, true);
         problems.addAll(modules.checkWithSavedFacts(ResolvedRun.of(directory)
-                        .with(directory.nodes().stream().filter(declared).toList(), directory.problems())).problems());
+                        .with(directory.nodes().stream().filter(declared).toList(), directory.problems()))
+                .problems());
         if (!workspace.exports().isEmpty()) {
             attempt(() -> exports(ModuleSchemas.typed(workspace, directory)));
         }

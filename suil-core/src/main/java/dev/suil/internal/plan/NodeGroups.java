@@ -7,6 +7,7 @@ import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.step.NodeGroup;
 import org.jspecify.annotations.Nullable;
+
 /** Finds the environment and the role by which a report counts a node. */
 public final class NodeGroups {
 

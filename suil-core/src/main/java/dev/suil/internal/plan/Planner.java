@@ -1,11 +1,11 @@
 package dev.suil.internal.plan;
 
-import dev.suil.internal.step.AccessChange;
 import dev.suil.SuilException;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.declared.LateItem;
 import dev.suil.internal.module.declare.DeclarationChecks;
 import dev.suil.internal.resolve.Lazy;
+import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
@@ -363,8 +363,9 @@ public final class Planner {
         Set<Fact<?, ?>> unsettles = unsettles(plan, replaced);
         boolean isRight = !isDue || asItIs.filter(Work::isNothing).isPresent();
         ResourceId recheckedAfter = isRight ? rechecks.causeOf(publicly) : null;
-        List<AccessChange> access =
-                recheckedAfter != null ? List.of() : SecretChanges.access(wanted, plan, secret ? publicly : null, visible, facts);
+        List<AccessChange> access = recheckedAfter != null
+                ? List.of()
+                : SecretChanges.access(wanted, plan, secret ? publicly : null, visible, facts);
         if (recheckedAfter == null) {
             rechecks.planned(publicly, plan, replaced);
         }
@@ -388,7 +389,8 @@ public final class Planner {
         if (recheckedAfter == null && isDue && changing.add(module.module())) {
             risks.addAll(Remarks.risks(module, known));
         }
-        return Optional.of(new Step(shown, changes, plan.operations(), null, needs, undecided, unsettles, risks, access, recheckedAfter));
+        return Optional.of(new Step(
+                shown, changes, plan.operations(), null, needs, undecided, unsettles, risks, access, recheckedAfter));
     }
 
     /** Fails if a path was not read because another user can change a link in that path. Writing would fail too. */

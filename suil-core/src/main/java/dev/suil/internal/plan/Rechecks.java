@@ -11,6 +11,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+
 /** Follows a plan as it grows, to tell after which step an item that is right now has to be read again. */
 final class Rechecks {
 

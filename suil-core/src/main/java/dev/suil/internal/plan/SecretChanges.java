@@ -1,19 +1,19 @@
 package dev.suil.internal.plan;
 
-import dev.suil.internal.secret.Redactor;
-import dev.suil.internal.step.AccessChange;
-import dev.suil.internal.types.base.PredictedAccess;
-import dev.suil.resource.Access;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.declared.LateItem;
+import dev.suil.internal.secret.Redactor;
+import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.PredictedAccess;
 import dev.suil.internal.types.edit.EditResource;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
+import dev.suil.resource.Access;
 import dev.suil.resource.Change;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Facts;
@@ -54,11 +54,15 @@ final class SecretChanges {
      *
      * @param publicly null if the resource has no secret
      */
-    static List<AccessChange> access(Resource resource, Work work, @Nullable Resource publicly, Work open, Facts facts) {
+    static List<AccessChange> access(
+            Resource resource, Work work, @Nullable Resource publicly, Work open, Facts facts) {
         List<AccessChange> all = PredictedAccess.of(resource, facts, work);
-        List<AccessChange> visible = publicly == null || all.isEmpty() ? all : PredictedAccess.of(publicly, facts, open);
+        List<AccessChange> visible =
+                publicly == null || all.isEmpty() ? all : PredictedAccess.of(publicly, facts, open);
         return all.stream()
-                .map(one -> publicly == null || visible.contains(one) ? one : AccessChange.of(one.effect(), Access.Way.RIGHT, "", Redactor.MARK))
+                .map(one -> publicly == null || visible.contains(one)
+                        ? one
+                        : AccessChange.of(one.effect(), Access.Way.RIGHT, "", Redactor.MARK))
                 .distinct()
                 .toList();
     }

@@ -1,11 +1,12 @@
 package dev.suil.internal.plan;
 
-import dev.suil.resource.Removal;
 import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.ChangeFacts;
+import dev.suil.internal.step.ChangeFacts.Trait;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.StepChange.Aspect;
 import dev.suil.internal.step.StepFacts;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.support.text.Message;
@@ -16,18 +17,17 @@ import dev.suil.internal.types.base.PredictedAccess;
 import dev.suil.internal.types.edit.EditResource;
 import dev.suil.internal.types.packages.RestartResource;
 import dev.suil.plan.PlannedHandler;
+import dev.suil.plan.StepInfo.Certainty;
+import dev.suil.plan.StepInfo.Effect;
+import dev.suil.plan.StepInfo.Kind;
 import dev.suil.resource.DeclaredResource;
+import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import dev.suil.internal.step.ChangeFacts.Trait;
-import dev.suil.internal.step.StepChange.Aspect;
-import dev.suil.plan.StepInfo.Certainty;
-import dev.suil.plan.StepInfo.Effect;
-import dev.suil.plan.StepInfo.Kind;
 
 /** Makes the stored form of the steps and handlers of a plan. */
 public final class StepDescriptions {
@@ -47,12 +47,16 @@ public final class StepDescriptions {
         }
         return of(module, resource, kind)
                 .with(
-                        cause != null ? Certainty.RECHECKED : step.undecided() ? Certainty.UNDECIDED : Certainty.CERTAIN,
+                        cause != null
+                                ? Certainty.RECHECKED
+                                : step.undecided() ? Certainty.UNDECIDED : Certainty.CERTAIN,
                         cause == null ? null : cause.toString())
                 .withChanges(step.changes().stream()
                         .map(change -> describe(step, change, kind))
                         .toList())
-                .withDangers(access, risks(resource, step.risks()).map(Message::toString).toList());
+                .withDangers(
+                        access,
+                        risks(resource, step.risks()).map(Message::toString).toList());
     }
 
     /** Saved plans have the end of a leftover's access as a risk too. */
@@ -67,15 +71,18 @@ public final class StepDescriptions {
         StepFacts facts;
         if (own instanceof Removing removal) {
             String[] words = (removal.holding().name() + " ").split(" ", 2);
-            facts = StepFacts.of(removal.holding().applied().module(), words[0], words[1].strip(), kind, StepRole.OTHER);
+            facts = StepFacts.of(
+                    removal.holding().applied().module(), words[0], words[1].strip(), kind, StepRole.OTHER);
         } else if (own instanceof RestartResource) {
             // Hosts and saved plans store its id, so that cannot change.
-            facts = StepFacts.of(module, "reboot", Messages.text("StepDescriptions.afterUpgrades"), kind, StepRole.OTHER);
+            facts = StepFacts.of(
+                    module, "reboot", Messages.text("StepDescriptions.afterUpgrades"), kind, StepRole.OTHER);
         } else {
             StepRole role = own instanceof BuiltInResource builtIn ? builtIn.role() : StepRole.OTHER;
             facts = StepFacts.of(shown(module), id.type(), id.name(), kind, role);
         }
-        return facts.named(id.toString(), own instanceof EditResource edit ? edit.file().path() : null);
+        return facts.named(
+                id.toString(), own instanceof EditResource edit ? edit.file().path() : null);
     }
 
     /** Empty for the names under which suil files its own work. */
@@ -99,7 +106,8 @@ public final class StepDescriptions {
             boolean goes = !changes.isEmpty()
                     && changes.get(0).aspect() == Aspect.REMOVAL
                     && own.footprint().claims().stream()
-                            .allMatch(claim -> claim.removal().equals(Removal.CLEARED) || claim.removal().equals(Removal.NONE));
+                            .allMatch(claim -> claim.removal().equals(Removal.CLEARED)
+                                    || claim.removal().equals(Removal.NONE));
             return runs ? Kind.RUN : goes ? Kind.REMOVE : builtIn.isCreatedBy(changes) ? Kind.CREATE : Kind.CHANGE;
         }
         Aspect first = changes.isEmpty() ? Aspect.OTHER : ofCustomType(changes.get(0));
@@ -109,7 +117,9 @@ public final class StepDescriptions {
     /** A custom type says with the value {@code absent} in its first change that its thing comes or goes. */
     private static Aspect ofCustomType(StepChange change) {
         Message absent = Message.from(Check.presence(false));
-        return absent.equals(change.from()) ? Aspect.CREATION : absent.equals(change.to()) ? Aspect.REMOVAL : Aspect.OTHER;
+        return absent.equals(change.from())
+                ? Aspect.CREATION
+                : absent.equals(change.to()) ? Aspect.REMOVAL : Aspect.OTHER;
     }
 
     private static ChangeFacts describe(Step step, StepChange change, Kind kind) {
@@ -132,14 +142,19 @@ public final class StepDescriptions {
 
     /** A version, a server or a list of files says more than the mark of the row. */
     private static boolean isImplied(StepChange change, Aspect aspect, Kind kind) {
-        String to = change.to() == null || change.to().key() != null ? null : change.to().toString();
+        String to = change.to() == null || change.to().key() != null
+                ? null
+                : change.to().toString();
         return switch (kind) {
             case CREATE ->
                 aspect == Aspect.CREATION && to != null && WORD.matcher(to).matches()
                         || change.from() == null && "".equals(to);
             case REMOVE ->
                 aspect == Aspect.REMOVAL
-                        && (change.isUnread() || change.from() != null && change.from().key() == null && WORD.matcher(change.from()).matches());
+                        && (change.isUnread()
+                                || change.from() != null
+                                        && change.from().key() == null
+                                        && WORD.matcher(change.from()).matches());
             case RUN -> aspect == Aspect.RUN;
             default -> false;
         };
@@ -147,7 +162,8 @@ public final class StepDescriptions {
 
     /** @param notifying the steps that notify it, of all modules */
     public static StepFacts of(PlannedHandler handler, boolean certain, Stream<Step> notifying) {
-        StepFacts facts = StepFacts.handler(shown(handler.handler().module()), handler.handler().name());
+        StepFacts facts = StepFacts.handler(
+                shown(handler.handler().module()), handler.handler().name());
         if (certain) {
             return facts;
         }

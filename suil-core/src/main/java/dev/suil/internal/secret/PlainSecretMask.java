@@ -35,7 +35,8 @@ public final class PlainSecretMask {
             + "|(?!(proxy|fastcgi|uwsgi|scgi|grpc|memcached)_pass$).+[_.-](pass|pwd)|pass");
     private static final Pattern WORD = Pattern.compile("\"[^\"\n]*+\"|'[^'\n]*+'|\\S++");
     private static final Pattern REST = Pattern.compile(".++");
-    private static final Pattern IN_URL = Pattern.compile("(://[^\\s/:@]*+:)(?!sha256:|<|\\*\\*\\*@|\\$[({A-Z])[^\\s/@]++(?=@)");
+    private static final Pattern IN_URL =
+            Pattern.compile("(://[^\\s/:@]*+:)(?!sha256:|<|\\*\\*\\*@|\\$[({A-Z])[^\\s/@]++(?=@)");
     private static final Pattern KEY_LINE = Pattern.compile("(?m)^([-+ ]\\h*+)[A-Za-z0-9+/]{16,}+=*+$");
 
     /** Digests of secrets, unknown values without a string, shell code, and settings such as those of nsswitch.conf. */
@@ -75,10 +76,12 @@ public final class PlainSecretMask {
                 done = value.end();
             }
         }
-        String named = DIRECTIVE.matcher(shown.append(text, done, text.length())).replaceAll(line -> Matcher.quoteReplacement(
-                namesSecret(line.group(1)) && isPrivate(line.group(2))
-                        ? line.group().substring(0, line.start(2) - line.start()) + MARK
-                        : line.group()));
+        String named = DIRECTIVE
+                .matcher(shown.append(text, done, text.length()))
+                .replaceAll(line -> Matcher.quoteReplacement(
+                        namesSecret(line.group(1)) && isPrivate(line.group(2))
+                                ? line.group().substring(0, line.start(2) - line.start()) + MARK
+                                : line.group()));
         return IN_URL.matcher(named).replaceAll("$1" + MARK);
     }
 
@@ -95,7 +98,10 @@ public final class PlainSecretMask {
 
     /** The value of a field or of a key in the data. */
     public static String of(String field, String value) {
-        return hidesField(field) && isPrivate(value) || PlainSecrets.tokens(value).find() ? MARK : of(value);
+        return hidesField(field) && isPrivate(value)
+                        || PlainSecrets.tokens(value).find()
+                ? MARK
+                : of(value);
     }
 
     /** Like {@link #of}, also for the encoded lines of a private key. They can be far from the line that names it. */
@@ -114,7 +120,11 @@ public final class PlainSecretMask {
     public static Set<String> valuesIn(Value data) {
         Set<String> passwords = new HashSet<>();
         walk("", data, (key, text) -> {
-            if (text.length() >= SEARCHED && CUES.matcher(key).find() && namesSecret(key) && isPrivate(text) && !text.matches("[a-z]+")) {
+            if (text.length() >= SEARCHED
+                    && CUES.matcher(key).find()
+                    && namesSecret(key)
+                    && isPrivate(text)
+                    && !text.matches("[a-z]+")) {
                 passwords.add(text);
             }
         });

@@ -1,17 +1,21 @@
 package dev.suil.internal.step;
 
-import java.util.Collection;
-import java.util.List;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import dev.suil.plan.StepInfo;
 import dev.suil.plan.StepInfo.Effect;
 import dev.suil.resource.Access;
 import dev.suil.resource.Access.Way;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** @param condition in a diff, what else it depends on; null for nothing */
-public record AccessChange(Effect effect, Way way, String who, String what, @Nullable Condition condition)
-        implements StepInfo.AccessInfo {
+public record AccessChange(
+        Effect effect,
+        Way way,
+        String who,
+        String what,
+        @Nullable Condition condition) implements StepInfo.AccessInfo {
 
     public enum Condition {
         /** It happens only in a run that prunes. */

@@ -1,10 +1,10 @@
 package dev.suil.internal.step;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import com.fasterxml.jackson.annotation.JsonValue;
 
 /**
  * What one change of a step means. Its values are in the change at the same position of the event, plan or record.
@@ -45,6 +45,7 @@ public record ChangeFacts(List<Trait> traits, @Nullable ListChange items) {
     public ChangeFacts with(Trait trait, boolean applies) {
         return !applies || is(trait)
                 ? this
-                : new ChangeFacts(Stream.concat(traits.stream(), Stream.of(trait)).toList(), items);
+                : new ChangeFacts(
+                        Stream.concat(traits.stream(), Stream.of(trait)).toList(), items);
     }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 /** The items that come into a list, and those that go. */
 public record ListChange(List<String> added, List<String> removed) {
 

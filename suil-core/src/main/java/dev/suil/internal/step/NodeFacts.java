@@ -1,10 +1,10 @@
 package dev.suil.internal.step;
 
+import dev.suil.plan.NodeInfo;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import dev.suil.plan.NodeInfo;
 
 /**
  * The stored form of a node's plan, or of what became of it.

@@ -71,7 +71,9 @@ public record Step(
                         view.notifies(),
                         view.undecided(),
                         view.unsettles(),
-                        view.risks().stream().map(Message::from).toList(), List.of(), null);
+                        view.risks().stream().map(Message::from).toList(),
+                        List.of(),
+                        null);
     }
 
     public PlannedResource view() {
@@ -96,12 +98,14 @@ public record Step(
 
     /** @param first the earlier resource whose last operation does the work of this one; null for none */
     public Step withOperations(List<Operation> others, @Nullable ResourceId first) {
-        return new Step(declared, changes, others, first, notifies, undecided, unsettles, risks, access, recheckedAfter);
+        return new Step(
+                declared, changes, others, first, notifies, undecided, unsettles, risks, access, recheckedAfter);
     }
 
     public Step withRisks(List<Message> more) {
         List<Message> all = Stream.concat(risks.stream(), more.stream()).toList();
-        return new Step(declared, changes, operations, with, notifies, undecided, unsettles, all, access, recheckedAfter);
+        return new Step(
+                declared, changes, operations, with, notifies, undecided, unsettles, all, access, recheckedAfter);
     }
 
     public Step asUndecided() {

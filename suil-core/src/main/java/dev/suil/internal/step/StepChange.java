@@ -1,9 +1,9 @@
 package dev.suil.internal.step;
 
-import java.util.Collection;
 import dev.suil.internal.support.text.Message;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
+import java.util.Collection;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +47,10 @@ public record StepChange(
                 aspect,
                 Message.from(what),
                 from == null ? null : Message.from(from),
-                to == null ? null : Message.from(to), null, null, false);
+                to == null ? null : Message.from(to),
+                null,
+                null,
+                false);
     }
 
     public static StepChange of(CharSequence what, @Nullable CharSequence from, @Nullable CharSequence to) {

@@ -1,8 +1,9 @@
 package dev.suil.internal.step;
 
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import dev.suil.plan.StepInfo;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The stored form of a step. Events, saved plans, records and diffs have it, and reports decide by it alone.
@@ -37,7 +38,19 @@ public record StepFacts(
     public static StepFacts of(String module, String type, String name, Kind kind, StepRole role) {
         String resource = role == StepRole.HANDLER ? "handler " + name : (type + " " + name).strip();
         return new StepFacts(
-                module, resource, type, name, kind, role, null, Certainty.CERTAIN, null, List.of(), List.of(), List.of(), null);
+                module,
+                resource,
+                type,
+                name,
+                kind,
+                role,
+                null,
+                Certainty.CERTAIN,
+                null,
+                List.of(),
+                List.of(),
+                List.of(),
+                null);
     }
 
     public static StepFacts handler(String module, String name) {
@@ -50,26 +63,60 @@ public record StepFacts(
     }
 
     public StepFacts named(String id, @Nullable String file) {
-        return new StepFacts(module, id, type, name, kind, role, file, certainty, after, changes, access, risks, outcome);
+        return new StepFacts(
+                module, id, type, name, kind, role, file, certainty, after, changes, access, risks, outcome);
     }
 
     public StepFacts with(Kind other) {
-        return new StepFacts(module, resource, type, name, other, role, path, certainty, after, changes, access, risks, outcome);
+        return new StepFacts(
+                module, resource, type, name, other, role, path, certainty, after, changes, access, risks, outcome);
     }
 
     public StepFacts with(Certainty other, @Nullable String cause) {
-        return new StepFacts(module, resource, type, name, kind, role, path, other, cause, changes, access, risks, outcome);
+        return new StepFacts(
+                module, resource, type, name, kind, role, path, other, cause, changes, access, risks, outcome);
     }
 
     public StepFacts with(Outcome other) {
-        return new StepFacts(module, resource, type, name, kind, role, path, certainty, after, changes, access, risks, other);
+        return new StepFacts(
+                module, resource, type, name, kind, role, path, certainty, after, changes, access, risks, other);
     }
 
     public StepFacts withChanges(List<ChangeFacts> others) {
-        return new StepFacts(module, resource, type, name, kind, role, path, certainty, after, others, access, risks, outcome);
+        return new StepFacts(
+                module, resource, type, name, kind, role, path, certainty, after, others, access, risks, outcome);
     }
 
     public StepFacts withDangers(List<AccessChange> itsAccess, List<String> itsRisks) {
-        return new StepFacts(module, resource, type, name, kind, role, path, certainty, after, changes, itsAccess, itsRisks, outcome);
+        return new StepFacts(
+                module, resource, type, name, kind, role, path, certainty, after, changes, itsAccess, itsRisks,
+                outcome);
+    }
+
+    /** Returns a copy with {@code mask} over all its text that can come from the data. */
+    public StepFacts masked(UnaryOperator<String> mask) {
+        UnaryOperator<List<String>> each = texts -> texts.stream().map(mask).toList();
+        return new StepFacts(
+                module,
+                resource,
+                type,
+                mask.apply(name),
+                kind,
+                role,
+                path,
+                certainty,
+                after,
+                changes.stream()
+                        .map(one -> one.items() == null
+                                ? one
+                                : new ChangeFacts(
+                                        one.traits(),
+                                        new ListChange(
+                                                each.apply(one.items().added()),
+                                                each.apply(one.items().removed()))))
+                        .toList(),
+                access.stream().map(one -> one.withWhat(mask.apply(one.what()))).toList(),
+                each.apply(risks),
+                outcome);
     }
 }

@@ -1,7 +1,7 @@
 package dev.suil.internal.step;
 
-import java.util.Locale;
 import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.Locale;
 
 /** What a step means to the reader of a report, which folds and counts steps by it. Each type states its own. */
 public enum StepRole {

@@ -67,7 +67,10 @@ public final class Unknown {
 
     /** The items of a rendered list. A comma inside an unknown part separates none. */
     public static List<String> items(String list) {
-        return split(list, ",").stream().map(String::strip).filter(item -> !item.isEmpty()).toList();
+        return split(list, ",").stream()
+                .map(String::strip)
+                .filter(item -> !item.isEmpty())
+                .toList();
     }
 
     /** Like {@link #items}, for the lines of a text. */

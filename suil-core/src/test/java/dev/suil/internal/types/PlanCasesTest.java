@@ -1,18 +1,18 @@
 package dev.suil.internal.types;
 
-import dev.suil.internal.plan.StepDescriptions;
-import dev.suil.internal.step.StepFacts;
-import dev.suil.internal.types.base.PredictedAccess;
-import dev.suil.plan.StepInfo;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.internal.plan.StepDescriptions;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.StepFacts;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.TypeCases.Case;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.PredictedAccess;
+import dev.suil.plan.StepInfo;
 import dev.suil.resource.Change;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Facts;
@@ -72,7 +72,8 @@ class PlanCasesTest {
             if (!work.isNothing()) {
                 StepFacts stored = StepDescriptions.of("m", step);
                 assertThat(stored.changes()).hasSameSizeAs(step.changes());
-                if (!step.changes().isEmpty() && step.changes().stream().allMatch(change -> change.aspect() == StepChange.Aspect.REMOVAL)
+                if (!step.changes().isEmpty()
+                        && step.changes().stream().allMatch(change -> change.aspect() == StepChange.Aspect.REMOVAL)
                         && !step.id().type().matches("directory|compose|archive")) {
                     assertThat(stored.kind()).as("%s", step.changes()).isEqualTo(StepInfo.Kind.REMOVE);
                 }

@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+
 /** A host that has only what some declarations of the old revision have made. The planner's rules run against it. */
 final class AssumedHost {
 
@@ -43,7 +44,9 @@ final class AssumedHost {
         if (own instanceof EditResource edit) {
             needed.putAll(FilesSource.predict(
                     edit.file().path(),
-                    Attributes.ANY.predict(FileState.Type.FILE, FileState.ABSENT, "0600").withContent(Bytes.of(""))));
+                    Attributes.ANY
+                            .predict(FileState.Type.FILE, FileState.ABSENT, "0600")
+                            .withContent(Bytes.of(""))));
         } else if (own instanceof AuthorizedKeyResource keys) {
             needed.put(
                     UsersSource.of(keys.file().user(), false),

@@ -1,25 +1,26 @@
 package dev.suil.internal.check.diff;
 
-import dev.suil.internal.types.base.PathFacts;
-import dev.suil.internal.types.base.PathKey;
-import dev.suil.internal.types.base.Replaced;
-import dev.suil.resource.Fact;
-import dev.suil.resource.Facts;
-import dev.suil.resource.Resource;
-import java.util.Collections;
-import java.util.Set;
 import dev.suil.Node;
 import dev.suil.internal.check.Rendered;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.resolve.Lazy;
+import dev.suil.internal.types.base.PathFacts;
+import dev.suil.internal.types.base.PathKey;
+import dev.suil.internal.types.base.Replaced;
 import dev.suil.resource.DeclaredResource;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Resource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
+
 /** All modules of one node in both revisions. A module that does not differ is declared only if somebody asks. */
 final class BothRevisions {
 
@@ -44,7 +45,8 @@ final class BothRevisions {
         this.was = was;
         this.is = is;
         this.after = new Lazy<>(() -> each(
-                is, (name, input) -> compared.containsKey(name) ? compared.get(name).after() : render.apply(name, input)));
+                is,
+                (name, input) -> compared.containsKey(name) ? compared.get(name).after() : render.apply(name, input)));
         this.before = new Lazy<>(() -> each(
                 was,
                 (name, input) -> compared.containsKey(name)
@@ -64,8 +66,8 @@ final class BothRevisions {
     private static Map<String, List<Owned>> index(Map<String, Rendered> modules) {
         Map<String, List<Owned>> all = new LinkedHashMap<>();
         modules.forEach((module, rendered) -> ResourceComparison.byName(new Declarations(rendered.certain(), Map.of()))
-                .forEach((subject, items) -> items.forEach(
-                        one -> all.computeIfAbsent(subject, any -> new ArrayList<>()).add(new Owned(module, one)))));
+                .forEach((subject, items) -> items.forEach(one ->
+                        all.computeIfAbsent(subject, any -> new ArrayList<>()).add(new Owned(module, one)))));
         return all;
     }
 
@@ -101,7 +103,8 @@ final class BothRevisions {
                         .flatMap(one -> one.declared().resource().reads().stream())
                         .filter(fact -> fact.key() instanceof PathKey)
                         .toList());
-        Set<Fact<?, ?>> replaced = new PathFacts(facts, all.stream().map(one -> one.declared().resource())).in(folder, step);
+        Set<Fact<?, ?>> replaced =
+                new PathFacts(facts, all.stream().map(one -> one.declared().resource())).in(folder, step);
         return all.stream()
                 .filter(one -> !Collections.disjoint(one.declared().resource().reads(), replaced))
                 .toList();
@@ -110,7 +113,8 @@ final class BothRevisions {
     /** Whether a module has an error. It may still declare what seems to be gone. */
     boolean isBroken() {
         return is.values().stream().anyMatch(input -> input.code().broken())
-                || after.get().values().stream().anyMatch(module -> !module.problems().isEmpty());
+                || after.get().values().stream()
+                        .anyMatch(module -> !module.problems().isEmpty());
     }
 
     /** What the new revision certainly declares. */

@@ -1,20 +1,23 @@
 package dev.suil.internal.check.diff;
 
-import dev.suil.internal.types.base.BuiltInResource;
-import dev.suil.internal.types.edit.EditResource;
-import dev.suil.resource.Claim;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.stream.Stream;
 import dev.suil.internal.check.Rendered;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.resolve.Lazy;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.edit.EditResource;
+import dev.suil.resource.Claim;
 import dev.suil.resource.DeclaredResource;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
 /** What one module declares for a node in both revisions. Nodes with equal input share it. Thread-safe. */
 final class ComparedModule {
+
+    private static final int MOST_RELATED = 20;
 
     private final String name;
     private final boolean ready;
@@ -81,28 +84,38 @@ final class ComparedModule {
     EditEffect effect(String subject, DeclaredResource edited) {
         return now(subject).size() > 1
                 ? EditEffect.of(old(subject), edited)
-                : effects.computeIfAbsent(subject, any -> EditEffect.of(old(subject), edited, related(subject, edited)));
+                : effects.computeIfAbsent(
+                        subject, any -> EditEffect.of(old(subject), edited, related(subject, edited)));
     }
 
     /** The old declarations that share a file with a new one, such as the other keys of an account. */
     private List<DeclaredResource> related(String subject, DeclaredResource edited) {
         return !old(subject).isEmpty()
                 ? List.of()
-                : parts(edited).flatMap(part -> byPart.get().getOrDefault(part, List.of()).stream()).distinct().toList();
+                : parts(edited)
+                        .flatMap(part -> byPart.get().getOrDefault(part, List.of()).stream())
+                        .distinct()
+                        .toList();
     }
 
-    /** Edits are left out: a file can have thousands, and each is about its own lines. */
     private static Stream<String> parts(DeclaredResource declared) {
-        return BuiltInResource.innermost(declared.resource()) instanceof EditResource
-                ? Stream.empty()
-                : declared.resource().footprint().claims().stream()
-                        .filter(claim -> claim.kind().equals(Claim.PATH) && claim.share() == Claim.Share.PART)
-                        .map(Claim::name);
+        return declared.resource().footprint().claims().stream()
+                .filter(claim -> claim.kind().equals(Claim.PATH) && claim.share() == Claim.Share.PART)
+                .map(Claim::name);
     }
 
+    /** A file can have thousands of edits, so only the first few that are gone count. One may have been renamed. */
     private Map<String, List<DeclaredResource>> indexParts() {
         Map<String, List<DeclaredResource>> index = new HashMap<>();
-        before.certain().forEach(one -> parts(one).forEach(part -> index.computeIfAbsent(part, any -> new ArrayList<>()).add(one)));
+        for (DeclaredResource one : before.certain()) {
+            if (!(BuiltInResource.innermost(one.resource()) instanceof EditResource)
+                    || now(one.resource().id().toString()).isEmpty()) {
+                parts(one)
+                        .forEach(part -> index.computeIfAbsent(part, any -> new ArrayList<>())
+                                .add(one));
+            }
+        }
+        index.replaceAll((part, all) -> all.subList(0, Math.min(all.size(), MOST_RELATED)));
         return index;
     }
 }

@@ -9,6 +9,8 @@ import dev.suil.internal.types.edit.EditResource;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.network.FirewallRules;
 import dev.suil.internal.types.network.PortAccess;
+import dev.suil.plan.StepInfo.Effect;
+import dev.suil.resource.Access;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Resource;
@@ -21,8 +23,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import dev.suil.plan.StepInfo.Effect;
-import dev.suil.resource.Access;
 
 /**
  * The access of an edit that no assumed host can show: that of an item with unknown values, and that of a firewall
@@ -36,7 +36,8 @@ record DeclaredAccess(ComparedModule module, String subject, BothRevisions node)
     Optional<List<AccessChange>> of(DeclaredResource item) {
         ResourceId id = item.resource().id();
         Resource own = BuiltInResource.innermost(item.resource());
-        boolean known = Stream.concat(module.old(subject).stream(), module.now(subject).stream()).allMatch(EditEffect::isKnown);
+        boolean known = Stream.concat(module.old(subject).stream(), module.now(subject).stream())
+                .allMatch(EditEffect::isKnown);
         if (id.type().equals("firewall") && !subject.equals(FIREWALL)) {
             return Optional.of(ofPorts(known));
         } else if (known) {
@@ -56,7 +57,8 @@ record DeclaredAccess(ComparedModule module, String subject, BothRevisions node)
         if (items.isEmpty() || StepDescriptions.isAbsent(items.get(0))) {
             return "";
         }
-        String text = module.traces().text(subject, "content", old) + module.traces().text(subject, "text", old);
+        String text =
+                module.traces().text(subject, "content", old) + module.traces().text(subject, "text", old);
         if (!Unknown.is(text) && items.get(0).fields().get("content") instanceof Bytes known) {
             text = new String(known.toArray(), StandardCharsets.UTF_8);
         }
@@ -87,26 +89,34 @@ record DeclaredAccess(ComparedModule module, String subject, BothRevisions node)
         Set<Access> before = ports(known, true);
         Set<Access> after = ports(known, false);
         boolean on = node.now(FIREWALL).stream().anyMatch(one -> !StepDescriptions.isAbsent(one.declared()));
-        boolean unlimited = Stream.concat(before.stream(), after.stream()).allMatch(port -> port.who().isEmpty());
+        boolean unlimited = Stream.concat(before.stream(), after.stream())
+                .allMatch(port -> port.who().isEmpty());
         if (!on && (unlimited || !node.now(FIREWALL).isEmpty())) {
             return List.of(); // every port is open anyway
         }
         return Stream.concat(
-                        after.stream().filter(port -> !before.contains(port)).map(port -> AccessChange.of(Effect.BEGINS, port)),
-                        before.stream().filter(port -> !after.contains(port)).map(port -> AccessChange.of(Effect.ENDS, port)))
+                        after.stream()
+                                .filter(port -> !before.contains(port))
+                                .map(port -> AccessChange.of(Effect.BEGINS, port)),
+                        before.stream()
+                                .filter(port -> !after.contains(port))
+                                .map(port -> AccessChange.of(Effect.ENDS, port)))
                 .toList();
     }
 
     private Set<Access> ports(boolean known, boolean old) {
         Set<Access> ports = new LinkedHashSet<>();
-        Function<String, List<String>> items = field -> Unknown.items(module.traces().text(subject, field, old));
+        Function<String, List<String>> items =
+                field -> Unknown.items(module.traces().text(subject, field, old));
         for (DeclaredResource item : old ? module.old(subject) : module.now(subject)) {
             if (known && BuiltInResource.innermost(item.resource()) instanceof FirewallRules built) {
                 ports.addAll(PortAccess.in(built.rules()));
             } else if (!StepDescriptions.isAbsent(item)) {
                 String unknownPort = "<" + item.resource().id().name() + ">";
                 ports.addAll(PortAccess.of(
-                        items.apply("ports").stream().map(port -> Unknown.is(port) ? unknownPort : port).toList(),
+                        items.apply("ports").stream()
+                                .map(port -> Unknown.is(port) ? unknownPort : port)
+                                .toList(),
                         items.apply("protocol"),
                         items.apply("from").stream().map(Unknown::shown).toList()));
             }

@@ -1,22 +1,22 @@
 package dev.suil.internal.check.diff;
 
-import java.util.function.UnaryOperator;
 import dev.suil.diff.Difference;
 import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.step.ChangeFacts;
+import dev.suil.internal.step.ChangeFacts.Trait;
 import dev.suil.internal.step.ListChange;
 import dev.suil.internal.step.StepFacts;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.types.account.SshKey;
+import dev.suil.plan.StepInfo.Kind;
 import dev.suil.resource.UnknownField;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import dev.suil.internal.step.ChangeFacts.Trait;
-import dev.suil.plan.StepInfo.Kind;
 
 /** Says what each detail of a difference means. */
 final class DetailFacts {
@@ -24,9 +24,11 @@ final class DetailFacts {
     private static final Set<String> BOOKKEEPING = Set.of("notify", "revoke", "declared", "declared as", "order");
     private static final Set<String> METHODS = Set.of("validate", "unless", "only_if", "template", "when");
     /** What a ready module writes into its own commands and handlers. */
-    private static final Set<String> SCRIPT = Set.of("command", "name", "creates", "triggers", "chdir", "stdin", "environment");
+    private static final Set<String> SCRIPT =
+            Set.of("command", "name", "creates", "triggers", "chdir", "stdin", "environment");
     /** Switches that matter only for a thing that exists already. */
-    private static final Set<String> OF_EXISTING = Set.of("exact", "groups_exact", "password_expire_max", "end_processes");
+    private static final Set<String> OF_EXISTING =
+            Set.of("exact", "groups_exact", "password_expire_max", "end_processes");
 
     private DetailFacts() {}
 
@@ -46,7 +48,8 @@ final class DetailFacts {
                             .with(
                                     Trait.METHOD,
                                     METHODS.contains(field)
-                                            || step.role() == StepRole.COMMAND && SCRIPT.contains(field.split("\\.", 2)[0])
+                                            || step.role() == StepRole.COMMAND
+                                                    && SCRIPT.contains(field.split("\\.", 2)[0])
                                             || step.kind() != Kind.CHANGE && OF_EXISTING.contains(field))
                             .with(Trait.COPY, content && copy)
                             .with(Trait.GENERATED, content && step.kind() == Kind.NONE);
@@ -99,12 +102,17 @@ final class DetailFacts {
     }
 
     /** Masks the passwords of the data, also where no name gives them away. */
-    static Difference without(Set<String> passwords, Difference difference) {
-        UnaryOperator<@Nullable String> masked = text -> text == null ? null : PlainSecretMask.without(passwords, text);
-        return DifferenceCopies.withDetails(
-                difference,
-                difference.details().stream()
-                        .map(one -> new Difference.Detail(one.what(), masked.apply(one.from()), masked.apply(one.to()), masked.apply(one.diff())))
-                        .toList());
+    static DiffStep without(Set<String> passwords, DiffStep step) {
+        UnaryOperator<String> masked = text -> PlainSecretMask.without(passwords, text);
+        List<Difference.Detail> details = step.difference().details().stream()
+                .map(one -> new Difference.Detail(
+                        one.what(),
+                        one.from() == null ? null : masked.apply(one.from()),
+                        one.to() == null ? null : masked.apply(one.to()),
+                        one.diff() == null ? null : masked.apply(one.diff())))
+                .toList();
+        StepFacts facts = step.facts();
+        return step.with(DifferenceCopies.withDetails(step.difference(), details))
+                .with(facts.masked(masked));
     }
 }

@@ -4,12 +4,14 @@ import dev.suil.diff.Difference;
 import dev.suil.internal.step.StepFacts;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+
 /**
  * A difference with what it does on a host that has the old revision.
  *
  * @param facts their changes describe the details of the difference
  * @param handlers those that run because of it, in order
  * @param possibleRisks the risks that depend on what else the host has
+ * @param needsPruning whether it happens only in a run that prunes
  * @param listed false if only reports have it
  */
 public record DiffStep(
@@ -19,6 +21,7 @@ public record DiffStep(
         List<String> remarks,
         List<String> possibleRisks,
         @Nullable String title,
+        boolean needsPruning,
         Scope scope,
         boolean listed) {
 
@@ -33,30 +36,35 @@ public record DiffStep(
 
     /** A step that is about no resource. */
     static DiffStep of(Difference difference, StepFacts facts) {
-        return new DiffStep(difference, facts, List.of(), List.of(), List.of(), null, Scope.OWN, true);
+        return new DiffStep(difference, facts, List.of(), List.of(), List.of(), null, false, Scope.OWN, true);
     }
 
     DiffStep with(Difference other) {
-        return new DiffStep(other, facts, handlers, remarks, possibleRisks, title, scope, listed);
+        return new DiffStep(other, facts, handlers, remarks, possibleRisks, title, needsPruning, scope, listed);
     }
 
     DiffStep with(StepFacts other) {
-        return new DiffStep(difference, other, handlers, remarks, possibleRisks, title, scope, listed);
+        return new DiffStep(difference, other, handlers, remarks, possibleRisks, title, needsPruning, scope, listed);
     }
 
     DiffStep in(Scope other) {
-        return new DiffStep(difference, facts, handlers, remarks, possibleRisks, title, other, listed);
+        return new DiffStep(difference, facts, handlers, remarks, possibleRisks, title, needsPruning, other, listed);
     }
 
     DiffStep withHandlers(List<StepFacts> others) {
-        return new DiffStep(difference, facts, others, remarks, possibleRisks, title, scope, listed);
+        return new DiffStep(difference, facts, others, remarks, possibleRisks, title, needsPruning, scope, listed);
     }
 
     DiffStep withRemark(String remark) {
-        return new DiffStep(difference, facts, handlers, List.of(remark), possibleRisks, title, scope, listed);
+        return new DiffStep(
+                difference, facts, handlers, List.of(remark), possibleRisks, title, needsPruning, scope, listed);
+    }
+
+    DiffStep ifPruned(boolean only) {
+        return new DiffStep(difference, facts, handlers, remarks, possibleRisks, title, only, scope, listed);
     }
 
     DiffStep unlisted() {
-        return new DiffStep(difference, facts, handlers, remarks, possibleRisks, title, scope, false);
+        return new DiffStep(difference, facts, handlers, remarks, possibleRisks, title, needsPruning, scope, false);
     }
 }

@@ -1,7 +1,7 @@
 package dev.suil.internal.check.diff;
 
-import dev.suil.internal.step.AccessChange;
 import dev.suil.diff.Difference;
+import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.NodeGroup;
 import dev.suil.plan.StepInfo;
 import dev.suil.problem.Problem;
@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+
 /**
  * The differences of two workspaces, as a view of their steps. Reports need the steps, and a released record can get no
  * further component.
@@ -33,15 +34,21 @@ public final class DifferenceList extends AbstractList<Difference> {
         steps.stream()
                 .filter(DiffStep::listed)
                 .map(DiffStep::difference)
-                .forEach(one -> joined.merge(DifferenceCopies.placed(one, List.of(), List.of()), one, DifferenceList::both));
+                .forEach(one ->
+                        joined.merge(DifferenceCopies.placed(one, List.of(), List.of()), one, DifferenceList::both));
         this.differences = joined.values().stream().sorted(order()).toList();
     }
 
     private static Difference both(Difference one, Difference other) {
         return DifferenceCopies.placed(
                 one,
-                Stream.concat(one.causes().stream(), other.causes().stream()).distinct().toList(),
-                Stream.concat(one.nodes().stream(), other.nodes().stream()).distinct().sorted().toList());
+                Stream.concat(one.causes().stream(), other.causes().stream())
+                        .distinct()
+                        .toList(),
+                Stream.concat(one.nodes().stream(), other.nodes().stream())
+                        .distinct()
+                        .sorted()
+                        .toList());
     }
 
     static Comparator<Difference> order() {
@@ -71,7 +78,9 @@ public final class DifferenceList extends AbstractList<Difference> {
                                 .with(step.facts()
                                         .with(StepInfo.Certainty.UNDECIDED, null)
                                         .withDangers(
-                                                step.facts().access().stream().map(one -> one.dependingOn(AccessChange.Condition.HOST)).toList(),
+                                                step.facts().access().stream()
+                                                        .map(one -> one.dependingOn(AccessChange.Condition.HOST))
+                                                        .toList(),
                                                 step.facts().risks())))
                         .toList(),
                 groups,

@@ -1,7 +1,5 @@
 package dev.suil.internal.check.diff;
 
-import dev.suil.internal.types.edit.EditResource;
-import dev.suil.internal.types.base.Replaced;
 import dev.suil.internal.module.config.ItemFields;
 import dev.suil.internal.plan.StepDescriptions;
 import dev.suil.internal.step.AccessChange;
@@ -15,7 +13,11 @@ import dev.suil.internal.types.base.EditedFields;
 import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.internal.types.base.PredictedAccess;
+import dev.suil.internal.types.base.Replaced;
+import dev.suil.internal.types.edit.EditResource;
 import dev.suil.internal.types.remark.Remark;
+import dev.suil.plan.StepInfo.Certainty;
+import dev.suil.plan.StepInfo.Effect;
 import dev.suil.resource.Access;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
@@ -32,8 +34,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import dev.suil.plan.StepInfo.Certainty;
-import dev.suil.plan.StepInfo.Effect;
 
 /**
  * What a new or edited declaration does on a host that has the old ones. What it no longer declares is not included.
@@ -42,7 +42,12 @@ import dev.suil.plan.StepInfo.Effect;
  * @param risks those that the planner finds
  * @param replaced the folder that has other content afterwards; null for none
  */
-record EditEffect(@Nullable Certainty certainty, boolean runs, List<AccessChange> access, List<Message> risks, @Nullable Replaced replaced) {
+record EditEffect(
+        @Nullable Certainty certainty,
+        boolean runs,
+        List<AccessChange> access,
+        List<Message> risks,
+        @Nullable Replaced replaced) {
 
     private static final EditEffect NOTHING = new EditEffect(null, false, List.of(), List.of(), null);
 
@@ -74,16 +79,19 @@ record EditEffect(@Nullable Certainty certainty, boolean runs, List<AccessChange
         Certainty certainty;
         if (last != null && !(isSettled(host, last, made) && isKnown(last) && isKnown(now))) {
             certainty = unplanned(last, now).certainty();
-        } else if (work.isNothing()) {
-            // An edit that looks at other lines may find some in the real file.
+            if (certainty != null && hasSameText(last, now)) {
+                certainty = Certainty.UNDECIDED;
+            }
+        } else if (work.isNothing() || asksMore(old, resource) && hasSameGoal(made, resource)) {
+            // The real host has more than the assumed one, such as other lines for an edit to find.
             boolean open = last == null
                     ? related.isEmpty() || asksMore(related, resource)
-                    : asksMore(old, resource)
-                            || BuiltInResource.innermost(resource) instanceof EditResource && EditsWithoutEffect.acts(last, now);
+                    : !declaresLess(last, now)
+                            && (asksMore(old, resource)
+                                    || hasSameText(last, now) && EditsWithoutEffect.acts(last, now));
             certainty = open ? Certainty.UNDECIDED : null;
         } else {
-            boolean open = notDue.get().isNothing() || asksMore(old, resource) && hasSameGoal(made, resource);
-            certainty = open ? Certainty.UNDECIDED : Certainty.CERTAIN;
+            certainty = notDue.get().isNothing() ? Certainty.UNDECIDED : Certainty.CERTAIN;
         }
         return certainty == null
                 ? NOTHING
@@ -99,7 +107,8 @@ record EditEffect(@Nullable Certainty certainty, boolean runs, List<AccessChange
     private static Map<Fact<?, ?>, Object> assuming(
             @Nullable DeclaredResource old, DeclaredResource now, Map<Fact<?, ?>, Object> made, boolean due) {
         Map<Fact<?, ?>, Object> answers = new HashMap<>();
-        boolean sameWords = old != null && Objects.equals(old.fields().get("command"), now.fields().get("command"));
+        boolean sameWords = old != null
+                && Objects.equals(old.fields().get("command"), now.fields().get("command"));
         BuiltInResource.conditionsOf(now.resource()).forEach((fact, answer) -> {
             if (!made.containsKey(fact) && (sameWords || !(fact.key() instanceof CommandCheck.Exists))) {
                 answers.put(fact, answer == due);
@@ -107,14 +116,33 @@ record EditEffect(@Nullable Certainty certainty, boolean runs, List<AccessChange
         });
         OnceFields fields = OnceFields.of(now.resource()).orElse(null);
         if (old != null && fields != null) {
-            Map<String, Object> before = OnceFields.of(old.resource()).map(OnceFields::values).orElse(Map.of());
+            Map<String, Object> before =
+                    OnceFields.of(old.resource()).map(OnceFields::values).orElse(Map.of());
             answers.put(
                     EditedFields.of(BuiltInResource.innermost(now.resource()).id()),
-                    fields.edited(before.keySet(), name -> Objects.equals(before.get(name), fields.values().get(name)))
+                    fields.edited(
+                                    before.keySet(),
+                                    name -> Objects.equals(
+                                            before.get(name), fields.values().get(name)))
                             .filter(fields.enforced()::contains)
                             .toList());
         }
         return answers;
+    }
+
+    private static boolean hasSameText(DeclaredResource old, DeclaredResource now) {
+        return BuiltInResource.innermost(old.resource()) instanceof EditResource before
+                && BuiltInResource.innermost(now.resource()) instanceof EditResource after
+                && after.text() != null
+                && Objects.equals(before.text(), after.text());
+    }
+
+    /** Whether the edit only takes fields away or switches them off. Without its conditions, a command is due more often. */
+    private static boolean declaresLess(DeclaredResource old, DeclaredResource now) {
+        return BuiltInResource.conditionsOf(now.resource()).isEmpty()
+                && now.fields().entrySet().stream()
+                        .allMatch(field -> field.getValue().equals(false)
+                                || field.getValue().equals(old.fields().get(field.getKey())));
     }
 
     /** Whether the assumed host shows that the old declaration is done. */
@@ -146,19 +174,23 @@ record EditEffect(@Nullable Certainty certainty, boolean runs, List<AccessChange
 
     /** Whether it leads to the state that the old declarations have made, and only asks the host in another way. */
     private static boolean hasSameGoal(Map<Fact<?, ?>, Object> made, Resource now) {
-        return new HashSet<>(made.values()).containsAll(new AssumedHost().apply(now).values());
+        return new HashSet<>(made.values())
+                .containsAll(new AssumedHost().apply(now).values());
     }
 
     /** Without a plan, the fields decide. */
     private static EditEffect unplanned(@Nullable DeclaredResource old, DeclaredResource now) {
         boolean absent = StepDescriptions.isAbsent(now);
-        List<Access> before = old == null || StepDescriptions.isAbsent(old) ? List.of() : PredictedAccess.stated(old.resource());
+        List<Access> before =
+                old == null || StepDescriptions.isAbsent(old) ? List.of() : PredictedAccess.stated(old.resource());
         List<Access> stated = PredictedAccess.stated(now.resource());
         List<AccessChange> access = new ArrayList<>();
         stated.stream()
                 .filter(one -> absent || !before.contains(one))
                 .forEach(one -> access.add(AccessChange.of(absent ? Effect.ENDS : Effect.BEGINS, one)));
-        before.stream().filter(one -> !stated.contains(one)).forEach(one -> access.add(AccessChange.of(Effect.ENDS, one)));
+        before.stream()
+                .filter(one -> !stated.contains(one))
+                .forEach(one -> access.add(AccessChange.of(Effect.ENDS, one)));
         if (old != null && !EditsWithoutEffect.acts(old, now)) {
             return NOTHING;
         }
@@ -169,7 +201,6 @@ record EditEffect(@Nullable Certainty certainty, boolean runs, List<AccessChange
     /** A file takes its content as it is, also with unknown parts. A type is built without its other unknown fields. */
     static boolean isKnown(DeclaredResource declared) {
         return declared.fields() instanceof ItemFields
-                || declared.fields().entrySet().stream()
-                        .noneMatch(field -> field.getValue() instanceof UnknownField);
+                || declared.fields().entrySet().stream().noneMatch(field -> field.getValue() instanceof UnknownField);
     }
 }

@@ -1,16 +1,16 @@
 package dev.suil.internal.check.diff;
 
 import dev.suil.internal.types.base.BuiltInResource;
-import java.util.HashSet;
-import java.util.Objects;
-import java.util.Set;
 import dev.suil.internal.types.base.OnceFields;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Resource;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /** Names the edits in a difference that a host with the old data does not get. See {@link OnceFields}. */
 final class EditsWithoutEffect {
@@ -23,8 +23,8 @@ final class EditsWithoutEffect {
             Map.of("source", "content", "template", "content", "checksum", OnceFields.URL);
 
     /** These say how a step is done, and start none. */
-    private static final Set<String> METHODS =
-            Set.of("validate", "create", "timeout", "revoke", "update_cache", "cache_valid_time", "irreversible", "affects");
+    private static final Set<String> METHODS = Set.of(
+            "validate", "create", "timeout", "revoke", "update_cache", "cache_valid_time", "irreversible", "affects");
 
     private EditsWithoutEffect() {}
 
@@ -70,7 +70,8 @@ final class EditsWithoutEffect {
         Set<String> fields = new HashSet<>(after.fields().keySet());
         fields.addAll(before.fields().keySet());
         return fields.stream()
-                .filter(field -> !Objects.equals(before.fields().get(field), after.fields().get(field)))
+                .filter(field -> !Objects.equals(
+                        before.fields().get(field), after.fields().get(field)))
                 .filter(field -> !builtIn || !METHODS.contains(field))
                 .anyMatch(field -> !idle.contains(NAMES.getOrDefault(field, field)));
     }

@@ -1,10 +1,5 @@
 package dev.suil.internal.check.diff;
 
-import dev.suil.internal.check.WholeWorkspace;
-import dev.suil.internal.plan.NodeGroups;
-import dev.suil.internal.step.NodeGroup;
-import java.util.HashMap;
-import java.util.concurrent.ConcurrentHashMap;
 import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.Run;
@@ -13,9 +8,12 @@ import dev.suil.data.Origin;
 import dev.suil.diff.Difference;
 import dev.suil.diff.WorkspaceDiff;
 import dev.suil.internal.check.SavedFacts;
+import dev.suil.internal.check.WholeWorkspace;
 import dev.suil.internal.check.mistakes.ModuleMistakes;
 import dev.suil.internal.module.ModuleSupport;
+import dev.suil.internal.plan.NodeGroups;
 import dev.suil.internal.resolve.LayeredWorkspace;
+import dev.suil.internal.step.NodeGroup;
 import dev.suil.internal.support.problem.ProblemCollector;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.DeploymentReader;
@@ -23,6 +21,7 @@ import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -120,7 +120,9 @@ public final class FleetComparison {
         Set<Problem> ofNew = new LinkedHashSet<>(ModuleMistakes.ofLabels(after.directory(), after::loaded));
         WholeWorkspace.warnings(after.workspace(), sample(steps)).stream()
                 .filter(warning -> edits.touches(warning.place()) || edits.touches(warning.other()))
-                .filter(warning -> ofNew.stream().noneMatch(known -> known.message().equals(warning.message()) && Objects.equals(known.place(), warning.place())))
+                .filter(warning -> ofNew.stream()
+                        .noneMatch(known -> known.message().equals(warning.message())
+                                && Objects.equals(known.place(), warning.place())))
                 .forEach(ofNew::add);
         List<Problem> warnings = new ArrayList<>(oldProblems.list());
         warnings.addAll(ofNew);
@@ -131,7 +133,8 @@ public final class FleetComparison {
     private static Set<String> sample(List<DiffStep> steps) {
         Map<List<?>, String> first = new HashMap<>();
         steps.forEach(step -> first.putIfAbsent(
-                List.of(step.facts().module(), step.difference().causes()), step.difference().nodes().get(0)));
+                List.of(step.facts().module(), step.difference().causes()),
+                step.difference().nodes().get(0)));
         return Set.copyOf(first.values());
     }
 
@@ -199,7 +202,13 @@ public final class FleetComparison {
         List<ModuleComparison.Result> results = new ArrayList<>();
         Map<String, ComparedModule> compared = new HashMap<>();
         for (String module : names) {
-            modules.of(module, was.get(module), is.get(module), facts, after.assumedPath(now.name()), this::isFleetChanged)
+            modules.of(
+                            module,
+                            was.get(module),
+                            is.get(module),
+                            facts,
+                            after.assumedPath(now.name()),
+                            this::isFleetChanged)
                     .ifPresent(result -> {
                         results.add(result);
                         compared.put(module, result.module());
@@ -209,7 +218,8 @@ public final class FleetComparison {
                 now, was, is, compared, (module, input) -> modules.rendered(module, input, facts.get()));
         List<DiffStep> found = new ArrayList<>(NodeForecast.of(results, both, edits));
         was.keySet()
-                .forEach(module -> reasked.of(now, module).forEach(one -> found.add(OtherSteps.ofWholeModule(one, false))));
+                .forEach(module ->
+                        reasked.of(now, module).forEach(one -> found.add(OtherSteps.ofWholeModule(one, false))));
         return found;
     }
 

@@ -10,6 +10,7 @@ import dev.suil.internal.support.text.Message;
 import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.internal.types.base.PredictedAccess;
 import dev.suil.internal.workspace.DeploymentReader;
+import dev.suil.plan.StepInfo.Effect;
 import dev.suil.resource.Access;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import dev.suil.plan.StepInfo.Effect;
 
 /** What becomes of the things that a node's edited declarations no longer claim. Pruning's own rules decide. */
 final class Losses {
@@ -72,13 +72,16 @@ final class Losses {
         this.prunes = !old.isEmpty() && DeploymentReader.prunes(node.node());
         if (!old.isEmpty()) {
             AssumedLeftovers.of(old, node.desired(), Side.context(node.node()), this::answers)
-                    .forEach(fate -> fates.computeIfAbsent(fate.resource(), any -> new ArrayList<>()).add(fate));
+                    .forEach(fate -> fates.computeIfAbsent(fate.resource(), any -> new ArrayList<>())
+                            .add(fate));
         }
     }
 
     /** A custom source may have no answer for an empty host. Its thing then counts as unreadable. */
     private Facts answers(Set<Fact<?, ?>> asked) {
-        return host.facts(asked.stream().filter(fact -> fact.source() instanceof BuiltInSource<?, ?>).toList());
+        return host.facts(asked.stream()
+                .filter(fact -> fact.source() instanceof BuiltInSource<?, ?>)
+                .toList());
     }
 
     /** Empty if the declarations of {@code subject} lose nothing that pruning would look at. */
@@ -103,7 +106,9 @@ final class Losses {
                 goes = true;
                 needsPruning |= conditional;
                 List<AccessChange> ending = step == null ? ending(old) : List.of();
-                Work work = step == null ? null : host.plan(step.applied(), Map.of()).orElse(null);
+                Work work = step == null
+                        ? null
+                        : host.plan(step.applied(), Map.of()).orElse(null);
                 if (step != null && work != null) {
                     ending = PredictedAccess.of(step.applied(), host.before(step.applied()), work);
                     StepDescriptions.risks(step.applied(), work.risks()).forEach(risks::add);
@@ -113,17 +118,23 @@ final class Losses {
                 }
                 ending.stream()
                         .filter(one -> one.way() != Access.Way.ACCOUNT || given.contains(one.identity()))
-                        .forEach(one -> access.add(conditional ? one.dependingOn(AccessChange.Condition.PRUNING) : one));
+                        .forEach(
+                                one -> access.add(conditional ? one.dependingOn(AccessChange.Condition.PRUNING) : one));
             }
         }
         return new Loss(
                 goes,
-                own.stream().flatMap(fate -> Stream.ofNullable(fate.stays())).distinct().toList(),
+                own.stream()
+                        .flatMap(fate -> Stream.ofNullable(fate.stays()))
+                        .distinct()
+                        .toList(),
                 needsPruning,
                 List.copyOf(access),
                 risks,
                 List.copyOf(handlers),
-                own.stream().flatMap(fate -> Stream.ofNullable(fate.clearedBy())).toList());
+                own.stream()
+                        .flatMap(fate -> Stream.ofNullable(fate.clearedBy()))
+                        .toList());
     }
 
     private static boolean isKept(List<AssumedLeftovers.Fate> parts) {

@@ -77,7 +77,8 @@ final class ModuleComparison {
     /**
      * @param doubt why there can be more differences; null if there cannot
      */
-    private record Outcome(List<Difference> differences, @Nullable String doubt, ComparedModule module) {
+    private record Outcome(
+            List<Difference> differences, @Nullable String doubt, ComparedModule module) {
         Rendered before() {
             return module.before();
         }
@@ -353,9 +354,8 @@ final class ModuleComparison {
         return new Outcome(
                 wasBroken || from == null || to == null
                         ? List.of()
-                        : traces.judge(
-                                module,
-                                new ResourceComparison(
-                                                module, compared.isReady()).of(from, to)), doubt, compared);
+                        : traces.judge(module, new ResourceComparison(module, compared.isReady()).of(from, to)),
+                doubt,
+                compared);
     }
 }

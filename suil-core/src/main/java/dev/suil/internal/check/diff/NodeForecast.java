@@ -1,8 +1,7 @@
 package dev.suil.internal.check.diff;
 
-import java.util.stream.Stream;
-import dev.suil.internal.types.base.Replaced;
 import dev.suil.diff.Difference;
+import dev.suil.internal.check.diff.DiffStep.Scope;
 import dev.suil.internal.declared.BuiltInHandlers;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.module.ModuleFolder;
@@ -17,8 +16,12 @@ import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.account.AuthorizedKeyResource;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Replaced;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.remark.Remark;
+import dev.suil.plan.StepInfo.Certainty;
+import dev.suil.plan.StepInfo.Effect;
+import dev.suil.plan.StepInfo.Kind;
 import dev.suil.resource.Access;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Resource;
@@ -32,11 +35,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import dev.suil.internal.check.diff.DiffStep.Scope;
-import dev.suil.plan.StepInfo.Certainty;
-import dev.suil.plan.StepInfo.Effect;
-import dev.suil.plan.StepInfo.Kind;
 
 /** Turns the differences in one node's modules into steps, on a host that has the old revision. */
 final class NodeForecast {
@@ -69,14 +69,20 @@ final class NodeForecast {
             result.differences().forEach(one -> add(result.module(), one, seen.add(one.subject())));
             Optional<DiffStep> values = node.input(name)
                     .flatMap(input -> new TypedValues(edits)
-                            .of(name, node.oldInput(name).map(ModuleComparison.Input::configuration).orElse(null), input.configuration()));
-            boolean named = values.filter(step -> !step.facts().risks().isEmpty()).isPresent();
+                            .of(
+                                    name,
+                                    node.oldInput(name)
+                                            .map(ModuleComparison.Input::configuration)
+                                            .orElse(null),
+                                    input.configuration()));
+            boolean named =
+                    values.filter(step -> !step.facts().risks().isEmpty()).isPresent();
             Scope scope = scope(name);
             Set<String> passwords = new HashSet<>();
             Stream.concat(node.oldInput(name).stream(), node.input(name).stream())
                     .forEach(input -> passwords.addAll(PlainSecretMask.valuesIn(input.configuration())));
             withoutCoveredHandlers(steps).stream()
-                    .map(step -> passwords.isEmpty() ? step : step.with(DetailFacts.without(passwords, step.difference())))
+                    .map(step -> passwords.isEmpty() ? step : DetailFacts.without(passwords, step))
                     .forEach(step -> all.add((named ? step : withPassword(step)).in(scope)));
             values.ifPresent(step -> all.add(step.in(scope)));
         }
@@ -124,12 +130,16 @@ final class NodeForecast {
             old = node.old(subject).stream().map(BothRevisions.Owned::declared).toList();
             effect = EditEffect.of(old, now);
             List<Difference> other = new ResourceComparison(module.name(), module.isReady())
-                    .of(new Declarations(List.of(old.get(old.size() - 1)), Map.of()), new Declarations(List.of(now), Map.of()));
+                    .of(
+                            new Declarations(List.of(old.get(old.size() - 1)), Map.of()),
+                            new Declarations(List.of(now), Map.of()));
             boolean moved = node.now(subject).size() <= old.size();
             if (other.isEmpty() || effect.certainty() == null && !moved) {
                 return;
             }
-            difference = moved && found.doubt() == null ? DifferenceCopies.placed(other.get(0), found.causes(), List.of()) : found;
+            difference = moved && found.doubt() == null
+                    ? DifferenceCopies.placed(other.get(0), found.causes(), List.of())
+                    : found;
         } else {
             effect = module.effect(subject, now);
             if (found.kind() == Difference.Kind.ADDED && !old.isEmpty() && effect.certainty() == null) {
@@ -138,15 +148,17 @@ final class NodeForecast {
         }
         Losses.Loss loss = first ? losses.of(old, false) : Losses.Loss.NONE;
         // An unknown condition or field can make any difference.
-        Certainty certainty = difference.doubt() != null
-                ? Certainty.UNDECIDED
-                : loss.goes() ? Certainty.CERTAIN : effect.certainty();
-        boolean checks = BuiltInResource.innermost(now.resource()) instanceof BuiltInResource own && own.role() == StepRole.CHECK;
+        Certainty certainty =
+                difference.doubt() != null ? Certainty.UNDECIDED : loss.goes() ? Certainty.CERTAIN : effect.certainty();
+        boolean checks = BuiltInResource.innermost(now.resource()) instanceof BuiltInResource own
+                && own.role() == StepRole.CHECK;
         Kind kind = certainty == null || checks
                 ? Kind.NONE
                 : StepDescriptions.isAbsent(now)
                         ? Kind.REMOVE
-                        : effect.runs() ? Kind.RUN : old.stream().allMatch(StepDescriptions::isAbsent) ? Kind.CREATE : Kind.CHANGE;
+                        : effect.runs()
+                                ? Kind.RUN
+                                : old.stream().allMatch(StepDescriptions::isAbsent) ? Kind.CREATE : Kind.CHANGE;
         List<AccessChange> access = new ArrayList<>();
         if (first && kind != Kind.NONE) {
             Optional<List<AccessChange>> declared = new DeclaredAccess(module, subject, node).of(now);
@@ -157,7 +169,9 @@ final class NodeForecast {
             }
             // The known lines of a file count, whatever its unknown ones turn out to be.
             boolean sure = certainty == Certainty.CERTAIN
-                    || declared.isPresent() && !EditEffect.isKnown(now) && module.traces().isUnconditional(subject);
+                    || declared.isPresent()
+                            && !EditEffect.isKnown(now)
+                            && module.traces().isUnconditional(subject);
             access.replaceAll(one -> sure ? one : one.dependingOn(AccessChange.Condition.HOST));
         }
         List<Message> risks = new ArrayList<>(first ? effect.risks() : List.of());
@@ -170,17 +184,17 @@ final class NodeForecast {
                 .withDangers(access, risks.stream().map(Message::toString).toList());
         Map<String, Object> before = old.isEmpty() ? Map.of() : ResourceFields.of(old.get(old.size() - 1));
         Optional<String> source = unchangedSource(module.name(), now).filter(any -> kind == Kind.CREATE);
-        facts = facts.withChanges(DetailFacts.of(difference, facts, before, ResourceFields.of(now), source.isPresent()));
+        facts = facts.withChanges(
+                DetailFacts.of(difference, facts, before, ResourceFields.of(now), source.isPresent()));
         List<String> remarks = new ArrayList<>();
         difference.details().stream()
                 .filter(detail -> detail.what().equals(EditsWithoutEffect.DETAIL))
                 .forEach(detail -> remarks.add(String.valueOf(detail.to())));
-        if (effect.certainty() == null && loss.needsPruning()) {
-            remarks.add(Messages.text("NodeForecast.withPruning"));
-        }
+
         boolean acts = first && kind != Kind.NONE && (effect.certainty() != null || difference.doubt() != null);
         List<String> possible = first && (acts || checks) ? possibleRisks(old, now, risks) : List.of();
-        steps.add(step(difference, facts, acts ? now.notifies() : loss.handlers(), remarks, possible, now.title()));
+        steps.add(step(difference, facts, acts ? now.notifies() : loss.handlers(), remarks, possible, now.title())
+                .ifPruned(effect.certainty() == null && loss.needsPruning()));
         Replaced folder = effect.replaced();
         if (acts && folder != null && !node.isNew()) {
             for (BothRevisions.Owned item : node.in(folder, now.resource())) {
@@ -193,8 +207,13 @@ final class NodeForecast {
     private static DiffStep inReplacedFolder(BothRevisions.Owned item, Replaced folder, Difference cause) {
         DeclaredResource declared = item.declared();
         StepFacts facts = StepDescriptions.of(item.module(), declared.resource(), Kind.CHANGE);
-        facts = facts.with(facts.role() == StepRole.COMMAND ? Kind.RUN : StepDescriptions.isAbsent(declared) ? Kind.REMOVE : Kind.CHANGE)
-                .with(folder.wholly() ? Certainty.UNDECIDED : Certainty.RECHECKED, folder.wholly() ? null : cause.subject());
+        facts = facts.with(
+                        facts.role() == StepRole.COMMAND
+                                ? Kind.RUN
+                                : StepDescriptions.isAbsent(declared) ? Kind.REMOVE : Kind.CHANGE)
+                .with(
+                        folder.wholly() ? Certainty.UNDECIDED : Certainty.RECHECKED,
+                        folder.wholly() ? null : cause.subject());
         Difference difference = new Difference(
                 Difference.Kind.CHANGED,
                 item.module(),
@@ -205,7 +224,8 @@ final class NodeForecast {
                 null,
                 cause.causes(),
                 List.of());
-        return step(difference, facts, declared.notifies(), List.of(), List.of(), declared.title()).unlisted();
+        return step(difference, facts, declared.notifies(), List.of(), List.of(), declared.title())
+                .unlisted();
     }
 
     /** What the declaration warns of, and the assumed host does not show. */
@@ -216,7 +236,9 @@ final class NodeForecast {
         if (own instanceof BuiltInResource builtIn && (builtIn.hasStandingRisks() || own instanceof Remark)) {
             old.forEach(one -> one.resource().declaredRisks().forEach(risks::remove));
         }
-        if (own instanceof AuthorizedKeyResource keys && !risks.isEmpty() && isNewUser(keys.file().user())) {
+        if (own instanceof AuthorizedKeyResource keys
+                && !risks.isEmpty()
+                && isNewUser(keys.file().user())) {
             risks.clear(); // a new account has no other keys
         }
         return List.copyOf(risks);
@@ -228,12 +250,15 @@ final class NodeForecast {
 
     /** The name of the file that a resource copies, unless the commit has written that file. */
     private Optional<String> unchangedSource(String module, DeclaredResource declared) {
-        ModuleFolder folder = node.input(module).map(input -> input.code().folder()).orElse(null);
+        ModuleFolder folder =
+                node.input(module).map(input -> input.code().folder()).orElse(null);
         return folder != null
                         && declared.fields().get("source") instanceof String name
                         && declared.fields().containsKey("content")
                         && !edits.touches(folder.place("files/" + name))
-                        && node.input(module).filter(input -> !isFolderOfCommit(input, name, declared)).isPresent()
+                        && node.input(module)
+                                .filter(input -> !isFolderOfCommit(input, name, declared))
+                                .isPresent()
                 ? Optional.of(name)
                 : Optional.empty();
     }
@@ -244,7 +269,8 @@ final class NodeForecast {
         String path = declared.resource().id().name();
         return IntStream.range(0, path.length())
                 .filter(at -> path.charAt(at) == '/')
-                .anyMatch(at -> edits.touches(folder.place("files/" + source.replaceFirst("/$", "") + path.substring(at))));
+                .anyMatch(at ->
+                        edits.touches(folder.place("files/" + source.replaceFirst("/$", "") + path.substring(at))));
     }
 
     private void undeclared(ComparedModule module, Difference found, List<DeclaredResource> old) {
@@ -264,24 +290,31 @@ final class NodeForecast {
                                         ? one.dependingOn(AccessChange.Condition.HOST)
                                         : loss.needsPruning() ? one.dependingOn(AccessChange.Condition.PRUNING) : one)
                                 .toList();
+        List<String> risks = loss.risks().stream().map(Message::toString).toList();
+        // Pruning stops only a service that suil has started, and the system's own may have run before.
+        boolean mayBeFound = was.resource().footprint().claims().stream()
+                .anyMatch(claim -> claim.kind().equals("unit")
+                        && node.old("file /etc/systemd/system/" + claim.name()).isEmpty());
         StepFacts facts = StepDescriptions.of(module.name(), was.resource(), kind)
                 .with(found.doubt() == null || kind == Kind.NONE ? Certainty.CERTAIN : Certainty.UNDECIDED, null)
-                .withDangers(access, loss.risks().stream().map(Message::toString).toList());
+                .withDangers(access, mayBeFound ? List.of() : risks);
         facts = facts.withChanges(DetailFacts.of(found, facts, ResourceFields.of(was), Map.of(), false));
         List<String> remarks = new ArrayList<>();
         if (loss.goes() || !loss.stays().isEmpty()) {
             remarks.add(Messages.text("NodeForecast.undeclared"));
         }
-        if (loss.needsPruning()) {
-            remarks.add(Messages.text("NodeForecast.withPruning"));
-        }
+
         loss.stays().stream()
                 .limit(1)
                 .forEach(why -> remarks.add(
-                        loss.goes() ? Messages.text("NodeForecast.partStays", why) : Messages.text("NodeForecast.stays", why)));
-        steps.add(step(found, facts, loss.handlers(), remarks, List.of(), was.title()));
+                        loss.goes()
+                                ? Messages.text("NodeForecast.partStays", why)
+                                : Messages.text("NodeForecast.stays", why)));
+        steps.add(step(found, facts, loss.handlers(), remarks, mayBeFound ? risks : List.of(), was.title())
+                .ifPruned(loss.needsPruning()));
         loss.cleaners().stream()
-                .filter(by -> BuiltInResource.innermost(by.declared().resource()) instanceof DirectoryResource folder && folder.purge())
+                .filter(by -> BuiltInResource.innermost(by.declared().resource()) instanceof DirectoryResource folder
+                        && folder.purge())
                 .forEach(by -> cleared(by, found));
     }
 
@@ -314,7 +347,9 @@ final class NodeForecast {
         risks.addAll(possibleRisks);
         if (facts.access().stream()
                 .filter(one -> one.condition() != AccessChange.Condition.HOST || facts.kind() == Kind.REMOVE)
-                .anyMatch(one -> one.effect() == Effect.ENDS && one.way() != Access.Way.PORT && one.way() != Access.Way.OTHER_PORTS)) {
+                .anyMatch(one -> one.effect() == Effect.ENDS
+                        && one.way() != Access.Way.PORT
+                        && one.way() != Access.Way.OTHER_PORTS)) {
             risks.add(Messages.text("ResourceComparison.access"));
         }
         return new DiffStep(
@@ -326,6 +361,7 @@ final class NodeForecast {
                 remarks,
                 possibleRisks,
                 title,
+                false,
                 Scope.OWN,
                 true);
     }
@@ -340,20 +376,25 @@ final class NodeForecast {
         return steps.stream()
                 .map(step -> step.withHandlers(step.handlers().stream()
                         .filter(handler -> certain.stream()
-                                .noneMatch(other -> !other.equals(handler.name()) && BuiltInHandlers.covers(other, handler.name())))
-                        .map(handler -> certain.contains(handler.name()) ? handler.with(Certainty.CERTAIN, null) : handler)
+                                .noneMatch(other ->
+                                        !other.equals(handler.name()) && BuiltInHandlers.covers(other, handler.name())))
+                        .map(handler ->
+                                certain.contains(handler.name()) ? handler.with(Certainty.CERTAIN, null) : handler)
                         .toList()))
                 .toList();
     }
 
     private static DiffStep withPassword(DiffStep step) {
-        if (!DetailFacts.addsPassword(step.difference()) && !PlainSecretMask.ofName(step.facts().name()).contains(PlainSecretMask.MARK)
+        if (!DetailFacts.addsPassword(step.difference())
+                        && !PlainSecretMask.ofName(step.facts().name()).contains(PlainSecretMask.MARK)
                 || step.facts().kind() == Kind.REMOVE
                 || step.difference().kind() == Difference.Kind.REMOVED) {
             return step;
         }
         List<String> risks = new ArrayList<>(step.facts().risks());
-        risks.add(Messages.text("NodeForecast.password", step.facts().type() + " " + PlainSecretMask.ofName(step.facts().name())));
+        risks.add(Messages.text(
+                "NodeForecast.password",
+                step.facts().type() + " " + PlainSecretMask.ofName(step.facts().name())));
         return step.with(step.facts().withDangers(step.facts().access(), risks));
     }
 }

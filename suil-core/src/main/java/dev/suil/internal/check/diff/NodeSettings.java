@@ -1,9 +1,5 @@
 package dev.suil.internal.check.diff;
 
-import dev.suil.internal.step.ChangeFacts;
-import dev.suil.internal.step.ListChange;
-import java.util.HashSet;
-import java.util.Set;
 import dev.suil.Node;
 import dev.suil.PhaseRule;
 import dev.suil.SuilException;
@@ -18,13 +14,17 @@ import dev.suil.diff.Difference;
 import dev.suil.internal.resolve.NodeCommand;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.secret.Redactor;
+import dev.suil.internal.step.ChangeFacts;
+import dev.suil.internal.step.ListChange;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.Layer;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -74,18 +74,24 @@ record NodeSettings(Side before, Side after, Edits edits) {
         if (isNew && now != null) {
             new TypedValues(edits)
                     .of("", null, now.deployment())
-                    .ifPresent(values -> values.difference().details().forEach(one -> typed.add("deployment." + one.what())));
+                    .ifPresent(values ->
+                            values.difference().details().forEach(one -> typed.add("deployment." + one.what())));
         }
         DiffStep step = OtherSteps.ofNode(difference, detail -> {
             String what = detail.what();
             return what.equals("modules") && now != null
-                    ? new ChangeFacts(List.of(), ListChange.between(old == null ? List.of() : old.moduleNames(), now.moduleNames()))
+                    ? new ChangeFacts(
+                                    List.of(),
+                                    ListChange.between(old == null ? List.of() : old.moduleNames(), now.moduleNames()))
                             .with(ChangeFacts.Trait.IMPLIED, isNew)
                     : ChangeFacts.PLAIN
                             .with(ChangeFacts.Trait.IMPLIED, isNew && what.equals("role"))
                             .with(
                                     ChangeFacts.Trait.BOOKKEEPING,
-                                    isNew && (what.startsWith("deployment.") ? !typed.contains(what) : what.equals("phase") && "main".equals(detail.to())));
+                                    isNew
+                                            && (what.startsWith("deployment.")
+                                                    ? !typed.contains(what)
+                                                    : what.equals("phase") && "main".equals(detail.to())));
         });
         return isNew && now != null
                 ? step.withRemark(Messages.text("NodeSettings.role", now.role(), String.join(", ", now.moduleNames())))

@@ -4,6 +4,7 @@ import dev.suil.data.Secret;
 import dev.suil.diff.Difference;
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.ChangeFacts;
+import dev.suil.internal.step.ChangeFacts.Trait;
 import dev.suil.internal.step.StepFacts;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.support.data.Contents;
@@ -19,6 +20,9 @@ import dev.suil.internal.types.base.OpenSecret;
 import dev.suil.internal.types.database.MariadbUserType;
 import dev.suil.internal.types.database.PostgresqlUserType;
 import dev.suil.internal.types.file.FileResource;
+import dev.suil.plan.StepInfo.Certainty;
+import dev.suil.plan.StepInfo.Effect;
+import dev.suil.plan.StepInfo.Kind;
 import dev.suil.resource.Access;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Resource;
@@ -29,10 +33,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import dev.suil.internal.step.ChangeFacts.Trait;
-import dev.suil.plan.StepInfo.Certainty;
-import dev.suil.plan.StepInfo.Effect;
-import dev.suil.plan.StepInfo.Kind;
 
 /** The steps of the differences that are about no resource, and the dangers that no assumed host shows. */
 final class OtherSteps {
@@ -45,8 +45,11 @@ final class OtherSteps {
     static DiffStep ofNode(Difference difference, Function<Difference.Detail, ChangeFacts> meaning) {
         StepFacts facts = facts(difference, difference.subject(), "", kind(difference), StepRole.NODE);
         DiffStep step = DiffStep.of(
-                difference, facts.withChanges(difference.details().stream().map(meaning).toList()));
-        return difference.kind() == Difference.Kind.REMOVED ? step.withRemark(Messages.text("OtherSteps.nodeGone")) : step;
+                difference,
+                facts.withChanges(difference.details().stream().map(meaning).toList()));
+        return difference.kind() == Difference.Kind.REMOVED
+                ? step.withRemark(Messages.text("OtherSteps.nodeGone"))
+                : step;
     }
 
     /** For a module as a whole, the order of its items, or the definition of a handler. */
@@ -56,7 +59,8 @@ final class OtherSteps {
             return ofWholeModule(difference, module.isReady() && module.traces().usesOtherQuestions());
         }
         StepFacts facts = subject.startsWith(HANDLER)
-                ? StepFacts.of(module.name(), "handler", subject.substring(HANDLER.length()), Kind.NONE, StepRole.COMMAND)
+                ? StepFacts.of(
+                        module.name(), "handler", subject.substring(HANDLER.length()), Kind.NONE, StepRole.COMMAND)
                 : StepFacts.of(module.name(), "order", "of " + module.name(), Kind.NONE, StepRole.OTHER);
         return DiffStep.of(difference, facts.withChanges(DetailFacts.of(difference, facts, Map.of(), Map.of(), false)));
     }
@@ -64,10 +68,15 @@ final class OtherSteps {
     /** @param onlyAsks whether a ready module asks its host other questions. They are among its checks */
     static DiffStep ofWholeModule(Difference difference, boolean onlyAsks) {
         StepFacts facts = facts(
-                difference, "module", difference.module(), kind(difference), onlyAsks ? StepRole.CHECK : StepRole.MODULE);
+                difference,
+                "module",
+                difference.module(),
+                kind(difference),
+                onlyAsks ? StepRole.CHECK : StepRole.MODULE);
         return DiffStep.of(
                 difference,
-                facts.withChanges(Collections.nCopies(difference.details().size(), ChangeFacts.PLAIN.with(Trait.METHOD, onlyAsks))));
+                facts.withChanges(Collections.nCopies(
+                        difference.details().size(), ChangeFacts.PLAIN.with(Trait.METHOD, onlyAsks))));
     }
 
     private static Kind kind(Difference difference) {
@@ -88,14 +97,18 @@ final class OtherSteps {
         Resource own = BuiltInResource.innermost(absent.resource());
         if (own instanceof AuthorizedKeyResource keys) {
             return keys.keys().stream()
-                    .map(key -> AccessChange.of(Effect.ENDS, Access.Way.KEY, keys.file().user(), key.shown()))
+                    .map(key -> AccessChange.of(
+                            Effect.ENDS, Access.Way.KEY, keys.file().user(), key.shown()))
                     .toList();
         } else if (own instanceof FileResource file) {
             return LineAccess.ofUnread(file.path());
         }
         return own instanceof UserAbsent || own instanceof MariadbUserType || own instanceof PostgresqlUserType
                 ? List.of(AccessChange.of(
-                        Effect.ENDS, Access.Way.ACCOUNT, own instanceof UserAbsent ? own.id().name() : own.id().toString(), ""))
+                        Effect.ENDS,
+                        Access.Way.ACCOUNT,
+                        own instanceof UserAbsent ? own.id().name() : own.id().toString(),
+                        ""))
                 : List.of();
     }
 
@@ -111,14 +124,18 @@ final class OtherSteps {
                 .flatMap(input -> Contents.leaves(input.configuration()))
                 .flatMap(leaf -> leaf instanceof Secret secret ? Stream.of(secret.digest()) : Stream.empty())
                 .toList();
-        if (digests.isEmpty() || digests.stream().noneMatch(new String(file.content().toArray(), StandardCharsets.UTF_8)::contains)) {
+        if (digests.isEmpty()
+                || digests.stream().noneMatch(new String(file.content().toArray(), StandardCharsets.UTF_8)::contains)) {
             return List.of();
         }
         AssumedHost host = new AssumedHost();
         for (String folder = Check.parent(file.path()); !folder.equals("/"); folder = Check.parent(folder)) {
-            node.now("directory " + folder).forEach(above -> host.apply(above.declared().resource()));
+            node.now("directory " + folder)
+                    .forEach(above -> host.apply(above.declared().resource()));
         }
         return OpenSecret.in(
-                file.path(), file.attributes().predict(FileState.Type.FILE, FileState.ABSENT, "0600"), host.facts(Set.of()));
+                file.path(),
+                file.attributes().predict(FileState.Type.FILE, FileState.ABSENT, "0600"),
+                host.facts(Set.of()));
     }
 }

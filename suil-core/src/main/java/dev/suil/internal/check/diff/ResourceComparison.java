@@ -1,9 +1,9 @@
 package dev.suil.internal.check.diff;
 
-import dev.suil.internal.plan.StepDescriptions;
 import dev.suil.diff.Difference;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.module.config.ItemFields;
+import dev.suil.internal.plan.StepDescriptions;
 import dev.suil.internal.types.base.RunHandlers;
 import dev.suil.internal.types.packages.PackageResource;
 import dev.suil.internal.types.prepared.PreparedResource;
@@ -28,15 +28,14 @@ import org.jspecify.annotations.Nullable;
 /** Compares two versions of what one module declares for a host. The differences have no causes, nodes, handlers and risks yet. */
 record ResourceComparison(String module, boolean ready) {
 
-    static final List<Difference.Detail> UNDECLARED =
-            List.of(new Difference.Detail("declared", "yes", "no", null));
+    static final List<Difference.Detail> UNDECLARED = List.of(new Difference.Detail("declared", "yes", "no", null));
 
     List<Difference> of(Declarations before, Declarations after) {
         Map<String, List<DeclaredResource>> old = byName(before);
         Map<String, List<DeclaredResource>> named = byName(after);
         EditsWithoutEffect.pairCommands(old, named);
         List<Difference> differences = new ArrayList<>();
-        
+
         named.forEach((name, now) -> {
             List<DeclaredResource> was = new ArrayList<>(Objects.requireNonNullElse(old.remove(name), List.of()));
             List<DeclaredResource> is = new ArrayList<>();
@@ -79,9 +78,7 @@ record ResourceComparison(String module, boolean ready) {
                 Difference.Kind kind = old.isEmpty() ? Difference.Kind.ADDED : Difference.Kind.CHANGED;
                 differences.addAll(byCertainty(
                         difference(
-                                kind,
-                                "handler " + name,
-                                now.isEmpty() ? UNDECLARED : ResourceFields.details(old, now)),
+                                kind, "handler " + name, now.isEmpty() ? UNDECLARED : ResourceFields.details(old, now)),
                         old,
                         now));
             }
@@ -191,14 +188,13 @@ record ResourceComparison(String module, boolean ready) {
                 .withFields(fields);
     }
 
-    private List<Difference> changed(
-            @Nullable DeclaredResource before, DeclaredResource after) {
+    private List<Difference> changed(@Nullable DeclaredResource before, DeclaredResource after) {
         ResourceId id = after.resource().id();
         boolean goes = StepDescriptions.isAbsent(after) && (before == null || !StepDescriptions.isAbsent(before));
         Map<String, Object> old = before == null ? new HashMap<>() : ResourceFields.of(before);
         Map<String, Object> now = ResourceFields.of(after);
         List<Difference.Detail> details = new ArrayList<>();
-        
+
         if (before == null) {
             now.remove("notify");
 
@@ -229,10 +225,13 @@ record ResourceComparison(String module, boolean ready) {
 
     /** What only made sure that a thing is absent, or checked something, leaves nothing behind. */
     private Difference removed(DeclaredResource before, Difference.Kind kind) {
-        boolean leaves =
-                kind == Difference.Kind.REMOVED && !StepDescriptions.isAbsent(before) && !(before.resource() instanceof Remark);
+        boolean leaves = kind == Difference.Kind.REMOVED
+                && !StepDescriptions.isAbsent(before)
+                && !(before.resource() instanceof Remark);
         return difference(
-                leaves ? kind : Difference.Kind.CHANGED, before.resource().id().toString(), leaves ? List.of() : UNDECLARED);
+                leaves ? kind : Difference.Kind.CHANGED,
+                before.resource().id().toString(),
+                leaves ? List.of() : UNDECLARED);
     }
 
     private Difference difference(Difference.Kind kind, String subject, List<Difference.Detail> details) {

@@ -1,6 +1,5 @@
 package dev.suil.internal.check.diff;
 
-import dev.suil.resource.UnknownField;
 import dev.suil.diff.Difference;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.plan.ContentDiff;
@@ -11,6 +10,7 @@ import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Operation;
+import dev.suil.resource.UnknownField;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -154,14 +154,16 @@ final class ResourceFields {
     /** A value that comes from a secret looks like the secrets of a plan. */
     private static String hidden(Object value) {
         String text = new String(bytes(value).toArray(), StandardCharsets.UTF_8).strip();
-        return PlainSecretMask.of("password", text).equals(text) || value instanceof UnknownField ? Redactor.MARK : PlainSecretMask.MARK;
+        return PlainSecretMask.of("password", text).equals(text) || value instanceof UnknownField
+                ? Redactor.MARK
+                : PlainSecretMask.MARK;
     }
 
     private static String masked(String diff, Bytes from, Bytes to) {
         boolean key = diff.startsWith("@@")
                 && Stream.of(from, to)
-                        .anyMatch(
-                                one -> PlainSecretMask.hasPrivateKey(new String(one.toArray(), StandardCharsets.UTF_8)));
+                        .anyMatch(one ->
+                                PlainSecretMask.hasPrivateKey(new String(one.toArray(), StandardCharsets.UTF_8)));
         return ContentDiff.withoutLoneCr(PlainSecretMask.ofDiff(diff, key));
     }
 

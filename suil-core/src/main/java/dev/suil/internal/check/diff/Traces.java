@@ -96,7 +96,9 @@ final class Traces {
 
     /** Whether a lookup may find the subject again, under a name that is not known. */
     boolean mayBeRenamed(String subject) {
-        return !now.containsKey(subject) && renamed.contains(type(subject, false)) && after.reads().readsUnknownData(reads(subject));
+        return !now.containsKey(subject)
+                && renamed.contains(type(subject, false))
+                && after.reads().readsUnknownData(reads(subject));
     }
 
     /** A field as it was rendered, with its {@link Unknown} parts. */
@@ -146,7 +148,7 @@ final class Traces {
                                     own.stream(),
                                     first ? detail(subject, "when", OfflineHost.Trace::guard) : Stream.empty())
                             .toList());
-            
+
             add(
                     judged,
                     !isCertain(one)
@@ -187,7 +189,6 @@ final class Traces {
                 && last.subject().equals(next.subject())
                 && last.kind() == next.kind()
                 && Objects.equals(last.doubt(), next.doubt())
-                
                 && now.getOrDefault(next.subject(), List.of()).size() == 1) {
             all.set(
                     all.size() - 1,

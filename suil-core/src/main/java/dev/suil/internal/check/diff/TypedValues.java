@@ -15,6 +15,7 @@ import dev.suil.internal.step.ListChange;
 import dev.suil.internal.step.StepFacts;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.plan.StepInfo.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -25,7 +26,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import dev.suil.plan.StepInfo.Kind;
 
 /** The values of a node's module that the commit has written. No fold of a report may hide them. */
 record TypedValues(Edits edits) {
@@ -44,31 +44,46 @@ record TypedValues(Edits edits) {
         List<String> risks = new ArrayList<>();
         now.forEach((key, values) -> {
             List<Value> typed = values.stream()
-                    .filter(value -> edits.touches(value.origin()) && !old.getOrDefault(key, List.of()).contains(value))
+                    .filter(value -> edits.touches(value.origin())
+                            && !old.getOrDefault(key, List.of()).contains(value))
                     .toList();
             if (!typed.isEmpty()) {
                 Origin place = typed.get(0).origin();
-                List<String> texts = typed.stream().map(value -> shown(key, value)).toList();
+                List<String> texts =
+                        typed.stream().map(value -> shown(key, value)).toList();
                 details.add(detail(key, String.join(", ", texts)));
                 changes.add(new ChangeFacts(List.of(), new ListChange(texts, List.of())));
                 places.add(new Difference.Cause(place.file(), place.line(), false));
                 if (texts.stream().anyMatch(text -> text.contains(PlainSecretMask.MARK))) {
-                    risks.add(Messages.text("TypedValues.password", module + "." + key, place.file() + ":" + place.line()));
+                    risks.add(Messages.text(
+                            "TypedValues.password", module + "." + key, place.file() + ":" + place.line()));
                 }
             }
         });
         StepFacts facts = StepFacts.of(module, "settings", "", Kind.NONE, StepRole.VALUES);
         Difference difference = new Difference(
-                Difference.Kind.CHANGED, module, facts.subject(), details, List.of(), null, null, List.copyOf(places), List.of());
+                Difference.Kind.CHANGED,
+                module,
+                facts.subject(),
+                details,
+                List.of(),
+                null,
+                null,
+                List.copyOf(places),
+                List.of());
         return details.isEmpty()
                 ? Optional.empty()
-                : Optional.of(DiffStep.of(difference, facts.withChanges(changes).withDangers(List.of(), risks)).unlisted());
+                : Optional.of(DiffStep.of(difference, facts.withChanges(changes).withDangers(List.of(), risks))
+                        .unlisted());
     }
 
     private static Difference.Detail detail(String key, String text) {
         return text.strip().contains("\n")
                 ? new Difference.Detail(
-                        key, null, null, text.lines().map(line -> "+" + line + "\n").collect(Collectors.joining("", "@@\n", "")))
+                        key,
+                        null,
+                        null,
+                        text.lines().map(line -> "+" + line + "\n").collect(Collectors.joining("", "@@\n", "")))
                 : new Difference.Detail(key, null, text.strip(), null);
     }
 
@@ -80,7 +95,8 @@ record TypedValues(Edits edits) {
 
     /** The scalars of a list share its key. */
     private static void leaves(String key, Value value, Map<String, List<Value>> found) {
-        if (value instanceof Mapping mapping && (key.isEmpty() || !mapping.entries().isEmpty())) {
+        if (value instanceof Mapping mapping
+                && (key.isEmpty() || !mapping.entries().isEmpty())) {
             Entries<Value> entries = mapping.entries();
             for (int i = 0; i < entries.size(); i++) {
                 leaves(key.isEmpty() ? entries.key(i) : key + "." + entries.key(i), entries.value(i), found);

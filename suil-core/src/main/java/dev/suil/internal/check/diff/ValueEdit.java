@@ -1,6 +1,5 @@
 package dev.suil.internal.check.diff;
 
-import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
@@ -13,6 +12,7 @@ import dev.suil.data.Value;
 import dev.suil.data.Written;
 import dev.suil.diff.Difference;
 import dev.suil.internal.json.RecordJson;
+import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.secret.PlainSecrets;
 import dev.suil.internal.support.data.BareWords;
 import dev.suil.internal.support.data.Contents;

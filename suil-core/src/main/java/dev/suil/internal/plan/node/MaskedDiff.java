@@ -91,9 +91,7 @@ public final class MaskedDiff {
             last = shown;
         }
         boolean key = declared.stream().anyMatch(PlainSecretMask::hasPrivateKey);
-        return telling
-                ? PlainSecretMask.ofDiff(text.toString(), key)
-                : null;
+        return telling ? PlainSecretMask.ofDiff(text.toString(), key) : null;
     }
 
     private String shown(String line) {

@@ -4,7 +4,6 @@ import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.removal.Removable;
-import dev.suil.module.Item;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -20,6 +19,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+
 /** What pruning would do on a host on which suil has created all that some old declarations claim. */
 public final class AssumedLeftovers {
 
@@ -67,7 +67,9 @@ public final class AssumedLeftovers {
         Set<Fact<?, ?>> asked = new HashSet<>();
         leftovers.reads().forEach(asked::addAll);
         Map<String, Leftover> listed = new HashMap<>();
-        leftovers.judge(host.apply(asked), List.of()).forEach(one -> listed.put(one.holding().key(), one));
+        leftovers
+                .judge(host.apply(asked), List.of())
+                .forEach(one -> listed.put(one.holding().key(), one));
         Map<String, Desired.Item> steps = new HashMap<>();
         for (Desired module : leftovers.into(now, Set.of())) {
             for (Desired.Item item : module.resources()) {
@@ -80,14 +82,20 @@ public final class AssumedLeftovers {
         List<Fate> fates = new ArrayList<>();
         for (LedgerEntry holding : ledger.holdings()) {
             Removable thing = holding.asLeftover(node);
-            Claims.Cover cover = claims.tracked().containsKey(holding.key()) ? Claims.Cover.HIDDEN : claims.cover(holding, thing);
+            Claims.Cover cover =
+                    claims.tracked().containsKey(holding.key()) ? Claims.Cover.HIDDEN : claims.cover(holding, thing);
             Leftover leftover = listed.get(holding.key());
             boolean revoked = holding.removal().revoked() && claims.declares(holding.resource());
             if (cover == Claims.Cover.CLEARED) {
-                cleaner(holding, thing, now).ifPresent(by -> fates.add(new Fate(holding.resource(), null, null, by, true)));
-            } else if (cover != Claims.Cover.HIDDEN && thing.isLeftover(null)) {
+                cleaner(holding, thing, now)
+                        .ifPresent(by -> fates.add(new Fate(holding.resource(), null, null, by, true)));
+            } else if (cover != Claims.Cover.HIDDEN && !leftovers.isCleared(holding.key())) {
                 fates.add(new Fate(
-                        holding.resource(), steps.get(holding.key()), leftover == null ? null : whyItStays(leftover), null, revoked));
+                        holding.resource(),
+                        steps.get(holding.key()),
+                        leftover == null ? null : whyItStays(leftover),
+                        null,
+                        revoked));
             }
         }
         return fates;
@@ -96,7 +104,11 @@ public final class AssumedLeftovers {
     /** Null if the reason is only that the assumed host has no past. */
     private static @Nullable String whyItStays(Leftover leftover) {
         String why = leftover.shown(Set.of()).reason();
-        return Stream.of("FileRemoval.noOriginal", "FileRemoval.changed", "Leftovers.unreadable", "PackageRemoval.cannotTell")
+        return Stream.of(
+                                "FileRemoval.noOriginal",
+                                "FileRemoval.changed",
+                                "Leftovers.unreadable",
+                                "PackageRemoval.cannotTell")
                         .anyMatch(key -> Messages.text(key).equals(why))
                 ? null
                 : why;
@@ -106,10 +118,13 @@ public final class AssumedLeftovers {
         for (Desired module : now) {
             for (Desired.Item item : module.resources()) {
                 boolean clears = !item.id().toString().equals(holding.resource())
-                        && item.applied().footprint().claims().stream().anyMatch(claim -> claim.removal().equals(Removal.CLEARED))
-                        && new Claims(List.of(module.with(List.of(item), Map.of()))).cover(holding, thing) == Claims.Cover.CLEARED;
+                        && item.applied().footprint().claims().stream()
+                                .anyMatch(claim -> claim.removal().equals(Removal.CLEARED))
+                        && new Claims(List.of(module.with(List.of(item), Map.of()))).cover(holding, thing)
+                                == Claims.Cover.CLEARED;
                 if (clears) {
-                    return Optional.of(new Cleaner(module.module(), item.declared(), thing.wholePath().orElse(holding.name())));
+                    return Optional.of(new Cleaner(
+                            module.module(), item.declared(), thing.wholePath().orElse(holding.name())));
                 }
             }
         }
@@ -135,7 +150,10 @@ public final class AssumedLeftovers {
                     "",
                     false,
                     null));
-            claim.module().handlers().forEach((name, handler) -> handlers.put(module + "/" + name, handler.shown().script()));
+            claim.module()
+                    .handlers()
+                    .forEach((name, handler) ->
+                            handlers.put(module + "/" + name, handler.shown().script()));
         }
         return new Ledger(holdings, handlers);
     }

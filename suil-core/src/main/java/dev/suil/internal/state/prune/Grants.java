@@ -1,8 +1,8 @@
 package dev.suil.internal.state.prune;
 
 import dev.suil.internal.types.account.AuthorizedKeyResource;
-import dev.suil.internal.types.edit.EditResource;
 import dev.suil.internal.types.base.AccessFiles;
+import dev.suil.internal.types.edit.EditResource;
 import dev.suil.internal.types.file.AccessLists;
 import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.internal.types.file.FileResource;

@@ -321,6 +321,11 @@ public final class Leftovers {
         return ended.map(LedgerEntry::key).collect(Collectors.toSet());
     }
 
+    /** Whether a declared resource deals with the thing, also under another spelling. */
+    boolean isCleared(String key) {
+        return cleared.contains(key);
+    }
+
     /** The names of the leftovers that an earlier apply has listed. Only a run that prunes judges a costly one. */
     public List<String> noted() {
         return judged.stream()

@@ -1,19 +1,19 @@
 package dev.suil.internal.state.prune;
 
-import dev.suil.internal.step.AccessChange;
-import dev.suil.internal.types.edit.EditRemoval;
-import dev.suil.internal.types.file.FileRemoval;
-import dev.suil.plan.StepInfo;
-import dev.suil.resource.Access;
 import dev.suil.internal.declared.Desired;
+import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.edit.EditRemoval;
+import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Verdict;
+import dev.suil.plan.StepInfo;
+import dev.suil.resource.Access;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
@@ -89,10 +89,9 @@ public record Removing(LedgerEntry holding, Removable thing, Past past) implemen
     @Override
     public List<AccessChange> access(Facts facts, Work work) {
         List<AccessChange> known = thing.access(facts, work);
-        boolean unnamed = known.isEmpty() && endsAccess() && !(thing instanceof FileRemoval || thing instanceof EditRemoval);
-        return unnamed
-                ? List.of(AccessChange.of(StepInfo.Effect.ENDS, Access.Way.RIGHT, "", holding.name()))
-                : known;
+        boolean unnamed =
+                known.isEmpty() && endsAccess() && !(thing instanceof FileRemoval || thing instanceof EditRemoval);
+        return unnamed ? List.of(AccessChange.of(StepInfo.Effect.ENDS, Access.Way.RIGHT, "", holding.name())) : known;
     }
 
     public boolean endsAccess() {

@@ -3,6 +3,8 @@ package dev.suil.internal.types.account;
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.plan.StepInfo.Effect;
+import dev.suil.resource.Access.Way;
 import dev.suil.resource.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -14,8 +16,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import dev.suil.plan.StepInfo.Effect;
-import dev.suil.resource.Access.Way;
 
 /** The access that the changes of an account and of its key files give and end. */
 public final class AccountAccess {

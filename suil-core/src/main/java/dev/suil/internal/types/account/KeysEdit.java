@@ -62,7 +62,8 @@ public record KeysEdit(List<String> removed, List<String> added, boolean exact) 
                                 : StepChange.of("key", shown(line), null).ofItems(List.of(shown(line)), List.of()));
             }
         }
-        more.forEach(line -> changes.add(StepChange.of("key", null, shown(line)).ofItems(List.of(), List.of(shown(line)))));
+        more.forEach(
+                line -> changes.add(StepChange.of("key", null, shown(line)).ofItems(List.of(), List.of(shown(line)))));
         return changes;
     }
 

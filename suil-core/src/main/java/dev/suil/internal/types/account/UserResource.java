@@ -1,10 +1,8 @@
 package dev.suil.internal.types.account;
 
 import dev.suil.internal.step.AccessChange;
-import dev.suil.internal.step.StepRole;
-import dev.suil.internal.types.base.PredictedAccess;
-import dev.suil.resource.Access;
 import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
@@ -19,9 +17,11 @@ import dev.suil.internal.types.base.Ident;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.Parts;
+import dev.suil.internal.types.base.PredictedAccess;
 import dev.suil.internal.types.base.Trees;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
+import dev.suil.resource.Access;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
@@ -342,7 +342,8 @@ public record UserResource(
         Set<String> others = withoutPrimary(is.groups(), is);
         if (!wantedGroups.equals(others)) {
             changes.add(StepChange.of(
-                    "groups", is.exists() ? String.join(",", others) : null, String.join(",", wantedGroups)).ofItems(others, wantedGroups));
+                            "groups", is.exists() ? String.join(",", others) : null, String.join(",", wantedGroups))
+                    .ofItems(others, wantedGroups));
         }
         compare(changes, "comment", is.comment(), comment);
         compare(changes, "home", is.home(), home);
@@ -437,7 +438,9 @@ public record UserResource(
     public List<AccessChange> access(Facts facts, Work work) {
         return PredictedAccess.of(facts, work).stream()
                 .filter(one -> one.way() != Access.Way.KEY
-                        && !(create.system() && one.way() == Access.Way.ACCOUNT && !facts.get(fact()).exists()))
+                        && !(create.system()
+                                && one.way() == Access.Way.ACCOUNT
+                                && !facts.get(fact()).exists()))
                 .toList();
     }
 }

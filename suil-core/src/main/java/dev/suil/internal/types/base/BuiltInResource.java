@@ -2,8 +2,8 @@ package dev.suil.internal.types.base;
 
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.ChangeFacts;
-import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.text.Message;

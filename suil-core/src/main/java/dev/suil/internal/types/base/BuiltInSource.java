@@ -1,8 +1,8 @@
 package dev.suil.internal.types.base;
 
 import dev.suil.internal.step.AccessChange;
-import java.util.List;
 import dev.suil.resource.FactSource;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -3,13 +3,13 @@ package dev.suil.internal.types.base;
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.ListChange;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.plan.StepInfo.Effect;
+import dev.suil.resource.Access.Way;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import dev.suil.plan.StepInfo.Effect;
-import dev.suil.resource.Access.Way;
 
 /** Finds the access in the lines of the files of sudo, sshd and PostgreSQL. */
 public final class LineAccess {
@@ -72,7 +72,8 @@ public final class LineAccess {
         return !path.startsWith("/etc/sudoers")
                 ? rules
                 : rules.stream()
-                        .map(rule -> AccessChange.of(rule.effect(), Way.SUDO, rule.what().split(" ", 2)[0], rule.what()))
+                        .map(rule -> AccessChange.of(
+                                rule.effect(), Way.SUDO, rule.what().split(" ", 2)[0], rule.what()))
                         .toList();
     }
 
@@ -83,7 +84,8 @@ public final class LineAccess {
 
     private static List<String> grants(String path, String text) {
         return lines(text)
-                .filter(line -> AccessFiles.isGrant(path, line) || WIDENS_SUDO.matcher(line).matches())
+                .filter(line -> AccessFiles.isGrant(path, line)
+                        || WIDENS_SUDO.matcher(line).matches())
                 .map(line -> line.strip().replaceAll("\\s+", " "))
                 .toList();
     }

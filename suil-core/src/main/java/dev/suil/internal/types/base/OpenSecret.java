@@ -4,6 +4,7 @@ import dev.suil.internal.support.text.Message;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import java.util.List;
+
 /** The risk of a secret in a file that every user of the host can read. */
 public final class OpenSecret {
 

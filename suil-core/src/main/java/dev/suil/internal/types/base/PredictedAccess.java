@@ -3,6 +3,9 @@ package dev.suil.internal.types.base;
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.problem.OwnCode;
+import dev.suil.plan.StepInfo.Effect;
+import dev.suil.resource.Access;
+import dev.suil.resource.Access.Way;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Resource;
@@ -11,9 +14,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import dev.suil.plan.StepInfo.Effect;
-import dev.suil.resource.Access;
-import dev.suil.resource.Access.Way;
 
 /** The access of a step is the difference between what the facts give before it and after it. */
 public final class PredictedAccess {

@@ -1,9 +1,9 @@
 package dev.suil.internal.types.command;
 
 import dev.suil.internal.step.ChangeFacts;
-import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepChange.Aspect;
+import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.data.DigestedIfSet;
 import dev.suil.internal.support.text.Message;

@@ -4,11 +4,11 @@ import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.ListChange;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.support.text.Message;
+import dev.suil.plan.StepInfo.Effect;
+import dev.suil.resource.Access.Way;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
 import java.util.List;
-import dev.suil.plan.StepInfo.Effect;
-import dev.suil.resource.Access.Way;
 
 /** The access in the changes of a database user. Only the server knows its rights in full, so no fact predicts them. */
 final class DatabaseAccess {

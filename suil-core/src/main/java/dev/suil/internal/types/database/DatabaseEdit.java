@@ -125,7 +125,8 @@ final class DatabaseEdit {
     /** Sets all values with the name {@code field}. */
     void set(String field, Collection<String> wanted, String statement) {
         Set<String> is = then.all(field);
-        StepChange change = StepChange.of(field, list(is), list(new TreeSet<>(wanted))).ofItems(is, new TreeSet<>(wanted));
+        StepChange change =
+                StepChange.of(field, list(is), list(new TreeSet<>(wanted))).ofItems(is, new TreeSet<>(wanted));
         step(!is.equals(Set.copyOf(wanted)), change, statement, then.with(field, wanted));
     }
 

@@ -1,7 +1,7 @@
 package dev.suil.internal.types.database;
 
-import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;

@@ -124,7 +124,10 @@ record PostgresqlPrivileges(DatabaseServer server, String role, String database,
         boolean differs = isNew && !level.equals("none") || !is.get("missing").isEmpty();
         parts.step(
                 differs,
-                StepChange.of("privileges in " + database, exists ? "others" : null, level).ofItems(exists && level.equals("none") ? List.of("others") : List.of(), level.equals("none") ? List.of() : List.of(level)),
+                StepChange.of("privileges in " + database, exists ? "others" : null, level)
+                        .ofItems(
+                                exists && level.equals("none") ? List.of("others") : List.of(),
+                                level.equals("none") ? List.of() : List.of(level)),
                 server.operation(
                         Messages.text("PostgresqlPrivileges.grant", role, database, level),
                         DatabaseServer.connect(database) + "BEGIN;\n" + missing()

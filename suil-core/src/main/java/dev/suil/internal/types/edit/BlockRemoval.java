@@ -1,8 +1,8 @@
 package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.TextFile;
 import dev.suil.internal.types.base.AccessFiles;
+import dev.suil.internal.types.base.TextFile;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Precious;
 import dev.suil.internal.types.removal.SuilLogin;

@@ -1,13 +1,13 @@
 package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.AccessFiles;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.FileEdit;
 import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.TextLines;
-import dev.suil.internal.types.base.AccessFiles;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;

@@ -1,6 +1,5 @@
 package dev.suil.internal.types.edit;
 
-import dev.suil.internal.types.base.OpenSecret;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepChange.Aspect;
 import dev.suil.internal.step.Work;
@@ -16,6 +15,7 @@ import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.Locks;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.NewContent;
+import dev.suil.internal.types.base.OpenSecret;
 import dev.suil.internal.types.base.Validators;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.resource.Bytes;
@@ -102,7 +102,12 @@ public record EditedFile(
             changes.add(StepChange.of(Aspect.MODE, "mode", null, after.modeText()));
         }
         changes.add(StepChange.of(new Change.Content("content", is.exists() ? old.toArray() : null, then.toArray())));
-        return new Work(changes, operations(edit, is.exists() ? old : null, then), FilesSource.predict(path, after), false, secret && !edit.removes() ? OpenSecret.in(path, after, facts) : List.of());
+        return new Work(
+                changes,
+                operations(edit, is.exists() ? old : null, then),
+                FilesSource.predict(path, after),
+                false,
+                secret && !edit.removes() ? OpenSecret.in(path, after, facts) : List.of());
     }
 
     private Bytes content(FileState is) {

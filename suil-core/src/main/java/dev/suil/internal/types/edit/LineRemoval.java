@@ -1,10 +1,10 @@
 package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.AccessFiles;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.TextFile;
 import dev.suil.internal.types.base.TextLines;
-import dev.suil.internal.types.base.AccessFiles;
 import dev.suil.internal.types.file.Originals;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Precious;

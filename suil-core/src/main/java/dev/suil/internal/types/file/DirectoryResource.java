@@ -1,7 +1,7 @@
 package dev.suil.internal.types.file;
 
-import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.data.DigestedIfSet;
 import dev.suil.internal.support.text.Message;
@@ -308,7 +308,9 @@ public record DirectoryResource(
 
     @Override
     public List<Message> risks() {
-        return (absent ? recurse : purge) && !path.startsWith("/etc/suil/") ? List.of(Message.of("ResourceComparison.empties")) : List.of();
+        return (absent ? recurse : purge) && !path.startsWith("/etc/suil/")
+                ? List.of(Message.of("ResourceComparison.empties"))
+                : List.of();
     }
 
     @Override

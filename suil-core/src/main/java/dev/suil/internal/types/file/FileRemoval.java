@@ -1,11 +1,11 @@
 package dev.suil.internal.types.file;
 
-import dev.suil.internal.types.base.AccessFiles;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.AccessFiles;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.FileKey;

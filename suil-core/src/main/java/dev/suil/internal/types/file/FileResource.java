@@ -1,9 +1,7 @@
 package dev.suil.internal.types.file;
 
-import dev.suil.internal.step.StepRole;
-import dev.suil.internal.types.base.LineAccess;
-import dev.suil.internal.types.base.OpenSecret;
 import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.data.DigestedIfSet;
 import dev.suil.internal.support.text.Message;
@@ -21,10 +19,12 @@ import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FileState.Type;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.FollowedFiles;
+import dev.suil.internal.types.base.LineAccess;
 import dev.suil.internal.types.base.Locks;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.NewContent;
 import dev.suil.internal.types.base.OnceFields;
+import dev.suil.internal.types.base.OpenSecret;
 import dev.suil.internal.types.base.Partial;
 import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.internal.types.base.Validators;

@@ -1,7 +1,7 @@
 package dev.suil.internal.types.file;
 
-import dev.suil.internal.types.base.AccessFiles;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.AccessFiles;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.removal.Past;

@@ -38,8 +38,7 @@ record DeclaredRules(Map<String, String> rules) {
     static final Fact<Trees.Key, Trees.Entries> ENTRIES =
             new Fact<>(Trees.INSTANCE, Trees.Key.all(FirewallDefault.FOLDER));
 
-    static final Pattern RULE =
-            Pattern.compile("(?:ip6? saddr (\\S+) )?(?:(tcp|udp) dport \\{ (.*) } )?accept");
+    static final Pattern RULE = Pattern.compile("(?:ip6? saddr (\\S+) )?(?:(tcp|udp) dport \\{ (.*) } )?accept");
     private static final Pattern RANGE = Pattern.compile("([0-9]{1,5})(?:-([0-9]{1,5}))?");
 
     private static final Comparator<String> BY_NUMBER =

@@ -2,11 +2,8 @@ package dev.suil.internal.types.network;
 
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.ChangeFacts;
-import dev.suil.internal.step.StepRole;
-import dev.suil.internal.types.base.FileState;
-import dev.suil.plan.StepInfo;
-import dev.suil.resource.Access;
 import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
@@ -15,6 +12,7 @@ import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.CommandCheck;
 import dev.suil.internal.types.base.CommandChecks;
+import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.Parts;
@@ -23,6 +21,8 @@ import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.network.FirewallPorts.Ports;
 import dev.suil.internal.types.service.SystemdScripts;
 import dev.suil.internal.types.service.SystemdServiceResource;
+import dev.suil.plan.StepInfo;
+import dev.suil.resource.Access;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
@@ -296,7 +296,8 @@ public record FirewallDefault(@Nullable String policy, DeclaredRules items) impl
 
     @Override
     public boolean isCreatedBy(List<StepChange> changes) {
-        return changes.stream().anyMatch(change -> change.content() != null && change.content().from() == null);
+        return changes.stream()
+                .anyMatch(change -> change.content() != null && change.content().from() == null);
     }
 
     @Override
@@ -306,7 +307,8 @@ public record FirewallDefault(@Nullable String policy, DeclaredRules items) impl
 
     @Override
     public List<AccessChange> access(Facts facts, Work work) {
-        boolean on = table().reads().stream().anyMatch(fact -> facts.get(fact) instanceof FileState file && file.isFile());
+        boolean on =
+                table().reads().stream().anyMatch(fact -> facts.get(fact) instanceof FileState file && file.isFile());
         if (on == (policy == null)) {
             return List.of(AccessChange.of(
                     on ? StepInfo.Effect.BEGINS : StepInfo.Effect.ENDS, Access.Way.OTHER_PORTS, "", ""));

@@ -2,17 +2,16 @@ package dev.suil.internal.types.network;
 
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.ChangeFacts;
-import dev.suil.internal.step.StepRole;
-import dev.suil.internal.types.base.FileKey;
-import dev.suil.internal.types.base.FileState;
-import java.util.HashMap;
 import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AllOrNothing;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.FileKey;
+import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.file.FileResource;
@@ -26,6 +25,7 @@ import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -152,10 +152,12 @@ public record FirewallRules(String name, @Nullable Bytes rules, boolean limited,
     /** Without the firewall, every port is open anyway. */
     @Override
     public List<AccessChange> access(Facts facts, Work work) {
-        if (!enforced && !facts.get(FilesSource.attributes(FirewallDefault.TABLE)).exists()) {
+        if (!enforced
+                && !facts.get(FilesSource.attributes(FirewallDefault.TABLE)).exists()) {
             return List.of();
         }
-        Map<String, String> files = facts.has(FirewallPorts.ALL) ? facts.get(FirewallPorts.ALL).rules() : Map.of();
+        Map<String, String> files =
+                facts.has(FirewallPorts.ALL) ? facts.get(FirewallPorts.ALL).rules() : Map.of();
         Fact<FileKey, FileState> own = FilesSource.content(file().path(), null);
         String before = Optional.of(own)
                 .filter(facts::has)

@@ -1,9 +1,10 @@
 package dev.suil.internal.types.network;
 
+import dev.suil.internal.step.AccessChange;
+import dev.suil.plan.StepInfo.Effect;
+import dev.suil.resource.Access;
 import dev.suil.resource.Bytes;
 import java.nio.charset.StandardCharsets;
-import org.jspecify.annotations.Nullable;
-import dev.suil.internal.step.AccessChange;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -12,8 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
-import dev.suil.plan.StepInfo.Effect;
-import dev.suil.resource.Access;
+import org.jspecify.annotations.Nullable;
 
 /** Says which ports open and close when the rules of the firewall change. */
 public final class PortAccess {

@@ -1,7 +1,7 @@
 package dev.suil.internal.types.remark;
 
-import dev.suil.internal.step.StepRole;
 import dev.suil.internal.released.stored.StoredDigests;
+import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Bytes;

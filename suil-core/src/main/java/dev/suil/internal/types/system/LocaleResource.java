@@ -154,7 +154,13 @@ public record LocaleResource(
             throw new PlanException(Messages.text("LocaleResource.missingPackage", LIST));
         }
         parts.add("list", entry());
-        StepChange change = StepChange.of(usable != absent ? StepChange.Aspect.OTHER : absent ? StepChange.Aspect.REMOVAL : StepChange.Aspect.CREATION, "locale", Check.presence(usable), Check.presence(!absent));
+        StepChange change = StepChange.of(
+                usable != absent
+                        ? StepChange.Aspect.OTHER
+                        : absent ? StepChange.Aspect.REMOVAL : StepChange.Aspect.CREATION,
+                "locale",
+                Check.presence(usable),
+                Check.presence(!absent));
         Operation generate = Operation.of(
                 absent
                         ? Messages.text("LocaleResource.remove", locale)

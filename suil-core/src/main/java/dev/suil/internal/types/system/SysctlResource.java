@@ -1,8 +1,8 @@
 package dev.suil.internal.types.system;
 
 import dev.suil.internal.step.ChangeFacts;
-import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Message;

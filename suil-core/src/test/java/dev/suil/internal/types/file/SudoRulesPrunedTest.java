@@ -1,8 +1,8 @@
 package dev.suil.internal.types.file;
 
-import dev.suil.internal.types.base.AccessFiles;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.internal.types.base.AccessFiles;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;

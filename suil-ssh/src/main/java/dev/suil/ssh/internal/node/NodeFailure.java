@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.node;
 
-import dev.suil.internal.step.NodeFacts;
 import dev.suil.SuilException;
+import dev.suil.internal.step.NodeFacts;
 import dev.suil.internal.support.problem.KeptCauses;
 import dev.suil.internal.support.problem.OldLibrary;
 import dev.suil.internal.support.problem.OwnCode;
@@ -64,7 +64,8 @@ public final class NodeFailure extends Exception {
 
     /** Returns a failure that combines this one with {@code next}. */
     public NodeFailure and(NodeFailure next) {
-        return new NodeFailure(code, getMessage() + "\n" + next.getMessage(), next.hint, problems).startingWith(firstLine);
+        return new NodeFailure(code, getMessage() + "\n" + next.getMessage(), next.hint, problems)
+                .startingWith(firstLine);
     }
 
     /** Says what the first line of this new failure consists of, and returns it. */

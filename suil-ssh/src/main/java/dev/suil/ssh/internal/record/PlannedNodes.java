@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+
 /** The nodes of a saved plan, with the stored form of their steps. A released record can get no further component. */
 public final class PlannedNodes extends AbstractList<PlannedNode> {
 

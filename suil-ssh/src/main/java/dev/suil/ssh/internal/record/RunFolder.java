@@ -1,10 +1,10 @@
 package dev.suil.ssh.internal.record;
 
-import dev.suil.internal.step.NodeFacts;
 import dev.suil.Shard;
 import dev.suil.data.Mapping;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.json.RecordJson;
+import dev.suil.internal.step.NodeFacts;
 import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.internal.workspace.FileTrees;
 import dev.suil.internal.yaml.YamlWriter;

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+
 /** Reads the steps in saved plans and records. Steps that this version cannot read count as missing. */
 public final class StoredSteps {
 
@@ -21,7 +22,8 @@ public final class StoredSteps {
 
     public static Map<String, NodeFacts> ofPlan(byte[] json) {
         try {
-            return Objects.requireNonNullElse(RecordReader.read(json, OfPlan.class).steps(), Map.of());
+            return Objects.requireNonNullElse(
+                    RecordReader.read(json, OfPlan.class).steps(), Map.of());
         } catch (IOException e) {
             return Map.of();
         }

@@ -10,15 +10,15 @@ import dev.suil.internal.types.account.AccountAccess;
 import dev.suil.internal.types.account.SshKey;
 import dev.suil.internal.types.base.LineAccess;
 import dev.suil.internal.types.network.PortAccess;
+import dev.suil.plan.StepInfo.Effect;
+import dev.suil.plan.StepInfo.Kind;
+import dev.suil.resource.Access.Way;
+import dev.suil.ssh.RunEvent.ShownChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import dev.suil.plan.StepInfo.Effect;
-import dev.suil.plan.StepInfo.Kind;
-import dev.suil.resource.Access.Way;
-import dev.suil.ssh.RunEvent.ShownChange;
 
 /** Guesses the access of an older step from the text of its changes. */
 final class OlderAccess {
@@ -78,7 +78,8 @@ final class OlderAccess {
             return;
         }
         boolean isNew = step.kind() == Kind.CREATE && !who.equals("root");
-        boolean service = changes.stream().anyMatch(one -> one.what().equals("shell") && !AccountAccess.isShell(one.to()));
+        boolean service =
+                changes.stream().anyMatch(one -> one.what().equals("shell") && !AccountAccess.isShell(one.to()));
         if (!service && (isNew || changes.stream().anyMatch(one -> "closed".equals(one.from())))) {
             found.add(AccessChange.of(Effect.BEGINS, Way.ACCOUNT, who, ""));
         }
@@ -96,7 +97,9 @@ final class OlderAccess {
             } else if (what.equals("expires")
                     || !isNew
                             && (what.matches("password|password_lock")
-                                    || what.equals("shell") && AccountAccess.isShell(change.from()) != AccountAccess.isShell(change.to()))) {
+                                    || what.equals("shell")
+                                            && AccountAccess.isShell(change.from())
+                                                    != AccountAccess.isShell(change.to()))) {
                 found.add(changed(who, change));
             }
         }
@@ -104,7 +107,8 @@ final class OlderAccess {
 
     private static AccessChange changed(String who, ShownChange change) {
         String unset = change.secret() ? Redactor.MARK : Messages.text("Change.unset");
-        return AccessChange.changed(who, change.what(), Objects.toString(change.from(), unset), Objects.toString(change.to(), unset));
+        return AccessChange.changed(
+                who, change.what(), Objects.toString(change.from(), unset), Objects.toString(change.to(), unset));
     }
 
     private void ofKey(ShownChange change) {
@@ -135,7 +139,8 @@ final class OlderAccess {
                 closes(step.name());
             }
         } else if (step.kind() == Kind.CREATE || step.kind() == Kind.REMOVE) {
-            found.add(AccessChange.of(step.kind() == Kind.CREATE ? Effect.ENDS : Effect.BEGINS, Way.OTHER_PORTS, "", ""));
+            found.add(
+                    AccessChange.of(step.kind() == Kind.CREATE ? Effect.ENDS : Effect.BEGINS, Way.OTHER_PORTS, "", ""));
         }
         changes.stream()
                 .filter(change -> change.what().equals("items"))

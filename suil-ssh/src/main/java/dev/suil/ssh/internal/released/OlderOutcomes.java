@@ -4,6 +4,8 @@ import dev.suil.internal.step.ChangeFacts;
 import dev.suil.internal.step.NodeFacts;
 import dev.suil.internal.step.StepFacts;
 import dev.suil.internal.step.StepRole;
+import dev.suil.plan.StepInfo.Kind;
+import dev.suil.plan.StepInfo.Outcome;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.PlannedNode;
 import java.util.ArrayList;
@@ -15,8 +17,6 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import dev.suil.plan.StepInfo.Kind;
-import dev.suil.plan.StepInfo.Outcome;
 
 /** Guesses what became of each step of an older record, from its operations and from the words of its message. */
 final class OlderOutcomes {
@@ -53,7 +53,9 @@ final class OlderOutcomes {
                             && before.type().equals(step.type())
                             && JOINED.contains(step.type());
             boolean ran = started.contains(step.resource()) ? done.contains(step.resource()) : joins && isCertain(step);
-            Outcome otherwise = started.contains(step.resource()) ? Outcome.FAILED : finished ? Outcome.NOT_NEEDED : Outcome.NOT_REACHED;
+            Outcome otherwise = started.contains(step.resource())
+                    ? Outcome.FAILED
+                    : finished ? Outcome.NOT_NEEDED : Outcome.NOT_REACHED;
             steps.add(step.with(ran ? afterGoingBack(step, Objects.toString(message, "")) : otherwise));
             before = ran ? step : null;
         }
@@ -68,11 +70,13 @@ final class OlderOutcomes {
                 node.message(),
                 List.of(),
                 node.planned().stream()
-                        .map(one -> new PlannedNode.Resource(one.module(), one.resource(), one.place(), one.changes(), List.of(), false, null))
+                        .map(one -> new PlannedNode.Resource(
+                                one.module(), one.resource(), one.place(), one.changes(), List.of(), false, null))
                         .toList(),
                 node.operations().stream()
                         .filter(one -> one.resource().startsWith(HANDLER))
-                        .map(one -> new PlannedNode.Handler(one.module(), one.resource().substring(HANDLER.length()), false, null))
+                        .map(one -> new PlannedNode.Handler(
+                                one.module(), one.resource().substring(HANDLER.length()), false, null))
                         .toList(),
                 node.risks(),
                 node.leftovers());
@@ -89,10 +93,13 @@ final class OlderOutcomes {
         String path = Objects.requireNonNullElse(step.path(), step.name());
         List<MatchResult> lists = WENT_BACK.matcher(message).results().toList();
         if (message.lines().anyMatch(line -> line.strip().startsWith(UNDONE))
-                || lists.stream().anyMatch(list -> List.of(list.group(1).split(", ", -1)).contains(path))) {
+                || lists.stream()
+                        .anyMatch(list -> List.of(list.group(1).split(", ", -1)).contains(path))) {
             return Outcome.TAKEN_BACK;
         }
-        return path.startsWith("/") && lists.stream().anyMatch(list -> list.group(2) != null) ? Outcome.UNKNOWN : Outcome.DONE;
+        return path.startsWith("/") && lists.stream().anyMatch(list -> list.group(2) != null)
+                ? Outcome.UNKNOWN
+                : Outcome.DONE;
     }
 
     private static NodeFacts.@Nullable Failed firstLine(String message) {

@@ -4,13 +4,17 @@ import dev.suil.diff.Difference;
 import dev.suil.internal.check.diff.DiffStep;
 import dev.suil.internal.plan.StepDescriptions;
 import dev.suil.internal.step.ChangeFacts;
+import dev.suil.internal.step.ChangeFacts.Trait;
 import dev.suil.internal.step.ListChange;
 import dev.suil.internal.step.NodeFacts;
 import dev.suil.internal.step.StepFacts;
 import dev.suil.internal.step.StepRole;
+import dev.suil.plan.StepInfo.Certainty;
+import dev.suil.plan.StepInfo.Kind;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.PlannedNode;
+import dev.suil.ssh.RunEvent.ShownChange;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -19,10 +23,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import dev.suil.internal.step.ChangeFacts.Trait;
-import dev.suil.plan.StepInfo.Certainty;
-import dev.suil.plan.StepInfo.Kind;
-import dev.suil.ssh.RunEvent.ShownChange;
 
 /**
  * Guesses the stored form of steps from their text. Releases up to 0.5.0 stored none, and neither does a program that
@@ -44,11 +44,13 @@ public final class OlderSteps {
             node.leftovers().stream()
                     .filter(one -> risk.endsWith(": access ends: " + one.name()))
                     .findFirst()
-                    .ifPresentOrElse(one -> ending.add(one.name()), () -> risks.add(risk.replaceFirst("^\\(\\w+\\): ", "")));
+                    .ifPresentOrElse(
+                            one -> ending.add(one.name()), () -> risks.add(risk.replaceFirst("^\\(\\w+\\): ", "")));
         }
         for (PlannedNode.Resource resource : node.resources()) {
             StepFacts step = of(resource, node.leftovers());
-            steps.add(step.withDangers(OlderAccess.of(step, resource.changes(), ending.contains(step.subject())), List.of()));
+            steps.add(step.withDangers(
+                    OlderAccess.of(step, resource.changes(), ending.contains(step.subject())), List.of()));
         }
         for (PlannedNode.Handler handler : node.handlers()) {
             steps.add(StepFacts.handler(StepDescriptions.shown(handler.module()), handler.handler())
@@ -62,12 +64,11 @@ public final class OlderSteps {
     }
 
     public static DiffStep of(Difference difference) {
-        Kind kind =
-                switch (difference.kind()) {
-                    case ADDED -> Kind.CREATE;
-                    case CHANGED -> Kind.CHANGE;
-                    case REMOVED -> Kind.REMOVE;
-                };
+        Kind kind = switch (difference.kind()) {
+            case ADDED -> Kind.CREATE;
+            case CHANGED -> Kind.CHANGE;
+            case REMOVED -> Kind.REMOVE;
+        };
         List<ShownChange> changes = difference.details().stream()
                 .map(one -> new ShownChange(one.what(), one.from(), one.to(), one.diff(), false))
                 .toList();
@@ -75,11 +76,18 @@ public final class OlderSteps {
                 .with(difference.doubt() == null ? Certainty.CERTAIN : Certainty.UNDECIDED, null);
         return new DiffStep(
                 difference,
-                step.withDangers(OlderAccess.of(step, changes, false), Stream.ofNullable(difference.risk()).map(risk -> step.subject() + ": " + risk).toList()),
-                difference.handlers().stream().map(name -> StepFacts.handler(step.module(), name)).toList(),
+                step.withDangers(
+                        OlderAccess.of(step, changes, false),
+                        Stream.ofNullable(difference.risk())
+                                .map(risk -> step.subject() + ": " + risk)
+                                .toList()),
+                difference.handlers().stream()
+                        .map(name -> StepFacts.handler(step.module(), name))
+                        .toList(),
                 List.of(),
                 List.of(),
                 null,
+                false,
                 DiffStep.Scope.OWN,
                 true);
     }
@@ -87,16 +95,21 @@ public final class OlderSteps {
     private static StepFacts of(PlannedNode.Resource resource, List<PlannedLeftover> leftovers) {
         String id = resource.resource();
         boolean pruned = id.startsWith(LEFTOVER);
-        String subject = pruned ? id.substring(LEFTOVER.length()) : id.equals("upgrade restart") ? "reboot after upgrades" : id;
+        String subject =
+                pruned ? id.substring(LEFTOVER.length()) : id.equals("upgrade restart") ? "reboot after upgrades" : id;
         String module = leftovers.stream()
                 .filter(one -> pruned && one.name().equals(subject))
                 .map(PlannedLeftover::module)
                 .findFirst()
                 .orElse(StepDescriptions.shown(resource.module()));
         boolean holds = resource.changes().stream()
-                .anyMatch(one -> one.diff() == null && one.preview() != null && !one.preview().startsWith("@@"));
+                .anyMatch(one -> one.diff() == null
+                        && one.preview() != null
+                        && !one.preview().startsWith("@@"));
         return described(module, id, subject, pruned ? Kind.REMOVE : kind(id, resource.changes()), resource.changes())
-                .with(!resource.undecided() ? Certainty.CERTAIN : holds ? Certainty.RECHECKED : Certainty.UNDECIDED, null);
+                .with(
+                        !resource.undecided() ? Certainty.CERTAIN : holds ? Certainty.RECHECKED : Certainty.UNDECIDED,
+                        null);
     }
 
     private static StepFacts described(String module, String id, String subject, Kind kind, List<ShownChange> changes) {
@@ -105,7 +118,8 @@ public final class OlderSteps {
         String name = words[1].strip();
         StepFacts step = StepFacts.of(module, words[0], name, kind, role)
                 .named(id, role == StepRole.EDIT ? name.split(": ", 2)[0] : null);
-        return step.withChanges(changes.stream().map(change -> describe(step, change, changes)).toList());
+        return step.withChanges(
+                changes.stream().map(change -> describe(step, change, changes)).toList());
     }
 
     private static StepRole role(String subject, String type) {
@@ -119,7 +133,8 @@ public final class OlderSteps {
             case "firewall" -> subject.equals("firewall default") ? StepRole.FIREWALL : StepRole.FIREWALL_RULE;
             case "command" -> StepRole.COMMAND;
             case "assert", "risk" -> StepRole.CHECK;
-            default -> type.matches("user|group|authorized_key|(postgresql|mariadb)_.*") ? StepRole.NAMED : StepRole.OTHER;
+            default ->
+                type.matches("user|group|authorized_key|(postgresql|mariadb)_.*") ? StepRole.NAMED : StepRole.OTHER;
         };
     }
 
@@ -137,7 +152,9 @@ public final class OlderSteps {
                 .toList();
         if (isGone(first) && !first.what().matches("others|old files|comment") && !"undeclared".equals(first.from())
                 || keys && changes.stream().allMatch(change -> change.to() == null)
-                || !id.matches("(?s)(file|firewall) .*") && !lines.isEmpty() && lines.stream().allMatch(line -> line.startsWith("-"))) {
+                || !id.matches("(?s)(file|firewall) .*")
+                        && !lines.isEmpty()
+                        && lines.stream().allMatch(line -> line.startsWith("-"))) {
             return Kind.REMOVE;
         }
         boolean fresh = (keys || id.matches("(?s)(git|archive|certificate) .*"))
@@ -156,13 +173,18 @@ public final class OlderSteps {
     private static ChangeFacts describe(StepFacts step, ShownChange change, List<ShownChange> all) {
         String what = change.what();
         boolean lines = change.diff() != null;
-        boolean list = !lines && (LISTS.contains(what) || what.endsWith("key") && (change.from() == null) != (change.to() == null));
+        boolean list = !lines
+                && (LISTS.contains(what) || what.endsWith("key") && (change.from() == null) != (change.to() == null));
         return new ChangeFacts(List.of(), list ? items(change) : null)
                 .with(Trait.IMPLIED, !lines && !change.secret() && isImplied(step, change, all))
                 .with(Trait.REMOVAL, isGone(change))
                 .with(Trait.UNREAD, UNKNOWN.equals(change.from()))
                 .with(Trait.COPY, lines && change.preview() != null)
-                .with(Trait.GENERATED, lines && (step.role() == StepRole.FIREWALL || step.role() == StepRole.KERNEL_SETTING && all.size() > 1));
+                .with(
+                        Trait.GENERATED,
+                        lines
+                                && (step.role() == StepRole.FIREWALL
+                                        || step.role() == StepRole.KERNEL_SETTING && all.size() > 1));
     }
 
     static ListChange items(ShownChange change) {
@@ -176,18 +198,24 @@ public final class OlderSteps {
         String what = change.what();
         boolean presence = what.equals(step.type())
                 || what.equals(step.name())
-                || what.matches("(.* )?type|state|exists|ready|role|database") && !step.type().startsWith("selinux_");
+                || what.matches("(.* )?type|state|exists|ready|role|database")
+                        && !step.type().startsWith("selinux_");
         if (Objects.toString(change.preview(), "").startsWith("@@")) {
             return false;
         }
         return switch (step.kind()) {
             case CREATE ->
                 change.from() == null
-                        ? "".equals(change.to()) || step.type().matches("cron|firewall") && what.matches("mode|owner|group")
+                        ? "".equals(change.to())
+                                || step.type().matches("cron|firewall") && what.matches("mode|owner|group")
                         : isMissing(change)
                                 && (presence && String.valueOf(change.to()).matches("[a-z]+")
-                                        || "installed".equals(change.to()) && all.size() == step.name().split(", ", -1).length);
-            case REMOVE -> presence && isGone(change) && (isMissing(change) || !String.valueOf(change.from()).contains(" "));
+                                        || "installed".equals(change.to())
+                                                && all.size() == step.name().split(", ", -1).length);
+            case REMOVE ->
+                presence
+                        && isGone(change)
+                        && (isMissing(change) || !String.valueOf(change.from()).contains(" "));
             case RUN -> presence && !"done with other triggers".equals(change.from());
             default -> false;
         };

@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.released;
 
-import dev.suil.plan.NodePlan;
 import dev.suil.Node;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.module.LoadedModule;
@@ -16,6 +15,7 @@ import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.service.UnitFiles;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
+import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Resource;
@@ -128,11 +128,19 @@ public record ReleasedPlan(
     }
 
     /** Adds the risks that no release up to 0.5.0 knew, if {@code plan} is of one. */
-    public static PlannedNode withLaterRisks(SavedPlan plan, PlannedNode saved, NodePlan now, UnaryOperator<String> wording) {
+    public static PlannedNode withLaterRisks(
+            SavedPlan plan, PlannedNode saved, NodePlan now, UnaryOperator<String> wording) {
         Stream<String> later = risks(
-                now.modules(), step -> true, risk -> risk.is("OpenSecret.readable") || risk.is("MountResource.hides"), wording);
+                now.modules(),
+                step -> true,
+                risk -> risk.is("OpenSecret.readable") || risk.is("MountResource.hides"),
+                wording);
         return version(plan).matches("0\\.[1-5]\\..*")
-                ? PlanCopies.of(saved, saved.resources(), saved.handlers(), Stream.concat(saved.risks().stream(), later).toList())
+                ? PlanCopies.of(
+                        saved,
+                        saved.resources(),
+                        saved.handlers(),
+                        Stream.concat(saved.risks().stream(), later).toList())
                 : saved;
     }
 

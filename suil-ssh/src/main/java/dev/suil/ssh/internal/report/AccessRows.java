@@ -3,6 +3,8 @@ package dev.suil.ssh.internal.report;
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.ListChange;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.plan.StepInfo.Effect;
+import dev.suil.resource.Access.Way;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,8 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import dev.suil.plan.StepInfo.Effect;
-import dev.suil.resource.Access.Way;
 
 /** Words the access that begins and ends. An account that comes or goes has one row, with its keys, groups and rules. */
 final class AccessRows {
@@ -31,7 +31,10 @@ final class AccessRows {
     private final Map<Entry, Set<String>> all = new LinkedHashMap<>();
 
     void add(AccessChange access, boolean certain, List<String> nodes) {
-        all.computeIfAbsent(new Entry(access, certain && access.condition() != AccessChange.Condition.HOST), any -> new LinkedHashSet<>()).addAll(nodes);
+        all.computeIfAbsent(
+                        new Entry(access, certain && access.condition() != AccessChange.Condition.HOST),
+                        any -> new LinkedHashSet<>())
+                .addAll(nodes);
     }
 
     /** Each row with its nodes. */
@@ -48,11 +51,16 @@ final class AccessRows {
         Map<Row, Set<String>> rows = new LinkedHashMap<>();
         along.forEach((entry, own) -> {
             AccessChange access = entry.access();
-            Row row = row(access.effect(), words(access, own), entry.certain(), access.condition() == AccessChange.Condition.PRUNING);
+            Row row = row(
+                    access.effect(),
+                    words(access, own),
+                    entry.certain(),
+                    access.condition() == AccessChange.Condition.PRUNING);
             rows.computeIfAbsent(row, any -> new LinkedHashSet<>()).addAll(left.getOrDefault(entry, Set.of()));
         });
-        ports(left).forEach((change, ports) -> rows.computeIfAbsent(row(ports, change), any -> new LinkedHashSet<>())
-                .addAll(change.nodes()));
+        ports(left)
+                .forEach((change, ports) -> rows.computeIfAbsent(row(ports, change), any -> new LinkedHashSet<>())
+                        .addAll(change.nodes()));
         return rows;
     }
 
@@ -66,7 +74,8 @@ final class AccessRows {
         all.forEach((entry, nodes) -> {
             Effect opposite = entry.access().effect() == Effect.BEGINS ? Effect.ENDS : Effect.BEGINS;
             Set<String> real = new LinkedHashSet<>(nodes);
-            real.removeAll(byEffect.getOrDefault(List.of(opposite, entry.access().identity()), Set.of()));
+            real.removeAll(
+                    byEffect.getOrDefault(List.of(opposite, entry.access().identity()), Set.of()));
             if (!real.isEmpty()) {
                 left.put(entry, real);
             }
@@ -75,9 +84,12 @@ final class AccessRows {
     }
 
     private static Row row(Effect effect, String words, boolean certain, boolean ifPruned) {
-        RowMark mark = effect == Effect.BEGINS ? RowMark.NEW : effect == Effect.ENDS ? RowMark.REMOVED : RowMark.CHANGED;
+        RowMark mark =
+                effect == Effect.BEGINS ? RowMark.NEW : effect == Effect.ENDS ? RowMark.REMOVED : RowMark.CHANGED;
         String text = ifPruned ? Messages.text("AccessRows.ifPruned", words) : words;
-        return certain ? Row.of(mark, text) : Row.of(RowMark.UNKNOWN, Messages.text("AccessRows.maybe", mark.before(text)));
+        return certain
+                ? Row.of(mark, text)
+                : Row.of(RowMark.UNKNOWN, Messages.text("AccessRows.maybe", mark.before(text)));
     }
 
     private static String words(AccessChange access, List<AccessChange> along) {
@@ -87,26 +99,38 @@ final class AccessRows {
         String what = access.what();
         return switch (access.way()) {
             case ACCOUNT -> ends ? Messages.text("AccessRows.accountEnds", who) : account(who, along);
-            case KEY -> ends ? Messages.text("AccessRows.keyEnds", who, what) : Messages.text("AccessRows.key", who, what);
-            case GROUP -> ends ? Messages.text("AccessRows.groupEnds", who, what) : Messages.text("AccessRows.group", who, what);
+            case KEY ->
+                ends ? Messages.text("AccessRows.keyEnds", who, what) : Messages.text("AccessRows.key", who, what);
+            case GROUP ->
+                ends ? Messages.text("AccessRows.groupEnds", who, what) : Messages.text("AccessRows.group", who, what);
             case SUDO -> Messages.text("AccessRows.sudo", what);
-            case OTHER_PORTS -> begins ? Messages.text("AccessRows.firewallOff") : Messages.text("AccessRows.firewallOn");
-            case PORT, RIGHT -> !who.isEmpty() ? who + ": " + what : ends ? Messages.text("AccessRows.ends", what) : what;
+            case OTHER_PORTS ->
+                begins ? Messages.text("AccessRows.firewallOff") : Messages.text("AccessRows.firewallOn");
+            case PORT, RIGHT ->
+                !who.isEmpty() ? who + ": " + what : ends ? Messages.text("AccessRows.ends", what) : what;
         };
     }
 
     private static String account(String who, List<AccessChange> along) {
         int keys = of(Way.KEY, along).size();
         List<String> words = new ArrayList<>();
-        words.add(keys == 0 ? Messages.text("AccessRows.account", who) : Messages.text("AccessRows.login", who, Messages.count(keys, "key")));
+        words.add(
+                keys == 0
+                        ? Messages.text("AccessRows.account", who)
+                        : Messages.text("AccessRows.login", who, Messages.count(keys, "key")));
         of(Way.GROUP, along).forEach(group -> words.add(Messages.text("AccessRows.inGroup", group)));
-        of(Way.SUDO, along).forEach(rule -> words.add(Messages.text("AccessRows.withSudo", rule.substring(who.length()).strip())));
+        of(Way.SUDO, along)
+                .forEach(rule -> words.add(Messages.text(
+                        "AccessRows.withSudo", rule.substring(who.length()).strip())));
         of(Way.RIGHT, along).forEach(right -> words.add(Messages.text("AccessRows.withRight", right)));
         return String.join(", ", words);
     }
 
     private static List<String> of(Way way, List<AccessChange> all) {
-        return all.stream().filter(one -> one.way() == way).map(AccessChange::what).toList();
+        return all.stream()
+                .filter(one -> one.way() == way)
+                .map(AccessChange::what)
+                .toList();
     }
 
     /** The ports with the same change of their senders share a row. */
@@ -114,7 +138,8 @@ final class AccessRows {
         Map<List<?>, List<Entry>> byPort = new LinkedHashMap<>();
         entries.forEach((entry, nodes) -> {
             if (entry.access().way() == Way.PORT) {
-                byPort.computeIfAbsent(List.of(entry.access().what(), entry.certain(), nodes), any -> new ArrayList<>()).add(entry);
+                byPort.computeIfAbsent(List.of(entry.access().what(), entry.certain(), nodes), any -> new ArrayList<>())
+                        .add(entry);
             }
         });
         Map<Ports, List<String>> alike = new LinkedHashMap<>();
@@ -129,13 +154,15 @@ final class AccessRows {
                     first.certain(),
                     port.stream().allMatch(one -> one.access().condition() == AccessChange.Condition.PRUNING),
                     entries.getOrDefault(first, Set.of()));
-            alike.computeIfAbsent(change, any -> new ArrayList<>()).add(first.access().what());
+            alike.computeIfAbsent(change, any -> new ArrayList<>())
+                    .add(first.access().what());
         }
         return alike;
     }
 
     private static Row row(List<String> ports, Ports change) {
-        String port = ports.equals(List.of("")) ? Messages.text("AccessRows.allPorts") : "port " + String.join(", ", ports);
+        String port =
+                ports.equals(List.of("")) ? Messages.text("AccessRows.allPorts") : "port " + String.join(", ", ports);
         ListChange senders = change.senders();
         String added = names(senders.added());
         String removed = names(senders.removed());

@@ -3,8 +3,8 @@ package dev.suil.ssh.internal.report;
 import dev.suil.internal.step.ChangeFacts;
 import dev.suil.internal.step.ListChange;
 import dev.suil.internal.support.text.Messages;
-import org.jspecify.annotations.Nullable;
 import dev.suil.ssh.RunEvent.ShownChange;
+import org.jspecify.annotations.Nullable;
 
 /** Says in a few words how a value changes. */
 final class ChangeWords {
@@ -34,7 +34,9 @@ final class ChangeWords {
         ShownChange shown = change.shown();
         ListChange items = change.facts().items();
         String diff = shown.diff();
-        if (shown.secret() || items != null && !items.removed().isEmpty() || shown.from() != null && change.lines().isPresent()) {
+        if (shown.secret()
+                || items != null && !items.removed().isEmpty()
+                || shown.from() != null && change.lines().isPresent()) {
             return of(change);
         } else if (items != null && items.size() > 0) {
             return change.what() + " " + String.join(", ", items.added());

@@ -1,22 +1,20 @@
 package dev.suil.ssh.internal.report;
 
-import dev.suil.internal.check.diff.DiffStep;
-import dev.suil.internal.step.StepFacts;
-import dev.suil.internal.step.StepRole;
-import dev.suil.plan.StepInfo;
-import dev.suil.ssh.internal.released.OlderSteps;
-import org.jspecify.annotations.Nullable;
-import dev.suil.internal.check.diff.DiffStep.Scope;
 import dev.suil.diff.Difference;
 import dev.suil.diff.WorkspaceDiff;
+import dev.suil.internal.check.diff.DiffStep;
+import dev.suil.internal.check.diff.DiffStep.Scope;
 import dev.suil.internal.check.diff.DifferenceList;
+import dev.suil.internal.step.StepFacts;
+import dev.suil.internal.step.StepRole;
 import dev.suil.internal.support.data.ListOrder;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.plan.StepInfo;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.ssh.RunEvent.ShownChange;
+import dev.suil.ssh.internal.released.OlderSteps;
 import dev.suil.ssh.internal.report.ChangeReport.Block;
-import dev.suil.ssh.internal.report.ChangeReport.Kind;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -24,6 +22,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The report for {@code suil diff}. */
 public final class DiffReport {
@@ -39,6 +40,8 @@ public final class DiffReport {
     private final NewNodeRows newNodes;
     /** The steps of each module that a node no longer has, by the node and the module. */
     private final Map<List<String>, List<ReportedStep>> dropped = new LinkedHashMap<>();
+    /** Those of them whose things go only in a run that prunes. */
+    private final Set<List<String>> unpruned = new HashSet<>();
     /** The names of the things that have each risk. */
     private final Map<Risk, Set<String>> risks = new LinkedHashMap<>();
 
@@ -47,7 +50,9 @@ public final class DiffReport {
         String of(Set<String> names) {
             String all = String.join(", ", names);
             return module + ": "
-                    + (text.contains(NAMES) ? text.replace(NAMES, " " + all + " ") : type + " " + all + ": " + text);
+                    + (text.contains(NAMES)
+                            ? text.replace(NAMES, " " + all + " ")
+                            : text.contains(all) ? text : type + " " + all + ": " + text);
         }
     }
 
@@ -75,15 +80,21 @@ public final class DiffReport {
 
     private List<Block> blocks(WorkspaceDiff diff) {
         DifferenceList stored = diff.differences() instanceof DifferenceList own ? own : null;
-        List<DiffStep> all = stored != null ? stored.steps() : diff.differences().stream().map(OlderSteps::of).toList();
+        List<DiffStep> all = stored != null
+                ? stored.steps()
+                : diff.differences().stream().map(OlderSteps::of).toList();
         layout.groups().putAll(stored == null ? Map.of() : stored.groups());
         Set<List<String>> newModules = new HashSet<>();
         all.stream()
                 .filter(step -> step.scope() == Scope.NEW_MODULE)
-                .forEach(step -> step.difference().nodes().forEach(node -> newModules.add(List.of(node, step.facts().module()))));
+                .forEach(step -> step.difference()
+                        .nodes()
+                        .forEach(node ->
+                                newModules.add(List.of(node, step.facts().module()))));
         blocks.newModules((node, module) -> newModules.contains(List.of(node, module)));
         all.forEach(this::add);
-        dropped.forEach((module, steps) -> blocks.step(module.subList(0, 1), droppedModule(steps)));
+        dropped.forEach(
+                (module, steps) -> blocks.step(module.subList(0, 1), droppedModule(steps, unpruned.contains(module))));
         order.sorted(List.copyOf(handlers.keySet()), step -> step)
                 .forEach(step -> blocks.step(handlers.getOrDefault(step, List.of()), step));
         risks.forEach((risk, names) -> blocks.risk(risk.nodes(), risk.of(names), false));
@@ -109,12 +120,20 @@ public final class DiffReport {
         }
         for (String text : one.possibleRisks()) {
             // A ready module can have the same risk for each of many things.
-            String general = layout.isBrief(step.module()) && step.is(StepRole.PACKAGE) ? text.replace(" " + step.name() + " ", NAMES) : text;
+            String general = layout.isBrief(step.module()) && step.is(StepRole.PACKAGE)
+                    ? text.replace(" " + step.name() + " ", NAMES)
+                    : text;
             risks.computeIfAbsent(new Risk(step.module(), step.type(), general, nodes), any -> new LinkedHashSet<>())
                     .add(step.name());
         }
         if (one.scope() == Scope.DROPPED_MODULE && layout.folds()) {
-            nodes.forEach(node -> dropped.computeIfAbsent(List.of(node, step.module()), any -> new ArrayList<>()).add(step));
+            for (String node : nodes) {
+                dropped.computeIfAbsent(List.of(node, step.module()), any -> new ArrayList<>())
+                        .add(step);
+                if (one.needsPruning()) {
+                    unpruned.add(List.of(node, step.module()));
+                }
+            }
         } else if (!values || layout.isBrief(step.module())) {
             blocks.step(nodes, step);
         }
@@ -122,24 +141,42 @@ public final class DiffReport {
                 .map(handler -> ReportedStep.of(handler, List.of()).withDoubt(doubt(handler, null)))
                 .toList();
         order.add(notified);
-        notified.forEach(handler -> handlers.computeIfAbsent(handler, any -> new ArrayList<>()).addAll(nodes));
+        notified.forEach(handler ->
+                handlers.computeIfAbsent(handler, any -> new ArrayList<>()).addAll(nodes));
     }
 
     /** One step that counts what goes with a module, and what stays. */
-    private static ReportedStep droppedModule(List<ReportedStep> steps) {
-        List<ReportedStep> going = steps.stream().filter(step -> step.kind() == RowMark.REMOVED && !step.is(StepRole.MODULE)).toList();
-        int staying = (int) steps.stream().filter(step -> step.kind() == RowMark.NONE && !step.remarks().isEmpty()).count();
-        List<String> parts = new ArrayList<>(going.stream().flatMap(step -> step.remarks().stream().limit(1)).distinct().toList());
-        LoopRows.groups(going, ReadyRows::noun, 1).forEach(same -> parts.add(
-                same.size() == 1 ? same.get(0).subject() : Messages.count(same.size(), ReadyRows.noun(same.get(0)))));
+    private static ReportedStep droppedModule(List<ReportedStep> steps, boolean ifPruned) {
+        List<ReportedStep> going = steps.stream()
+                .filter(step -> step.kind() == RowMark.REMOVED && !step.is(StepRole.MODULE))
+                .toList();
+        int staying = (int) steps.stream()
+                .filter(step -> step.kind() == RowMark.NONE && !step.remarks().isEmpty())
+                .count();
+        List<String> parts = new ArrayList<>();
+        if (!going.isEmpty()) {
+            parts.add(LoopRows.groups(going, ReadyRows::noun, 1).stream()
+                    .map(same -> same.size() == 1
+                            ? same.get(0).subject()
+                            : Messages.count(same.size(), ReadyRows.noun(same.get(0))))
+                    .collect(Collectors.joining(", ")));
+        }
         if (staying > 0) {
             parts.add(Messages.text("DiffReport.staying", Messages.count(staying, "item")));
         }
+        if (ifPruned) {
+            parts.add(Messages.text("DiffReport.withPruning"));
+        }
         String module = steps.get(0).module();
         return ReportedStep.of(
-                        StepFacts.of("", Messages.text("DiffReport.module"), module, StepInfo.Kind.REMOVE, StepRole.MODULE), List.of())
-                .withRemarks(parts)
-                .withPlaces(steps.stream().flatMap(step -> step.places().stream()).distinct().toList());
+                        StepFacts.of(
+                                "", Messages.text("DiffReport.module"), module, StepInfo.Kind.REMOVE, StepRole.MODULE),
+                        List.of())
+                .withRemarks(parts.isEmpty() ? parts : List.of(String.join("; ", parts)))
+                .withPlaces(steps.stream()
+                        .flatMap(step -> step.places().stream())
+                        .distinct()
+                        .toList());
     }
 
     private static ReportedStep step(DiffStep one) {
@@ -151,14 +188,27 @@ public final class DiffReport {
                 .orElse(null);
         List<ShownChange> changes = difference.details().stream()
                 .map(detail -> new ShownChange(
-                        detail.what(), detail.from(), detail.to(), detail.diff(), false, detail.diff() == null ? null : source))
+                        detail.what(),
+                        detail.from(),
+                        detail.to(),
+                        detail.diff(),
+                        false,
+                        detail.diff() == null ? null : source))
                 .toList();
         return ReportedStep.of(one.facts(), changes)
                 .withTitle(one.title())
-                .withRemarks(one.remarks())
+                .withRemarks(Stream.concat(
+                                one.remarks().stream(),
+                                one.needsPruning()
+                                        ? Stream.of(Messages.text("DiffReport.withPruning"))
+                                        : Stream.empty())
+                        .toList())
                 .withDoubt(doubt(one.facts(), difference.doubt()))
                 .withPlaces(difference.causes().stream()
-                        .filter(cause -> !cause.old() || !difference.causes().contains(new Difference.Cause(cause.file(), cause.line(), false)))
+                        .filter(cause -> !cause.old()
+                                || !difference
+                                        .causes()
+                                        .contains(new Difference.Cause(cause.file(), cause.line(), false)))
                         .map(Difference.Cause::toString)
                         .toList());
     }
@@ -167,19 +217,20 @@ public final class DiffReport {
         if (step.certainty() == StepInfo.Certainty.RECHECKED) {
             return new ReportedStep.Doubt(Messages.text("ShownChanges.holds"), null);
         }
-        String words =
-                switch (step.kind()) {
-                    case CREATE -> Messages.text("DiffReport.mayCome");
-                    case REMOVE -> Messages.text("DiffReport.mayGo");
-                    case RUN -> Messages.text("DiffReport.mayRun");
-                    default -> Messages.text("DiffReport.mayChange");
-                };
+        String words = switch (step.kind()) {
+            case CREATE -> Messages.text("DiffReport.mayCome");
+            case REMOVE -> Messages.text("DiffReport.mayGo");
+            case RUN -> Messages.text("DiffReport.mayRun");
+            default -> Messages.text("DiffReport.mayChange");
+        };
         return step.certainty() == StepInfo.Certainty.CERTAIN ? null : new ReportedStep.Doubt(words, reason);
     }
 
     private static String warning(Problem warning, boolean ofNew) {
         String line = warning.toString().lines().findFirst().orElse("");
-        if (!ofNew && warning.code() != ProblemCode.WORKSPACE_UNUSED_FILE && warning.code() != ProblemCode.WORKSPACE_UNUSED_KEY) {
+        if (!ofNew
+                && warning.code() != ProblemCode.WORKSPACE_UNUSED_FILE
+                && warning.code() != ProblemCode.WORKSPACE_UNUSED_KEY) {
             return Messages.text("DiffReport.inOld", line);
         }
         return (warning.other() == null ? line : line + " (" + warning.other() + ")")

@@ -5,7 +5,13 @@ import dev.suil.internal.step.NodeFacts;
 import dev.suil.internal.step.StepFacts;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.plan.StepInfo.Certainty;
+import dev.suil.plan.StepInfo.Outcome;
+import dev.suil.ssh.RunEvent.OperationEnded;
 import dev.suil.ssh.internal.node.SystemdLines;
+import dev.suil.ssh.internal.report.ChangeReport.Block;
+import dev.suil.ssh.internal.report.ChangeReport.Group;
+import dev.suil.ssh.internal.report.ChangeReport.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,12 +19,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import dev.suil.plan.StepInfo.Certainty;
-import dev.suil.plan.StepInfo.Outcome;
-import dev.suil.ssh.RunEvent.OperationEnded;
-import dev.suil.ssh.internal.report.ChangeReport.Block;
-import dev.suil.ssh.internal.report.ChangeReport.Group;
-import dev.suil.ssh.internal.report.ChangeReport.Kind;
 
 /**
  * Why a node has failed, and how far its apply has come.
@@ -69,7 +69,12 @@ record Failure(
                 masked(reason),
                 List.of(),
                 "",
-                List.of(new Group("", "", rows.stream().map(line -> Row.of(RowMark.NONE, masked(line))).toList())));
+                List.of(new Group(
+                        "",
+                        "",
+                        rows.stream()
+                                .map(line -> Row.of(RowMark.NONE, masked(line)))
+                                .toList())));
     }
 
     private List<StepFacts> steps() {
@@ -80,7 +85,9 @@ record Failure(
     private String masked(String text) {
         String shown = text;
         for (StepFacts step : steps()) {
-            shown = shown.contains(step.name()) ? shown.replace(step.name(), PlainSecretMask.ofName(step.name())) : shown;
+            shown = shown.contains(step.name())
+                    ? shown.replace(step.name(), PlainSecretMask.ofName(step.name()))
+                    : shown;
         }
         return shown;
     }
@@ -95,7 +102,9 @@ record Failure(
     /** The changed files that a program's own words name, each with its place. */
     private List<String> named(String reason) {
         return steps().stream()
-                .filter(step -> step.role() == StepRole.FILE && step.outcome() != Outcome.FAILED && reason.contains(step.name()))
+                .filter(step -> step.role() == StepRole.FILE
+                        && step.outcome() != Outcome.FAILED
+                        && reason.contains(step.name()))
                 .flatMap(step -> Stream.ofNullable(places.get(step.resource()))
                         .filter(place -> !message.contains(place))
                         .map(place -> Messages.text("Failure.place", step.resource() + " (" + place + ")")))
@@ -115,7 +124,8 @@ record Failure(
             boolean open = outcome == Outcome.NOT_REACHED || outcome == Outcome.UNKNOWN;
             List<String> names = steps().stream()
                     .filter(step -> step.outcome() == outcome)
-                    .filter(step -> !layout.folds() || outcome != Outcome.NOT_REACHED || step.certainty() == Certainty.CERTAIN)
+                    .filter(step ->
+                            !layout.folds() || outcome != Outcome.NOT_REACHED || step.certainty() == Certainty.CERTAIN)
                     .map(step -> step.role() == StepRole.HANDLER ? step.resource() : step.subject())
                     .toList();
             if (!names.isEmpty() && (open || !layout.folds() && outcome != Outcome.NOT_NEEDED)) {

@@ -1,9 +1,6 @@
 package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.step.NodeGroup;
-import java.util.Objects;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.ReadyModules;
 import dev.suil.ssh.report.Diffs;
@@ -12,7 +9,10 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +41,8 @@ public record Layout(int width, Diffs diffs, boolean verbose, Predicate<String> 
                                 name,
                                 module -> ReadyModules.folder(module).isPresent()
                                         && !Files.exists(
-                                                workspace.resolve("modules").resolve(module))), new HashMap<>());
+                                                workspace.resolve("modules").resolve(module))),
+                new HashMap<>());
     }
 
     /** Whether a row can stand for several steps. */
@@ -63,8 +64,10 @@ public record Layout(int width, Diffs diffs, boolean verbose, Predicate<String> 
         if (!groups.keySet().containsAll(nodes)) {
             return count + ": " + some(nodes);
         }
-        List<NodeGroup> all = nodes.stream().map(groups::get).map(Objects::requireNonNull).toList();
-        boolean environments = all.stream().noneMatch(group -> group.environment().isEmpty());
+        List<NodeGroup> all =
+                nodes.stream().map(groups::get).map(Objects::requireNonNull).toList();
+        boolean environments =
+                all.stream().noneMatch(group -> group.environment().isEmpty());
         Map<String, Long> counts = all.stream()
                 .map(group -> environments
                         ? Messages.text("Layout.environment", group.environment())

@@ -1,8 +1,8 @@
 package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.secret.PlainSecretMask;
-import dev.suil.resource.Sh;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.resource.Sh;
 import dev.suil.ssh.PlannedLeftover;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -28,7 +28,11 @@ final class LeftoverText {
         List<String> parts = isUrgent(leftover)
                 ? List.of(Messages.text("LeftoverText.undeclared"))
                 : leftover.fate().equals(PlannedLeftover.KEPT) && layout.verbose()
-                        ? List.of(Messages.text("LeftoverText.forget", node, Sh.words(same.stream().map(PlannedLeftover::name).toList())))
+                        ? List.of(Messages.text(
+                                "LeftoverText.forget",
+                                node,
+                                Sh.words(
+                                        same.stream().map(PlannedLeftover::name).toList())))
                         : List.of();
         return new Row(
                 RowMark.NONE, names + " (" + fate + ")", parts, List.of(), List.of(), "module " + leftover.module());

@@ -1,11 +1,11 @@
 package dev.suil.ssh.internal.report;
 
-import dev.suil.resource.Access;
 import dev.suil.internal.step.ChangeFacts;
 import dev.suil.internal.step.StepFacts;
 import dev.suil.internal.step.StepRole;
-import dev.suil.plan.StepInfo;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.plan.StepInfo;
+import dev.suil.resource.Access;
 import dev.suil.ssh.RunEvent.ShownChange;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
@@ -71,7 +71,10 @@ final class LoopRows {
         groups(edits, step -> Arrays.asList(step.path(), step.title(), step.doubt()), EDITS)
                 .forEach(this::join);
         List<ReportedStep> others = rest(steps).stream()
-                .filter(step -> !step.is(StepRole.HANDLER) && step.notes().isEmpty() && step.facts().access().stream().noneMatch(one -> one.way() == Access.Way.SUDO || one.way() == Access.Way.RIGHT))
+                .filter(step -> !step.is(StepRole.HANDLER)
+                        && step.notes().isEmpty()
+                        && step.facts().access().stream()
+                                .noneMatch(one -> one.way() == Access.Way.SUDO || one.way() == Access.Way.RIGHT))
                 .toList();
         for (List<ReportedStep> item :
                 groups(others, step -> Arrays.asList(step.places(), step.type(), step.mark()), ALIKE)) {
@@ -102,9 +105,10 @@ final class LoopRows {
                                 == 1
                         && first.name().contains(" ");
         boolean unseen = steps.stream()
-                .flatMap(step -> step.changes().stream()).map(ReportedChange::shown).anyMatch(change -> change.secret()
-                        || change.diff() != null
-                                && (change.preview() != null || !DiffLines.hasLines(change.diff())));
+                .flatMap(step -> step.changes().stream())
+                .map(ReportedChange::shown)
+                .anyMatch(change -> change.secret()
+                        || change.diff() != null && (change.preview() != null || !DiffLines.hasLines(change.diff())));
         String count = Messages.count(names.size(), first.type());
         String named = paths ? layout.some(names) : String.join(", ", names);
         String words = unseen ? Messages.text("LoopRows.unseen", count, named) : note.apply(count, named);
@@ -118,7 +122,13 @@ final class LoopRows {
                 .flatMap(step -> DiffLines.changed(step.diffs().get(0)).stream())
                 .collect(Collectors.joining("\n", "@@\n", "\n"));
         ReportedStep file = ReportedStep.of(
-                        StepFacts.of(first.module(), Messages.text("LoopRows.file"), first.path(), StepInfo.Kind.CHANGE, StepRole.FILE), List.of(new ShownChange("content", null, null, diff, false)))
+                        StepFacts.of(
+                                first.module(),
+                                Messages.text("LoopRows.file"),
+                                first.path(),
+                                StepInfo.Kind.CHANGE,
+                                StepRole.FILE),
+                        List.of(new ShownChange("content", null, null, diff, false)))
                 .withRemarks(List.of(Messages.count(edits.size(), "edit")))
                 .withDoubt(first.doubt())
                 .withPlaces(edits.stream()
@@ -150,7 +160,9 @@ final class LoopRows {
     }
 
     private static String attributes(ReportedStep step) {
-        return step.changes().stream().map(ReportedChange::shown).map(change -> INDIVIDUAL.contains(change.what()) && !"0".equals(change.to())
+        return step.changes().stream()
+                .map(ReportedChange::shown)
+                .map(change -> INDIVIDUAL.contains(change.what()) && !"0".equals(change.to())
                         ? change.what()
                         : change.what() + " " + change.from() + " " + change.to() + " " + change.secret())
                 .collect(Collectors.joining("\n"));
@@ -158,10 +170,12 @@ final class LoopRows {
 
     /** The lines that its row would show. */
     private String content(ReportedStep step) {
-        
+
         return withoutName(
                 step,
-                step.changes().stream().filter(change -> !change.is(ChangeFacts.Trait.COPY)).flatMap(change -> change.lines().stream())
+                step.changes().stream()
+                        .filter(change -> !change.is(ChangeFacts.Trait.COPY))
+                        .flatMap(change -> change.lines().stream())
                         .flatMap(diff -> DiffLines.changed(diff).stream())
                         .collect(Collectors.joining("\n")));
     }

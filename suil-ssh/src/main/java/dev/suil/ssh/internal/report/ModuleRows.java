@@ -3,6 +3,9 @@ package dev.suil.ssh.internal.report;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.support.data.BareWords;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.ssh.internal.report.ChangeReport.Block;
+import dev.suil.ssh.internal.report.ChangeReport.Group;
+import dev.suil.ssh.internal.report.ChangeReport.Kind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -15,9 +18,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import dev.suil.ssh.internal.report.ChangeReport.Block;
-import dev.suil.ssh.internal.report.ChangeReport.Group;
-import dev.suil.ssh.internal.report.ChangeReport.Kind;
 
 /** Arranges the steps that some nodes share by module. */
 final class ModuleRows {
@@ -36,8 +36,13 @@ final class ModuleRows {
      * @param above the text of the blocks before this one
      */
     static Block block(
-            List<String> nodes, List<ReportedStep> steps, @Nullable BiPredicate<String, String> isNew, String above, Layout layout) {
-        List<ReportedStep> idle = new ArrayList<>(steps.stream().filter(step -> layout.folds() && step.isIdle()).toList());
+            List<String> nodes,
+            List<ReportedStep> steps,
+            @Nullable BiPredicate<String, String> isNew,
+            String above,
+            Layout layout) {
+        List<ReportedStep> idle = new ArrayList<>(
+                steps.stream().filter(step -> layout.folds() && step.isIdle()).toList());
         // A phase's command after the changes stays after them.
         List<List<ReportedStep>> modules = LoopRows.groups(
                 steps.stream().filter(step -> !layout.folds() || !step.isIdle()).toList(),
@@ -47,7 +52,8 @@ final class ModuleRows {
                 .filter(own -> layout.isBrief(own.get(0).module()))
                 .filter(own -> isNew == null
                         ? ReadyRows.setsUp(own)
-                        : nodes.stream().allMatch(node -> isNew.test(node, own.get(0).module())))
+                        : nodes.stream()
+                                .allMatch(node -> isNew.test(node, own.get(0).module())))
                 .map(own -> own.get(0).module())
                 .collect(Collectors.toSet());
         boolean newHost = isNew == null && settingUp.size() > 2;
@@ -55,20 +61,28 @@ final class ModuleRows {
         for (List<ReportedStep> all : modules) {
             String module = all.get(0).module();
             boolean brief = layout.isBrief(module);
-            List<ReportedStep> real = all.stream().filter(step -> !step.is(StepRole.VALUES)).toList();
+            List<ReportedStep> real =
+                    all.stream().filter(step -> !step.is(StepRole.VALUES)).toList();
             List<ReportedStep> own = real.stream()
                     .flatMap(step -> (brief ? ReadyRows.effect(step) : rows.unlessSilent(step)).stream())
                     .sorted(Comparator.comparing(step -> step.is(StepRole.HANDLER)))
                     .toList();
             int inside = real.size() - own.size();
             int first = rows.groups.size();
-            if (settingUp.contains(module) || brief && newHost && own.stream().anyMatch(step -> step.kind() == RowMark.NEW)) {
+            if (settingUp.contains(module)
+                    || brief && newHost && own.stream().anyMatch(step -> step.kind() == RowMark.NEW)) {
                 settingUp.add(module);
                 rows.groups.addAll(ReadyRows.setUp(module, own, inside, layout));
             } else {
-                rows.add(module, own.stream().map(step -> rows.withRechecks(step, idle)).toList(), inside, brief);
+                rows.add(
+                        module,
+                        own.stream().map(step -> rows.withRechecks(step, idle)).toList(),
+                        inside,
+                        brief);
             }
-            all.stream().filter(step -> step.is(StepRole.VALUES)).forEach(values -> rows.addHidden(values, first, above));
+            all.stream()
+                    .filter(step -> step.is(StepRole.VALUES))
+                    .forEach(values -> rows.addHidden(values, first, above));
         }
         List<String> aside = new ArrayList<>();
         if (!idle.isEmpty()) {
@@ -98,15 +112,23 @@ final class ModuleRows {
                         && !layout.isBrief(one.module()))
                 .toList();
         idle.removeAll(after);
-        List<String> names = after.stream().filter(one -> !one.is(StepRole.HANDLER)).map(ReportedStep::subject).toList();
-        return names.isEmpty() ? step : step.withNotes(List.of(Messages.text("ModuleRows.rechecked", layout.some(names))));
+        List<String> names = after.stream()
+                .filter(one -> !one.is(StepRole.HANDLER))
+                .map(ReportedStep::subject)
+                .toList();
+        return names.isEmpty()
+                ? step
+                : step.withNotes(List.of(Messages.text("ModuleRows.rechecked", layout.some(names))));
     }
 
     private void add(String module, List<ReportedStep> steps, int inside, boolean brief) {
         List<Row> rows = LoopRows.of(steps.stream().map(this::explainedOnce).toList(), layout);
         // A place that several rows have in common stands beside the module, or beside the first of them.
-        List<String> places = rows.stream().map(Row::aside).filter(place -> !place.isEmpty()).toList();
-        boolean common = !module.isEmpty() && places.size() > 1 && places.stream().distinct().count() == 1;
+        List<String> places =
+                rows.stream().map(Row::aside).filter(place -> !place.isEmpty()).toList();
+        boolean common = !module.isEmpty()
+                && places.size() > 1
+                && places.stream().distinct().count() == 1;
         List<String> aside = new ArrayList<>(common ? places.subList(0, 1) : List.of());
         if (inside > 0) {
             aside.add(
@@ -136,7 +158,9 @@ final class ModuleRows {
     /** Adds the values of the commit that the rows of their module, from group {@code first} on, do not show. */
     private void addHidden(ReportedStep values, int first, String above) {
         String visible = above + text(groups.stream().skip(first));
-        List<ReportedChange> hidden = values.changes().stream().filter(change -> !isIn(visible, change)).toList();
+        List<ReportedChange> hidden = values.changes().stream()
+                .filter(change -> !isIn(visible, change))
+                .toList();
         if (hidden.isEmpty()) {
             return;
         }
@@ -175,7 +199,9 @@ final class ModuleRows {
                                 Stream.of(row.subject()),
                                 row.parts().stream(),
                                 row.notes().stream(),
-                                row.diffs().stream().flatMap(diff -> DiffLines.shortened(diff).stream()).filter(line -> line.startsWith("+")))
+                                row.diffs().stream()
+                                        .flatMap(diff -> DiffLines.shortened(diff).stream())
+                                        .filter(line -> line.startsWith("+")))
                         .flatMap(part -> part))
                 .collect(Collectors.joining("\n", "", "\n"));
     }

@@ -2,6 +2,8 @@ package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.ssh.internal.report.ChangeReport.Block;
+import dev.suil.ssh.internal.report.ChangeReport.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,8 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import dev.suil.ssh.internal.report.ChangeReport.Block;
-import dev.suil.ssh.internal.report.ChangeReport.Kind;
 
 /** Shows each new node of a diff as one row, with the values that the commit sets. What it inherits is counted. */
 final class NewNodeRows {
@@ -51,7 +51,8 @@ final class NewNodeRows {
 
     Optional<Block> block() {
         Map<Row, List<String>> rows = new LinkedHashMap<>();
-        nodes.forEach((names, step) -> names.forEach(name -> rows.computeIfAbsent(row(step, name), any -> new ArrayList<>()).add(name)));
+        nodes.forEach((names, step) -> names.forEach(name ->
+                rows.computeIfAbsent(row(step, name), any -> new ArrayList<>()).add(name)));
         List<Row> named = new ArrayList<>();
         rows.forEach((row, names) -> named.add(new Row(
                 row.mark(),
@@ -62,12 +63,17 @@ final class NewNodeRows {
                 row.aside())));
         return named.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Block.of(Kind.CHANGES, "", rows.values().stream().flatMap(List::stream).toList(), named));
+                : Optional.of(Block.of(
+                        Kind.CHANGES,
+                        "",
+                        rows.values().stream().flatMap(List::stream).toList(),
+                        named));
     }
 
     private Row row(ReportedStep node, String name) {
         Inherited own = inherited.getOrDefault(name, new Inherited());
-        List<String> parts = new ArrayList<>(StepRow.shown(node, layout).stream().map(ChangeWords::wanted).toList());
+        List<String> parts = new ArrayList<>(
+                StepRow.shown(node, layout).stream().map(ChangeWords::wanted).toList());
         List<String> diffs = new ArrayList<>();
         for (ReportedStep values : own.values) {
             Row shown = StepRow.of(values, layout);
@@ -81,6 +87,7 @@ final class NewNodeRows {
                         Messages.count(own.steps, "step"),
                         Messages.count(own.risks, "risk"),
                         Messages.count(own.access.size(), "change")));
-        return new Row(RowMark.NEW, String.join(", ", node.remarks()), parts, diffs, notes, StepRow.place(node, layout));
+        return new Row(
+                RowMark.NEW, String.join(", ", node.remarks()), parts, diffs, notes, StepRow.place(node, layout));
     }
 }

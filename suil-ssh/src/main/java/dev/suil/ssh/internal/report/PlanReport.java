@@ -1,17 +1,17 @@
 package dev.suil.ssh.internal.report;
 
-import dev.suil.internal.step.NodeFacts;
-import dev.suil.ssh.internal.record.PlannedNodes;
-import java.util.Optional;
 import dev.suil.internal.json.RunJson;
+import dev.suil.internal.step.NodeFacts;
 import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.SavedPlan;
+import dev.suil.ssh.internal.record.PlannedNodes;
 import dev.suil.ssh.internal.run.PlannedRun;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The report for a saved plan. */
 public final class PlanReport {
@@ -22,7 +22,8 @@ public final class PlanReport {
         ReportBlocks blocks = new ReportBlocks(layout);
         for (PlannedNode node : plan.nodes()) {
             NodeFacts facts = PlanSteps.facts(node, PlannedNodes.steps(plan).get(node.name()));
-            Optional.ofNullable(facts.group()).ifPresent(group -> layout.groups().put(node.name(), group));
+            Optional.ofNullable(facts.group())
+                    .ifPresent(group -> layout.groups().put(node.name(), group));
             blocks.add(node, facts);
             if (node.message() != null) {
                 blocks.failure(node.name(), new Failure("failed", node.message()));

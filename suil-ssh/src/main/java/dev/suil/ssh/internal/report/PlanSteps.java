@@ -4,6 +4,8 @@ import dev.suil.internal.step.NodeFacts;
 import dev.suil.internal.step.StepFacts;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.plan.StepInfo.Certainty;
+import dev.suil.plan.StepInfo.Kind;
 import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunEvent;
@@ -14,8 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import dev.suil.plan.StepInfo.Certainty;
-import dev.suil.plan.StepInfo.Kind;
 
 /** Joins the steps of a node's plan with their stored form. */
 final class PlanSteps {
@@ -25,8 +25,12 @@ final class PlanSteps {
     /** @param stored null if the plan has none */
     static NodeFacts facts(PlannedNode node, @Nullable NodeFacts stored) {
         boolean fits = stored != null
-                && stored.steps().size() == node.resources().size() + node.handlers().size()
-                && stored.steps().stream().filter(step -> step.role() == StepRole.HANDLER).count() == node.handlers().size();
+                && stored.steps().size()
+                        == node.resources().size() + node.handlers().size()
+                && stored.steps().stream()
+                                .filter(step -> step.role() == StepRole.HANDLER)
+                                .count()
+                        == node.handlers().size();
         return stored != null && fits ? stored : OlderSteps.of(node);
     }
 
@@ -43,7 +47,12 @@ final class PlanSteps {
                 steps.add(of(step, shown.changes(), shown.place(), node.leftovers())
                         .withTitle(shown.title())
                         .withDoubt(doubt(step))
-                        .withNotes(layout.verbose() ? shown.operations().stream().map("> "::concat).toList() : List.of()));
+                        .withNotes(
+                                layout.verbose()
+                                        ? shown.operations().stream()
+                                                .map("> "::concat)
+                                                .toList()
+                                        : List.of()));
             }
         }
         steps.addAll(handlers);
@@ -53,16 +62,28 @@ final class PlanSteps {
 
     /** What a leftover's removal says of the leftover is not repeated. */
     static ReportedStep of(
-            StepFacts facts, List<RunEvent.ShownChange> changes, @Nullable String place, List<PlannedLeftover> leftovers) {
-        Optional<PlannedLeftover> pruned = leftovers.stream().filter(one -> prunes(facts, one)).findFirst();
-        boolean forced = changes.isEmpty() && facts.changes().isEmpty() && facts.certainty() == Certainty.CERTAIN && facts.role() != StepRole.HANDLER;
+            StepFacts facts,
+            List<RunEvent.ShownChange> changes,
+            @Nullable String place,
+            List<PlannedLeftover> leftovers) {
+        Optional<PlannedLeftover> pruned =
+                leftovers.stream().filter(one -> prunes(facts, one)).findFirst();
+        boolean forced = changes.isEmpty()
+                && facts.changes().isEmpty()
+                && facts.certainty() == Certainty.CERTAIN
+                && facts.role() != StepRole.HANDLER;
         return ReportedStep.of(facts, changes)
-                .withRemarks(pruned.map(LeftoverText::pruned).orElse(forced ? List.of(Messages.text("PlanSteps.forced")) : List.of()))
-                .withPlaces(Stream.ofNullable(place).map(own -> own.replaceFirst("(:\\d+):\\d+$", "$1")).toList());
+                .withRemarks(pruned.map(LeftoverText::pruned)
+                        .orElse(forced ? List.of(Messages.text("PlanSteps.forced")) : List.of()))
+                .withPlaces(Stream.ofNullable(place)
+                        .map(own -> own.replaceFirst("(:\\d+):\\d+$", "$1"))
+                        .toList());
     }
 
     static boolean prunes(StepFacts step, PlannedLeftover leftover) {
-        return step.kind() == Kind.REMOVE && !step.resource().equals(step.subject()) && step.subject().equals(leftover.name());
+        return step.kind() == Kind.REMOVE
+                && !step.resource().equals(step.subject())
+                && step.subject().equals(leftover.name());
     }
 
     private static ReportedStep.@Nullable Doubt doubt(StepFacts step) {
@@ -72,7 +93,9 @@ final class PlanSteps {
         return new ReportedStep.Doubt(
                 step.certainty() == Certainty.RECHECKED
                         ? Messages.text("ShownChanges.holds")
-                        : step.kind() == Kind.REMOVE ? Messages.text("PlanSteps.mayGo") : Messages.text("PlanSteps.undecided"),
+                        : step.kind() == Kind.REMOVE
+                                ? Messages.text("PlanSteps.mayGo")
+                                : Messages.text("PlanSteps.undecided"),
                 null);
     }
 
@@ -80,7 +103,8 @@ final class PlanSteps {
         return node.commands().stream()
                 .filter(command -> command.when().equals(when))
                 .map(command -> ReportedStep.sentence(
-                        Kind.RUN, Messages.text("PlanSteps.command", when, String.join(", ", command.on()), command.command())))
+                        Kind.RUN,
+                        Messages.text("PlanSteps.command", when, String.join(", ", command.on()), command.command())))
                 .toList();
     }
 }

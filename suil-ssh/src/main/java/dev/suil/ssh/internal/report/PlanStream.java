@@ -95,7 +95,8 @@ public final class PlanStream {
         } else if (event instanceof RunEvent.ResourcePlanned e) {
             plan(e.node(), e);
             if (e.place() != null) {
-                places.computeIfAbsent(e.node(), any -> new HashMap<>()).put(e.resource().toString(), e.place().toString());
+                places.computeIfAbsent(e.node(), any -> new HashMap<>())
+                        .put(e.resource().toString(), e.place().toString());
             }
         } else if (event instanceof RunEvent.HandlerPlanned e) {
             plan(e.node(), e);

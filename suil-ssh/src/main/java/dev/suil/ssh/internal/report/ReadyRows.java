@@ -29,9 +29,7 @@ final class ReadyRows {
     static boolean setsUp(List<ReportedStep> steps) {
         List<ReportedStep> created =
                 steps.stream().filter(step -> step.mark() == RowMark.NEW).toList();
-        return created.stream()
-                        .anyMatch(step ->
-                                step.is(StepRole.PACKAGE) || step.is(StepRole.FIREWALL))
+        return created.stream().anyMatch(step -> step.is(StepRole.PACKAGE) || step.is(StepRole.FIREWALL))
                 || created.stream().anyMatch(step -> step.is(StepRole.FILE))
                         && (steps.stream().anyMatch(ReadyRows::rewrites)
                                 || steps.stream()
@@ -47,9 +45,15 @@ final class ReadyRows {
                 .flatMap(change -> withoutLogic(change).stream())
                 .toList();
         boolean inside = step.is(StepRole.CHECK)
-                || step.kind() == RowMark.NONE && (step.is(StepRole.COMMAND) || step.remarks().isEmpty())
-                || changes.isEmpty() && step.kind() == RowMark.CHANGED && !step.changes().isEmpty()
-                || step.is(StepRole.COMMAND) && step.title() == null && step.doubt() != null && step.doubt().reason() != null
+                || step.kind() == RowMark.NONE
+                        && (step.is(StepRole.COMMAND) || step.remarks().isEmpty())
+                || changes.isEmpty()
+                        && step.kind() == RowMark.CHANGED
+                        && !step.changes().isEmpty()
+                || step.is(StepRole.COMMAND)
+                        && step.title() == null
+                        && step.doubt() != null
+                        && step.doubt().reason() != null
                 || step.is(StepRole.FOLDER) && step.kind() == RowMark.NEW && step.doubt() != null;
         return inside ? Optional.empty() : Optional.of(step.withChanges(changes));
     }
@@ -64,7 +68,8 @@ final class ReadyRows {
         return DiffLines.changed(rest).isEmpty()
                 ? Optional.empty()
                 : Optional.of(new ReportedChange(
-                        new ShownChange(shown.what(), null, null, rest, shown.secret(), shown.preview()), change.facts()));
+                        new ShownChange(shown.what(), null, null, rest, shown.secret(), shown.preview()),
+                        change.facts()));
     }
 
     /** One row for a module that sets a host up, and a row for each step that a reader must still see. */
@@ -76,7 +81,8 @@ final class ReadyRows {
                         || few
                                 && step.kind() == RowMark.CHANGED
                                 && !rewrites(step)
-                                && !step.is(StepRole.PACKAGE) && !step.is(StepRole.SERVICE)));
+                                && !step.is(StepRole.PACKAGE)
+                                && !step.is(StepRole.SERVICE)));
         List<String> parts = new ArrayList<>();
         List<ReportedStep> counted = kept.getOrDefault(false, List.of());
         LoopRows.groups(counted, step -> rewrites(step) ? step.name() : noun(step), 1).stream()
@@ -111,7 +117,8 @@ final class ReadyRows {
                 .map(step -> step.name().replace(",", ""))
                 .toList();
         return installed.isEmpty()
-                ? same.size() == 1 && (first.is(StepRole.FILE) || first.is(StepRole.SERVICE) || first.is(StepRole.HANDLER))
+                ? same.size() == 1
+                                && (first.is(StepRole.FILE) || first.is(StepRole.SERVICE) || first.is(StepRole.HANDLER))
                         ? first.subject()
                         : Messages.count(same.size(), noun(first))
                 : first.type() + " " + String.join(" ", installed);

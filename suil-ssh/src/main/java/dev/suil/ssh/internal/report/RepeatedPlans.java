@@ -2,8 +2,8 @@ package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.step.NodeFacts;
 import dev.suil.internal.step.StepRole;
-import dev.suil.plan.StepInfo;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.plan.StepInfo;
 import dev.suil.resource.Bytes;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.internal.report.ChangeReport.Block;
@@ -28,7 +28,9 @@ final class RepeatedPlans {
 
     /** The earlier node that has the same plan. */
     Optional<String> sameAs(PlannedNode node, NodeFacts facts) {
-        List<?> steps = PlanSteps.of(node, facts, layout).stream().map(ReportedStep::identity).toList();
+        List<?> steps = PlanSteps.of(node, facts, layout).stream()
+                .map(ReportedStep::identity)
+                .toList();
         return node.isEmpty() ? Optional.empty() : earlier(List.of(steps, node.risks(), node.leftovers()), node);
     }
 
@@ -42,7 +44,9 @@ final class RepeatedPlans {
         List<ReportedStep> own = new ArrayList<>();
         for (ReportedStep step : steps) {
             Optional<String> other = earlier(step.identity(), node)
-                    .filter(any -> !step.removes() && !step.isIdle() && (!step.is(StepRole.HANDLER)
+                    .filter(any -> !step.removes()
+                            && !step.isIdle()
+                            && (!step.is(StepRole.HANDLER)
                                     || !step.module().isEmpty()
                                             && own.stream()
                                                     .noneMatch(
@@ -59,8 +63,7 @@ final class RepeatedPlans {
                     : Messages.text(
                             "PlanStream.inModules", Messages.count(same.size(), "step"), String.join(", ", modules));
             blocks.step(
-                    nodes,
-                    ReportedStep.sentence(StepInfo.Kind.NONE, Messages.text("PlanStream.asOn", other, what)));
+                    nodes, ReportedStep.sentence(StepInfo.Kind.NONE, Messages.text("PlanStream.asOn", other, what)));
         });
         own.forEach(step -> blocks.step(nodes, step));
         return blocks.list().stream()

@@ -56,23 +56,35 @@ final class ReportBlocks {
         List<String> nodes = List.of(node);
         facts.risks().forEach(text -> risk(nodes, text, true));
         steps.stream().filter(step -> !step.isIdle()).forEach(step -> dangers(nodes, step, step.doubt() == null));
-        left.stream().filter(LeftoverText::isUrgent).forEach(one -> add(risks, LeftoverText.row(List.of(one), node, layout), nodes));
+        left.stream()
+                .filter(LeftoverText::isUrgent)
+                .forEach(one -> add(risks, LeftoverText.row(List.of(one), node, layout), nodes));
     }
 
     /** @param certainAccess false if its access is as doubtful as the step */
     void dangers(List<String> nodes, ReportedStep step, boolean certainAccess) {
         boolean certain = step.doubt() == null;
-        step.facts().risks().forEach(text -> risk(nodes, step.module().isEmpty() ? text : step.module() + ": " + text, certain));
+        step.facts()
+                .risks()
+                .forEach(text -> risk(nodes, step.module().isEmpty() ? text : step.module() + ": " + text, certain));
         step.facts().access().forEach(one -> access.add(one, certainAccess, nodes));
     }
 
     /** Adds the leftovers that no step removes. One that stays on purpose is listed until an apply has done so. */
     void leftovers(String node, NodeFacts facts, List<PlannedLeftover> left) {
         List<PlannedLeftover> staying = left.stream()
-                .filter(one -> !LeftoverText.isUrgent(one) && facts.steps().stream().noneMatch(step -> PlanSteps.prunes(step, one)))
-                .filter(one -> !layout.folds() || !one.fate().equals(PlannedLeftover.KEPT) || !facts.noted().contains(one.name()))
+                .filter(one -> !LeftoverText.isUrgent(one)
+                        && facts.steps().stream().noneMatch(step -> PlanSteps.prunes(step, one)))
+                .filter(one -> !layout.folds()
+                        || !one.fate().equals(PlannedLeftover.KEPT)
+                        || !facts.noted().contains(one.name()))
                 .toList();
-        LoopRows.groups(staying, one -> one.fate().equals(PlannedLeftover.KEPT) ? Arrays.asList(one.module(), one.reason()) : one, 1)
+        LoopRows.groups(
+                        staying,
+                        one -> one.fate().equals(PlannedLeftover.KEPT)
+                                ? Arrays.asList(one.module(), one.reason())
+                                : one,
+                        1)
                 .forEach(same -> add(leftovers, LeftoverText.row(same, node, layout), List.of(node)));
     }
 
@@ -135,13 +147,13 @@ final class ReportBlocks {
         removals.forEach((nodes, own) -> removalRows(own).forEach(row -> add(removed, row, List.copyOf(nodes))));
         List<Block> blocks = new ArrayList<>();
         listed(Kind.RISKS, Messages.text("ReportBlocks.risks"), risks).ifPresent(blocks::add);
-        listed(Kind.ACCESS, Messages.text("ReportBlocks.access"), access.rows())
-                .ifPresent(blocks::add);
+        listed(Kind.ACCESS, Messages.text("ReportBlocks.access"), access.rows()).ifPresent(blocks::add);
         listed(Kind.REMOVALS, Messages.text("ReportBlocks.removals"), removed).ifPresent(blocks::add);
         String above = ModuleRows.text(blocks.stream().flatMap(block -> block.groups().stream()));
         changes.entrySet().stream()
                 .sorted(Comparator.comparingInt(one -> -one.getKey().size()))
-                .forEach(one -> blocks.add(ModuleRows.block(List.copyOf(one.getKey()), one.getValue(), isNew, above, layout)));
+                .forEach(one ->
+                        blocks.add(ModuleRows.block(List.copyOf(one.getKey()), one.getValue(), isNew, above, layout)));
         listed(Kind.LEFTOVERS, Messages.text("ReportBlocks.leftovers"), leftovers)
                 .ifPresent(blocks::add);
         failures.forEach((one, nodes) -> blocks.add(new Block(

@@ -2,12 +2,12 @@ package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.plan.ContentDiff;
 import dev.suil.internal.step.ChangeFacts;
+import dev.suil.internal.step.ChangeFacts.Trait;
+import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.internal.text.ChangeMask;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import dev.suil.internal.step.ChangeFacts.Trait;
-import dev.suil.ssh.RunEvent.ShownChange;
 
 /** The values of one change, with what they mean. Older plans and records get their mask here. */
 record ReportedChange(ShownChange shown, ChangeFacts facts) {
@@ -16,7 +16,8 @@ record ReportedChange(ShownChange shown, ChangeFacts facts) {
     static List<ReportedChange> of(List<ShownChange> values, List<ChangeFacts> facts) {
         return IntStream.range(0, values.size())
                 .mapToObj(at -> new ReportedChange(
-                        ChangeMask.of(values.get(at)), values.size() == facts.size() ? facts.get(at) : ChangeFacts.PLAIN))
+                        ChangeMask.of(values.get(at)),
+                        values.size() == facts.size() ? facts.get(at) : ChangeFacts.PLAIN))
                 .toList();
     }
 

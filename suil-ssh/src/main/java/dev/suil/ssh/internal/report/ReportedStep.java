@@ -5,13 +5,13 @@ import dev.suil.internal.step.ChangeFacts;
 import dev.suil.internal.step.StepFacts;
 import dev.suil.internal.step.StepRole;
 import dev.suil.plan.StepInfo;
+import dev.suil.plan.StepInfo.Certainty;
+import dev.suil.plan.StepInfo.Outcome;
 import dev.suil.ssh.RunEvent;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import dev.suil.plan.StepInfo.Certainty;
-import dev.suil.plan.StepInfo.Outcome;
 
 /**
  * What happens to one thing: the stored form of a step, with the values and the words that a report shows beside it.
@@ -39,7 +39,8 @@ record ReportedStep(
     }
 
     static ReportedStep of(StepFacts facts, List<RunEvent.ShownChange> changes) {
-        return new ReportedStep(facts, null, ReportedChange.of(changes, facts.changes()), null, List.of(), List.of(), List.of());
+        return new ReportedStep(
+                facts, null, ReportedChange.of(changes, facts.changes()), null, List.of(), List.of(), List.of());
     }
 
     /** A row that belongs to no module, and stays at its place. */
@@ -107,7 +108,9 @@ record ReportedStep(
 
     /** Whether its item is right, so that a report only counts it. */
     boolean isIdle() {
-        return facts.outcome() == null ? facts.certainty() == Certainty.RECHECKED : facts.outcome() == Outcome.NOT_NEEDED;
+        return facts.outcome() == null
+                ? facts.certainty() == Certainty.RECHECKED
+                : facts.outcome() == Outcome.NOT_NEEDED;
     }
 
     /** The name, without the text that follows the path of an edit. */
@@ -117,7 +120,9 @@ record ReportedStep(
 
     /** Whether the thing goes, or something in it, such as the other files of a folder. */
     boolean removes() {
-        return !isIdle() && (kind() == RowMark.REMOVED || changes.stream().anyMatch(change -> change.is(ChangeFacts.Trait.REMOVAL)));
+        return !isIdle()
+                && (kind() == RowMark.REMOVED
+                        || changes.stream().anyMatch(change -> change.is(ChangeFacts.Trait.REMOVAL)));
     }
 
     List<String> diffs() {

@@ -5,18 +5,14 @@ import dev.suil.internal.step.NodeFacts;
 import dev.suil.internal.step.NodeGroup;
 import dev.suil.internal.step.StepFacts;
 import dev.suil.internal.step.StepRole;
-import dev.suil.ssh.PlannedLeftover;
-import dev.suil.ssh.internal.released.OlderSteps;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
-import dev.suil.plan.StepInfo.Outcome;
 import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.plan.StepInfo.Outcome;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.PastRun;
+import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.RunEvent.OperationEnded;
+import dev.suil.ssh.internal.released.OlderSteps;
 import dev.suil.ssh.internal.report.ChangeReport.Block;
 import dev.suil.ssh.internal.report.ChangeReport.Kind;
 import dev.suil.ssh.internal.text.Colours;
@@ -24,11 +20,15 @@ import dev.suil.ssh.report.Diffs;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The report for a past run. */
 public final class RunReport {
@@ -65,7 +65,8 @@ public final class RunReport {
         ReportBlocks blocks = new ReportBlocks(layout);
         for (NodeRecord node :
                 nodes.stream().flatMap(name -> run.node(name).stream()).toList()) {
-            NodeFacts facts = run.outcomes(node.node()).orElse(null) instanceof NodeFacts stored ? stored : OlderSteps.of(node);
+            NodeFacts facts =
+                    run.outcomes(node.node()).orElse(null) instanceof NodeFacts stored ? stored : OlderSteps.of(node);
             layout.groups().put(node.node(), Objects.requireNonNullElse(facts.group(), new NodeGroup("", node.role())));
             add(node, facts, blocks);
             if (layout.verbose()) {
@@ -118,7 +119,8 @@ public final class RunReport {
         steps.forEach(step -> blocks.step(List.of(node.node()), step));
         // A step that has failed, or whose outcome is unknown, may have done a part of its work.
         List<ReportedStep> made = steps.stream()
-                .filter(step -> step.facts().outcome() != Outcome.NOT_REACHED && step.facts().outcome() != Outcome.TAKEN_BACK)
+                .filter(step -> step.facts().outcome() != Outcome.NOT_REACHED
+                        && step.facts().outcome() != Outcome.TAKEN_BACK)
                 .toList();
         blocks.dangers(node.node(), facts, made, node.leftovers());
         blocks.leftovers(node.node(), facts, node.leftovers());
@@ -134,13 +136,18 @@ public final class RunReport {
                             Duration.ofMillis(one.took())))
                     .toList();
             Map<String, String> places = new HashMap<>();
-            node.planned().forEach(one -> Optional.ofNullable(one.place()).ifPresent(place -> places.put(one.resource(), place)));
-            blocks.failure(node.node(), new Failure(node.result(), message(node, node.message()), node.hint(), facts, places, operations));
+            node.planned()
+                    .forEach(one ->
+                            Optional.ofNullable(one.place()).ifPresent(place -> places.put(one.resource(), place)));
+            blocks.failure(
+                    node.node(),
+                    new Failure(node.result(), message(node, node.message()), node.hint(), facts, places, operations));
         }
     }
 
     /** @param shown null for a handler, and for an undecided step that was never sent */
-    private static ReportedStep step(StepFacts facts, NodeRecord.@Nullable Planned shown, List<PlannedLeftover> leftovers) {
+    private static ReportedStep step(
+            StepFacts facts, NodeRecord.@Nullable Planned shown, List<PlannedLeftover> leftovers) {
         Outcome outcome = Objects.requireNonNullElse(facts.outcome(), Outcome.UNKNOWN);
         ReportedStep step = shown == null
                 ? ReportedStep.of(facts, List.of())

@@ -1,14 +1,14 @@
 package dev.suil.ssh.internal.report;
 
+import dev.suil.internal.step.ChangeFacts.Trait;
 import dev.suil.internal.step.ListChange;
 import dev.suil.internal.step.StepRole;
 import dev.suil.plan.Titles;
+import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.report.Diffs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import dev.suil.internal.step.ChangeFacts.Trait;
-import dev.suil.ssh.RunEvent.ShownChange;
 
 /** Words one step. */
 final class StepRow {
@@ -33,35 +33,55 @@ final class StepRow {
                     || !change.what().equals("content")
                     || !DiffLines.note(diff).isEmpty()
                     || step.diffs().size() > 1) {
-                String source = change.is(Trait.COPY) && lines.isEmpty() ? change.shown().preview() : null;
+                String source = change.is(Trait.COPY) && lines.isEmpty()
+                        ? change.shown().preview()
+                        : null;
                 parts.add(words(step, change) + (source == null ? "" : ", " + source));
             }
         }
-        return new Row(step.mark(), Titles.beside(step.subject(), step.title()), parts, diffs, step.notes(), place(step, layout));
+        return new Row(
+                step.mark(),
+                Titles.beside(step.subject(), step.title()),
+                parts,
+                diffs,
+                step.notes(),
+                place(step, layout));
     }
 
     /** The changes that say more than the mark and the name of the row. */
     static List<ReportedChange> shown(ReportedStep step, Layout layout) {
         return step.changes().stream()
-                .filter(change -> !step.isIdle() && (!change.is(Trait.IMPLIED) || change.lines().isPresent()))
+                .filter(change -> !step.isIdle()
+                        && (!change.is(Trait.IMPLIED) || change.lines().isPresent()))
                 .filter(change -> !layout.folds() || !change.is(Trait.BOOKKEEPING))
                 .toList();
     }
 
     private static boolean isShortList(ReportedChange change) {
         ListChange items = change.facts().items();
-        return items != null && items.size() > 0 && items.toString().length() < 200 && !items.toString().contains("\n");
+        return items != null
+                && items.size() > 0
+                && items.toString().length() < 200
+                && !items.toString().contains("\n");
     }
 
     private static String words(ReportedStep step, ReportedChange change) {
         ShownChange shown = change.shown();
         boolean isNew = step.kind() == RowMark.NEW
                 || step.is(StepRole.VALUES)
-                || shown.from() == null && shown.diff() == null && (step.kind() == RowMark.REMOVED || step.kind() == RowMark.RUNS);
-        if (step.kind() == RowMark.CHANGED && step.doubt() != null && shown.from() == null && shown.to() != null && change.facts().items() == null) {
+                || shown.from() == null
+                        && shown.diff() == null
+                        && (step.kind() == RowMark.REMOVED || step.kind() == RowMark.RUNS);
+        if (step.kind() == RowMark.CHANGED
+                && step.doubt() != null
+                && shown.from() == null
+                && shown.to() != null
+                && change.facts().items() == null) {
             return change.what() + ": " + shown.to(); // the old value was not read
         }
-        return isNew || step.doubt() != null && change.is(Trait.UNREAD) ? ChangeWords.wanted(change) : ChangeWords.of(change);
+        return isNew || step.doubt() != null && change.is(Trait.UNREAD)
+                ? ChangeWords.wanted(change)
+                : ChangeWords.of(change);
     }
 
     static String place(ReportedStep step, Layout layout) {
@@ -76,7 +96,8 @@ final class StepRow {
         }
         boolean script = layout.isBrief(step.module())
                 && step.kind() == RowMark.NEW
-                && (step.name().endsWith(".sh") || change.lines().filter(DiffLines::isScript).isPresent());
+                && (step.name().endsWith(".sh")
+                        || change.lines().filter(DiffLines::isScript).isPresent());
         return !script && !change.is(Trait.COPY) && !change.is(Trait.GENERATED);
     }
 }

@@ -1,8 +1,7 @@
 package dev.suil.ssh.internal.run;
 
-import dev.suil.internal.secret.PlainSecretMask;
-import java.util.stream.Collectors;
 import dev.suil.Node;
+import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.NoticeCode;
@@ -42,6 +41,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Takes one node through the stages of a run. Use each instance only once. */
@@ -80,8 +80,8 @@ final class NodeRun {
         @Nullable NodeLink open = early != null ? early.link() : prepared.link();
         NodeLink link = open != null ? open : run.links().create(revealer);
         SafeText safe = new SafeText(
-                open == null ? List.of(revealer) : List.of(revealer, open.revealer()),
-                run.settings().sudoPassword())
+                        open == null ? List.of(revealer) : List.of(revealer, open.revealer()),
+                        run.settings().sudoPassword())
                 .replacing(PlainSecretMask.valuesIn(node.config()).stream()
                         .collect(Collectors.toMap(password -> password, password -> PlainSecretMask.MARK)));
         this.context = run.with(safe.before(run.listener()));

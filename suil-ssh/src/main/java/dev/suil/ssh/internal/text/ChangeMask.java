@@ -2,8 +2,8 @@ package dev.suil.ssh.internal.text;
 
 import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.secret.Redactor;
-import java.util.function.UnaryOperator;
 import dev.suil.ssh.RunEvent.ShownChange;
+import java.util.function.UnaryOperator;
 
 /** Puts the {@link PlainSecretMask} over the values of a change. */
 public final class ChangeMask {
@@ -16,7 +16,8 @@ public final class ChangeMask {
 
     /** Plans up to 0.5.0 have no mask, or another mark. A saved plan binds hidden values by its digests. */
     public static ShownChange forComparison(ShownChange change) {
-        UnaryOperator<String> plain = text -> PlainSecretMask.ofDiff(text, true).replace(PlainSecretMask.MARK, Redactor.MARK);
+        UnaryOperator<String> plain =
+                text -> PlainSecretMask.ofDiff(text, true).replace(PlainSecretMask.MARK, Redactor.MARK);
         return each(change, plain, plain);
     }
 

@@ -1,12 +1,12 @@
 package dev.suil.ssh.internal.record;
 
-import dev.suil.internal.step.NodeFacts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.suil.data.Entries;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
+import dev.suil.internal.step.NodeFacts;
 import dev.suil.ssh.NodeRecord;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -82,7 +82,8 @@ final class AccessTest {
                         step("firewall a", diff("-tcp dport { 80 } accept")),
                         step("firewall b", diff("+tcp dport { 80 } accept"))))
                 .containsExactly(
-                        "- access ends: the ports of the firewall rule old", "- port 53/udp closes to all but 192.0.2.0/24");
+                        "- access ends: the ports of the firewall rule old",
+                        "- port 53/udp closes to all but 192.0.2.0/24");
     }
 
     private static List<String> access(PlannedNode.Resource... steps) {

@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.report;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.OsFacts;
@@ -13,6 +12,7 @@ import dev.suil.ssh.report.Report;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -43,7 +43,10 @@ final class DiffReportTest {
                 "data/roles/lb.yaml",
                 "modules: [m]\nm: {webs: !LOOKUP {field: deployment.ssh_host, role: web, optional: yes}}");
         both("modules/m/module.yaml", "resources: [{file: /etc/webs, content: \"{{ webs | join(' ') }}\\n\"}]");
-        write("new", "data/nodes/web-02.yaml", "role: web\ndeployment: {ssh_host: 192.0.2.2}\nsshd: {settings: {PermitRootLogin: yes}}");
+        write(
+                "new",
+                "data/nodes/web-02.yaml",
+                "role: web\ndeployment: {ssh_host: 192.0.2.2}\nsshd: {settings: {PermitRootLogin: yes}}");
 
         String markdown = report().markdown();
 
@@ -133,6 +136,55 @@ final class DiffReportTest {
         write("new", "modules/m/module.yaml", files.formatted("b", "a", "bob ALL=ALL"));
 
         assertThat(report().text()).startsWith("Access on web-01\n  + sudo rule: bob ALL=ALL\n\n");
+    }
+
+    @Test
+    void foldOfNodesNamesTheirEnvironmentsOrElseTheirRoles() throws IOException {
+        for (int node = 2; node <= 7; node++) {
+            both(
+                    "data/nodes/web-0" + node + ".yaml",
+                    "role: web\nlabels: {env: " + (node < 4 ? "staging" : "prod") + "}");
+        }
+        both("data/nodes/web-01.yaml", "role: db\nlabels: {env: prod}");
+        both("data/roles/db.yaml", "modules: [m]");
+        both("data/roles/web.yaml", "modules: [m]");
+        write("old", "modules/m/module.yaml", "resources: [{user: ann}]");
+        write("new", "modules/m/module.yaml", "resources: [{user: ann, groups: sudo}]");
+
+        assertThat(report().text()).startsWith("Access on 7 nodes: 6 of role web, 1 of role db\n");
+
+        both("data/common.yaml", "edition: 2\nenvironment_label: env");
+        assertThat(report().text()).startsWith("Access on 7 nodes: 5 in prod, 2 in staging\n");
+    }
+
+    @Test
+    void plainPasswordIsNamedFirstAndHiddenUnderAnyName() throws IOException {
+        both("data/roles/web.yaml", "modules: [m]");
+        both(
+                "modules/m/module.yaml",
+                "resources: [{file: /etc/m, content: 'login={{ db_password }}'}, {command: 'true', triggers: ['{{ db_password }}']}]");
+        write("old", "data/modules/m.yaml", "m: {db_password: old-one1}");
+        write("new", "data/modules/m.yaml", "m: {db_password: new-one2}");
+
+        assertThat(report().text())
+                .startsWith("Risks on web-01\n  m: unencrypted password in m.db_password (data/modules/m.yaml:1)");
+        assertThat(report().withDiffs(Diffs.FULL).text())
+                .contains("+login=[unencrypted]")
+                .doesNotContain("-one", "***");
+    }
+
+    @Test
+    void removalSaysIfItNeedsPruning() throws IOException {
+        both("data/roles/web.yaml", "modules: [m]");
+        write("old", "modules/m/module.yaml", "resources: [{user: bob}, {postgresql_database: shop}]");
+        write("new", "modules/m/module.yaml", "resources: []");
+
+        assertThat(report().text())
+                .contains("- bob no longer logs in (with --prune)", "goes with --prune")
+                .doesNotContain("- postgresql_database");
+
+        both("data/common.yaml", "edition: 2\ndeployment: {workspace: shop, prune: yes}");
+        assertThat(report().text()).contains("- bob no longer logs in\n").doesNotContain("--prune");
     }
 
     /** The usual report. That with all diffs must have a row for each difference, and both must have each risk. */

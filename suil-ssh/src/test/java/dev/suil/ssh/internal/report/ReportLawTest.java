@@ -165,8 +165,9 @@ final class ReportLawTest {
                 }
                 case 8 -> {
                     id = "firewall " + name;
-                    changes = List.of(diff("-ip saddr 192.0.2.%1$s tcp dport { %1$s } accept\n+tcp dport { %1$s } accept"
-                            .formatted(names)));
+                    changes =
+                            List.of(diff("-ip saddr 192.0.2.%1$s tcp dport { %1$s } accept\n+tcp dport { %1$s } accept"
+                                    .formatted(names)));
                     access.add("port " + names + " opens to everyone, instead of 192.0.2." + names);
                 }
                 case 9 -> {

@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.node.apply;
 
-import dev.suil.internal.step.NodeFacts;
 import dev.suil.Node;
+import dev.suil.internal.step.NodeFacts;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.PathScript;
 import dev.suil.plan.PlannedHandler;
@@ -90,7 +90,8 @@ final class OperationLog {
         String reason = Reason.in(output).map(line -> ": " + line).orElse("");
         String said = reason.isEmpty() ? Messages.text("OperationLog.silent") : reason;
         if (status == Outcome.TIMED_OUT) {
-            String text = Messages.text("Applier.timedOut", task.summary(), task.request().timeout().toSeconds(), reason);
+            String text = Messages.text(
+                    "Applier.timedOut", task.summary(), task.request().timeout().toSeconds(), reason);
             return failure(FailureCode.TIMED_OUT, task, text, Messages.text("Applier.timeoutHint"));
         } else if (Replans.isOutdated(task, status)) {
             return failure(
@@ -100,7 +101,11 @@ final class OperationLog {
                     Messages.text("Replans.keepsChanging", Replans.MOST + 1));
         } else if (isRejected(outcome)) {
             String hint = hint(task.module(), reason).orElse(Messages.text("OperationLog.rejectedHint"));
-            return failure(FailureCode.STEP_FAILED, task, Messages.text("OperationLog.rejected", task.summary(), said), hint)
+            return failure(
+                            FailureCode.STEP_FAILED,
+                            task,
+                            Messages.text("OperationLog.rejected", task.summary(), said),
+                            hint)
                     .and(new NodeFailure(Messages.text("OperationLog.leftAsItWas"), hint));
         }
         return failure(
@@ -114,7 +119,8 @@ final class OperationLog {
         String where = task.titled() + (task.place() == null ? "" : " (" + task.place() + ")");
         // The name of a handler is that of its operation.
         boolean handler = task.resource().equals("handler " + task.summary());
-        NodeFacts.Failed parts = handler ? new NodeFacts.Failed("handler " + reason, null) : new NodeFacts.Failed(reason, where);
+        NodeFacts.Failed parts =
+                handler ? new NodeFacts.Failed("handler " + reason, null) : new NodeFacts.Failed(reason, where);
         return new NodeFailure(code, where + ": " + reason, hint)
                 .startingWith((where + reason).contains("\n") ? null : parts);
     }

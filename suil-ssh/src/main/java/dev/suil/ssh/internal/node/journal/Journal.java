@@ -1,22 +1,22 @@
 package dev.suil.ssh.internal.node.journal;
 
 import dev.suil.internal.plan.StepDescriptions;
+import dev.suil.internal.state.prune.ChangeStatus;
+import dev.suil.internal.state.prune.LedgerChange;
 import dev.suil.internal.step.StepFacts;
 import dev.suil.internal.step.StepRole;
 import dev.suil.plan.HandlerRef;
-import java.util.LinkedHashMap;
-import dev.suil.plan.StepInfo.Certainty;
-import dev.suil.plan.StepInfo.Outcome;
-import dev.suil.internal.state.prune.ChangeStatus;
-import dev.suil.internal.state.prune.LedgerChange;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedHandler;
 import dev.suil.plan.PlannedResource;
+import dev.suil.plan.StepInfo.Certainty;
+import dev.suil.plan.StepInfo.Outcome;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.NodeRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -191,7 +191,8 @@ public final class Journal {
         }
         return steps.values().stream()
                 .map(step -> step.with(known.getOrDefault(
-                        key(step), stopped && step.certainty() != Certainty.RECHECKED ? Outcome.NOT_REACHED : Outcome.NOT_NEEDED)))
+                        key(step),
+                        stopped && step.certainty() != Certainty.RECHECKED ? Outcome.NOT_REACHED : Outcome.NOT_NEEDED)))
                 .toList();
     }
 
@@ -201,15 +202,14 @@ public final class Journal {
 
     /** A step can have several turns. One that was not needed or not reached hides no other, and none hides a failure. */
     private static void note(Map<List<String>, Outcome> known, List<String> step, ChangeStatus status, boolean open) {
-        Outcome outcome =
-                switch (status) {
-                    case PLANNED -> null;
-                    case SKIPPED -> known.getOrDefault(step, Outcome.NOT_NEEDED);
-                    case DONE -> open ? Outcome.UNKNOWN : Outcome.DONE;
-                    case FAILED -> Outcome.FAILED;
-                    case RESTORED -> Outcome.TAKEN_BACK;
-                    case SENT, UNKNOWN -> Outcome.UNKNOWN;
-                };
+        Outcome outcome = switch (status) {
+            case PLANNED -> null;
+            case SKIPPED -> known.getOrDefault(step, Outcome.NOT_NEEDED);
+            case DONE -> open ? Outcome.UNKNOWN : Outcome.DONE;
+            case FAILED -> Outcome.FAILED;
+            case RESTORED -> Outcome.TAKEN_BACK;
+            case SENT, UNKNOWN -> Outcome.UNKNOWN;
+        };
         if (outcome == null) {
             known.remove(step, Outcome.NOT_NEEDED);
         } else if (known.get(step) != Outcome.FAILED) {

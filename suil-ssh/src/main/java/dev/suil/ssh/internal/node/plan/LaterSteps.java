@@ -1,25 +1,25 @@
 package dev.suil.ssh.internal.node.plan;
 
-import dev.suil.internal.step.AccessChange;
-import dev.suil.internal.step.StepFacts;
-import dev.suil.plan.PlannedHandler;
-import dev.suil.plan.StepInfo;
-import dev.suil.ssh.internal.node.RunContext;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Optional;
-import dev.suil.internal.step.Step;
 import dev.suil.internal.declared.Desired;
+import dev.suil.internal.step.AccessChange;
+import dev.suil.internal.step.Step;
+import dev.suil.internal.step.StepFacts;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
+import dev.suil.plan.PlannedHandler;
 import dev.suil.plan.PlannedResource;
+import dev.suil.plan.StepInfo;
 import dev.suil.plan.Titles;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.internal.node.NodeSession;
+import dev.suil.ssh.internal.node.RunContext;
 import dev.suil.ssh.internal.node.journal.Journal;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Reports the steps that an apply finds necessary, like those of the node's plan. */
@@ -40,7 +40,8 @@ public record LaterSteps(NodeSession session, CheckedPlan plan, Journal journal)
      * Records the steps that were planned again at their turn. One is reported too if the plan took its item for right,
      * or did not know its access.
      */
-    public void decided(List<Desired> desired, String module, List<PlannedResource> steps, List<PlannedHandler> handlers) {
+    public void decided(
+            List<Desired> desired, String module, List<PlannedResource> steps, List<PlannedHandler> handlers) {
         Map<String, StepFacts> planned = new HashMap<>();
         plan.reported().facts().steps().forEach(step -> planned.put(step.resource(), step));
         for (PlannedResource step : steps) {
@@ -50,14 +51,19 @@ public record LaterSteps(NodeSession session, CheckedPlan plan, Journal journal)
             boolean news = right || before != null && before.access().isEmpty() && !access.isEmpty();
             List<PlannedHandler> unannounced = handlers.stream()
                     .filter(handler -> handler.notifiedBy().contains(step.id()))
-                    .filter(handler -> Optional.ofNullable(planned.get("handler " + handler.handler().name()))
+                    .filter(handler -> Optional.ofNullable(
+                                    planned.get("handler " + handler.handler().name()))
                             .filter(one -> one.certainty() == StepInfo.Certainty.RECHECKED)
                             .isPresent())
                     .toList();
             note(
                     news ? session.context() : session.context().with(event -> {}),
                     desired,
-                    new NodePlan(List.of(new ModulePlan(module, List.of(step), unannounced)), Set.of(), List.of(), List.of()));
+                    new NodePlan(
+                            List.of(new ModulePlan(module, List.of(step), unannounced)),
+                            Set.of(),
+                            List.of(),
+                            List.of()));
         }
     }
 

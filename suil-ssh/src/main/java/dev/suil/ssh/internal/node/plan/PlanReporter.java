@@ -1,20 +1,17 @@
 package dev.suil.ssh.internal.node.plan;
 
-import dev.suil.internal.plan.StepDescriptions;
-import dev.suil.internal.step.NodeFacts;
-import dev.suil.internal.step.StepFacts;
-import java.util.HashMap;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import dev.suil.Node;
 import dev.suil.data.Origin;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.plan.AffectedModules;
+import dev.suil.internal.plan.StepDescriptions;
 import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.resolve.NodeCommand;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.state.prune.RemovalOrder;
+import dev.suil.internal.step.NodeFacts;
 import dev.suil.internal.step.Step;
+import dev.suil.internal.step.StepFacts;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.HandlerRef;
@@ -31,11 +28,14 @@ import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.internal.node.RunContext;
 import dev.suil.ssh.internal.node.inspect.Inspection;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reports a node's plan. Use each instance only once. */
@@ -58,7 +58,8 @@ public final class PlanReporter {
     }
 
     /** The part of a plan that the record keeps. */
-    public record Reported(List<NodeRecord.Planned> planned, List<String> risks, List<PlannedLeftover> leftovers, NodeFacts facts) {
+    public record Reported(
+            List<NodeRecord.Planned> planned, List<String> risks, List<PlannedLeftover> leftovers, NodeFacts facts) {
         public static final Reported NOTHING = new Reported(List.of(), List.of(), List.of(), NodeFacts.NONE);
     }
 
@@ -68,7 +69,12 @@ public final class PlanReporter {
      * @param changes whether the run has anything to send, so that the commands of the phase run
      */
     Reported report(
-            Inspection found, NodePlanner.Result result, Supplier<Map<String, String>> templates, List<Message> behind, boolean changes, boolean afterPending) {
+            Inspection found,
+            NodePlanner.Result result,
+            Supplier<Map<String, String>> templates,
+            List<Message> behind,
+            boolean changes,
+            boolean afterPending) {
         Node node = found.node();
         NodePlan plan = result.plan();
         ResolvedRun run = ResolvedRun.of(context.directory());
@@ -122,7 +128,12 @@ public final class PlanReporter {
         notChecked(node, result.desired(), result.due());
         run.after(node).filter(command -> changes || afterPending).ifPresent(command -> report(node, "after", command));
         NodeFacts facts = new NodeFacts(
-                steps, behind.stream().map(Message::toString).toList(), result.leftovers().noted(), null, null, templates.get());
+                steps,
+                behind.stream().map(Message::toString).toList(),
+                result.leftovers().noted(),
+                null,
+                null,
+                templates.get());
         if (!steps.isEmpty() || !risks.isEmpty() || !leftovers.isEmpty()) {
             context.listener().on(new RunEvent.StepsPlanned(node.name(), facts));
         }

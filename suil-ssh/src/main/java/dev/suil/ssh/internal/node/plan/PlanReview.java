@@ -104,7 +104,10 @@ final class PlanReview {
                 .map(session.safe()::all) // older plans have the unencrypted passwords of the data
                 .orElseThrow(() -> refusal(plan, List.of(Messages.text("PlanReview.nodeNotInPlan")))));
         PlannedNode whole = ReleasedPlan.withLaterRisks(
-                plan, released == null ? saved : released.completed(saved, now, this::wording), planned.plan(), this::wording);
+                plan,
+                released == null ? saved : released.completed(saved, now, this::wording),
+                planned.plan(),
+                this::wording);
         Optional<UnfinishedPlan> unfinished = whole.differences(now).isEmpty()
                 ? Optional.empty()
                 : UnfinishedPlan.read(session, probe.memory().after());
@@ -123,7 +126,8 @@ final class PlanReview {
     private void announce(Map<String, String> digests) throws TransportException {
         context()
                 .listener()
-                .on(new RunEvent.NodePlanned(node.name(), digests, session.link().address()));
+                .on(new RunEvent.NodePlanned(
+                        node.name(), digests, session.link().address()));
     }
 
     /** No plan binds the reloads of systemd: the host decides on them. */

@@ -1,26 +1,23 @@
 package dev.suil.ssh.internal.node.plan;
 
-import dev.suil.internal.plan.StepDescriptions;
-import dev.suil.internal.secret.PlainSecretMask;
-import dev.suil.internal.step.AccessChange;
-import dev.suil.internal.step.StepFacts;
-import dev.suil.plan.StepInfo;
-import dev.suil.resource.Bytes;
-import dev.suil.ssh.internal.text.ChangeMask;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
-import dev.suil.resource.Access;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.plan.ContentDiff;
+import dev.suil.internal.plan.StepDescriptions;
 import dev.suil.internal.plan.node.MaskedDiff;
 import dev.suil.internal.plan.node.OldSecrets;
+import dev.suil.internal.secret.PlainSecretMask;
+import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.StepFacts;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.account.AuthorizedKeyResource;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedResource;
+import dev.suil.plan.StepInfo;
+import dev.suil.resource.Access;
+import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
@@ -28,6 +25,8 @@ import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.internal.node.RunContext;
 import dev.suil.ssh.internal.node.SafeText;
 import dev.suil.ssh.internal.released.ReleasedPlan;
+import dev.suil.ssh.internal.text.ChangeMask;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -36,6 +35,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Makes the changes of one node's plan safe to show and to record. */
 final class ShownChanges {
@@ -95,8 +95,9 @@ final class ShownChanges {
                 return new ShownChange(content.what(), null, null, null, true, MaskedDiff.of(declared, content));
             }
             // Redact now. The record may truncate the diff in the middle of a secret, which redaction would then miss.
-            String diff =
-                    withDiff ? PlainSecretMask.ofDiff(safe.of(ContentDiff.of(content).in(wording)), hasPrivateKey(content)) : Messages.text("ShownChanges.leftOut");
+            String diff = withDiff
+                    ? PlainSecretMask.ofDiff(safe.of(ContentDiff.of(content).in(wording)), hasPrivateKey(content))
+                    : Messages.text("ShownChanges.leftOut");
             Object source = resource.declared().fields().get("source");
             String copy = source != null && content.from() == null ? Messages.text("ShownChanges.copy", source) : null;
             return new ShownChange(content.what(), null, null, diff, false, copy);
@@ -119,13 +120,15 @@ final class ShownChanges {
     private static boolean hasPrivateKey(Change.Content content) {
         Bytes to = content.toBytes();
         return Stream.of(content.from(), to == null || to.isInMemory() ? content.to() : null)
-                .anyMatch(bytes -> bytes != null && PlainSecretMask.hasPrivateKey(new String(bytes, StandardCharsets.ISO_8859_1)));
+                .anyMatch(bytes ->
+                        bytes != null && PlainSecretMask.hasPrivateKey(new String(bytes, StandardCharsets.ISO_8859_1)));
     }
 
     /** The stored form of the step. The lines that leave a file with a secret are not named. */
     StepFacts facts(String module, PlannedResource resource, Both changes) {
         StepFacts facts = StepDescriptions.of(module, Step.of(resource));
-        boolean hidden = changes.reported().stream().anyMatch(ShownChange::secret) && Step.of(resource).changes(StepChange.Aspect.CONTENT);
+        boolean hidden = changes.reported().stream().anyMatch(ShownChange::secret)
+                && Step.of(resource).changes(StepChange.Aspect.CONTENT);
         return facts.withDangers(
                 facts.access().stream()
                         .map(one -> hidden && one.effect() == StepInfo.Effect.ENDS

@@ -1,16 +1,15 @@
 package dev.suil.ssh.internal.node.record;
 
-import dev.suil.internal.plan.NodeGroups;
-import dev.suil.internal.step.NodeFacts;
-import dev.suil.ssh.RunEvent;
 import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.internal.declared.Desired;
+import dev.suil.internal.plan.NodeGroups;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.state.memory.HostMemory;
 import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.state.prune.RemovalOrder;
 import dev.suil.internal.state.prune.Removing;
+import dev.suil.internal.step.NodeFacts;
 import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Fact;
@@ -19,6 +18,7 @@ import dev.suil.resource.PlanException;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.NodeRecord;
+import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.NodeFailure;

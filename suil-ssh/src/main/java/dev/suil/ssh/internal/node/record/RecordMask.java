@@ -11,6 +11,7 @@ import dev.suil.ssh.internal.node.SafeText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+
 /** Hides the unencrypted passwords of the data in a node's record. Its changes have the mask already. */
 final class RecordMask {
 
@@ -47,7 +48,8 @@ final class RecordMask {
             }
             return new Mapping(shown.build(), mapping.origin());
         } else if (value instanceof Sequence list) {
-            return new Sequence(list.items().stream().map(item -> masked(key, item)).toList(), list.origin());
+            return new Sequence(
+                    list.items().stream().map(item -> masked(key, item)).toList(), list.origin());
         } else if (value instanceof Scalar scalar && !scalar.isNull()) {
             String text = PlainSecretMask.of(key, scalar.text());
             return text.equals(scalar.text()) ? value : Scalar.text(text, scalar.origin());

@@ -35,7 +35,11 @@ public final class Recovery {
         @Nullable
         Repair repair = stopped == null
                 ? null
-                : new Repair(new ServiceWatch(session, plan, runner, new HandlerUnits(applied.desired())), steps, applied, stopped);
+                : new Repair(
+                        new ServiceWatch(session, plan, runner, new HandlerUnits(applied.desired())),
+                        steps,
+                        applied,
+                        stopped);
         @Nullable NodeFailure failure = repair == null ? null : repair.run();
         try {
             // The cause of a failure could lock out the next run too.
@@ -48,6 +52,8 @@ public final class Recovery {
                     ? applied.failed(next, List.of())
                     : applied.failed(failure.and(next), applied.remaining());
         }
-        return repair == null || failure == null ? applied : applied.failed(repair.withWhatStays(failure), applied.remaining());
+        return repair == null || failure == null
+                ? applied
+                : applied.failed(repair.withWhatStays(failure), applied.remaining());
     }
 }

@@ -142,7 +142,7 @@ final class WentBack {
     /** @param hint what to do about the cause */
     NodeFailure failure(@Nullable String hint) {
         List<String> all = new ArrayList<>(lines);
-        
+
         if (rejected && !kept.isEmpty()) {
             all.add(Messages.text("WentBack.kept", kept));
         }

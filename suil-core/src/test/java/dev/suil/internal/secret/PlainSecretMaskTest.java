@@ -1,0 +1,44 @@
+package dev.suil.internal.secret;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class PlainSecretMaskTest {
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "+requirepass \"s3cr3t\"",
+                " password = s3cr3t",
+                "-DB_PASS=s3cr3t",
+                "+    auth_pass s3cr3t",
+                "+export MYSQL_PWD='s3cr3t'",
+                " password s3cr3t",
+                "+url: postgres://shop:s3cr3t@db/shop"
+            })
+    void hidesAPasswordOnce(String line) {
+        String masked = PlainSecretMask.of(line);
+
+        assertThat(masked).contains(PlainSecretMask.MARK).doesNotContain("s3cr3t");
+        assertThat(PlainSecretMask.of(masked)).isEqualTo(masked);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "+    proxy_pass http://127.0.0.1:8080;",
+                "+fastcgi_pass unix:/run/php.sock;",
+                "+password requisite pam_pwquality.so retry=3",
+                "+PasswordAuthentication yes",
+                "+PASSWORD=***",
+                "+url: postgres://shop:***@db/shop",
+                "+password = $PASSWORD",
+                " passwd: files systemd",
+                "+PWD=home"
+            })
+    void leavesOtherSettingsAndEncryptedValues(String line) {
+        assertThat(PlainSecretMask.of(line)).isEqualTo(line);
+    }
+}
