@@ -52,7 +52,7 @@ record PrintedRows(List<Row> steps, List<String> access, List<String> risks, Str
             } else if (heading.startsWith("Risks")) {
                 risks.add(line.strip());
             } else if (heading.matches("(No longer|Warnings|Error|.* failed:).*")) {
-                continue;
+                depth = 0;
             } else if (row.matches() && row.group(1).length() <= depth) {
                 depth = row.group(1).length();
                 steps.add(new Row(row.group(2).charAt(0), row.group(3), Objects.toString(row.group(4), "")));

@@ -60,7 +60,9 @@ final class RealNodesPlanLawTest {
     }
 
     static List<WrittenEdit> edits() throws IOException {
-        return Sample.of("edits", WrittenEdit.in("edits.txt"), 6, Sample.ALL);
+        List<WrittenEdit> all = new ArrayList<>(WrittenEdit.in("edits.txt"));
+        all.addAll(WrittenEdit.in("history.txt"));
+        return Sample.of("edits", all, 5, Sample.ALL);
     }
 
     @ParameterizedTest(name = "{0}")

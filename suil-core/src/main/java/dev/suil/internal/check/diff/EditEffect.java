@@ -88,6 +88,8 @@ record EditEffect(
                     ? related.isEmpty() || asksMore(related, resource)
                     : !declaresLess(last, now)
                             && (asksMore(old, resource)
+                                    || StepDescriptions.isAbsent(now)
+                                            && !last.resource().declaredRisks().containsAll(resource.declaredRisks())
                                     || hasSameText(last, now) && EditsWithoutEffect.acts(last, now));
             certainty = open ? Certainty.UNDECIDED : null;
         } else {
