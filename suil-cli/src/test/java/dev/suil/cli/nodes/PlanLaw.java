@@ -118,6 +118,10 @@ final class PlanLaw {
         if (applied.exit() == 0) {
             plans.put("runs show", past);
             plans.forEach((report, rows) -> judge(report, rows, changes, prune, verdict));
+            // diff takes the old revision for the host, so it cannot know a package that came in another way.
+            before.keySet().stream()
+                    .filter(thing -> thing.get(0).equals("package"))
+                    .forEach(found -> verdict.untrue().remove("diff: + package " + found.get(1)));
         } else {
             judgeFailure(past, applied.all(), changes, verdict);
         }
