@@ -171,7 +171,7 @@ class DiffCommandTest {
         example.commit();
         Files.copy(nodes.resolve("db-01.example.com.yaml"), nodes.resolve("db-02.example.com.yaml"));
 
-        SuilCommand.Result diff = suil("diff");
+        SuilCommand.Result diff = suil("diff --diff=full");
 
         assertThat(diff.out())
                 .as(diff.err())

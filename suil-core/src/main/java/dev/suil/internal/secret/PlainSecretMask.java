@@ -5,10 +5,15 @@ import dev.suil.data.Mapping;
 import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -30,6 +35,16 @@ public final class PlainSecretMask {
     /** A line with a name and one value, as Redis, msmtp and keepalived have them. */
     private static final Pattern DIRECTIVE = Pattern.compile(
             "(?m)^[-+]?\\h*+([\\w.-]++)\\h++(\"[^\"\n]*+\"|'[^'\n]*+'|[^\\s=:;\"'][^\\s;]*+)(?=;?\\h*+\r?$)");
+
+    /** A name and its value in PHP or XML. */
+    private static final Pattern MARKED_UP = Pattern.compile("(?:define\\(\\h*+[\"']|\\[[\"']|name=[\"']|<)([\\w.-]++)"
+            + "(?:[\"'](?:\\h*+,|]\\h*+=|\\h++value=)\\h*+|>)(\"[^\"\n]*+\"|'[^'\n]*+'|[^<\n]++(?=</))");
+
+    /** A bearer token, and the password in a line of {@code .netrc}. */
+    private static final Pattern AFTER_WORDS =
+            Pattern.compile("(Authorization: Bearer|login \\S++ password) ([^\\s\"']++)");
+
+    private static final Pattern PATH_OF_EDIT = Pattern.compile("(\\w+ )?/.*?: ");
 
     private static final Pattern MORE_NAMES = Pattern.compile("(?i).*PASSWORD|requirepass|masterauth|(bind|root)pw"
             + "|(?!(proxy|fastcgi|uwsgi|scgi|grpc|memcached)_pass$).+[_.-](pass|pwd)|pass");
@@ -76,13 +91,18 @@ public final class PlainSecretMask {
                 done = value.end();
             }
         }
-        String named = DIRECTIVE
-                .matcher(shown.append(text, done, text.length()))
-                .replaceAll(line -> Matcher.quoteReplacement(
-                        namesSecret(line.group(1)) && isPrivate(line.group(2))
-                                ? line.group().substring(0, line.start(2) - line.start()) + MARK
-                                : line.group()));
-        return IN_URL.matcher(named).replaceAll("$1" + MARK);
+        String named = masked(DIRECTIVE, shown.append(text, done, text.length()), PlainSecretMask::namesSecret);
+        named = masked(MARKED_UP, named, PlainSecretMask::namesSecret);
+        return IN_URL.matcher(masked(AFTER_WORDS, named, any -> true)).replaceAll("$1" + MARK);
+    }
+
+    /** @param pairs has the name as its first group, and ends with the value as its second */
+    private static String masked(Pattern pairs, CharSequence text, Predicate<String> hides) {
+        return pairs.matcher(text)
+                .replaceAll(pair -> Matcher.quoteReplacement(
+                        hides.test(pair.group(1)) && isPrivate(pair.group(2))
+                                ? pair.group().substring(0, pair.start(2) - pair.start()) + MARK
+                                : pair.group()));
     }
 
     private static boolean isPrivate(String value) {
@@ -92,8 +112,10 @@ public final class PlainSecretMask {
 
     /** The name of a resource. That of an edit has a line after its path. */
     public static String ofName(String name) {
-        int line = name.startsWith("/") ? name.indexOf(": ") + 2 : 1;
-        return line < 2 ? of(name) : name.substring(0, line) + of(name.substring(line));
+        Matcher path = PATH_OF_EDIT.matcher(name);
+        return path.lookingAt() && !name.startsWith("command ")
+                ? path.group() + of(name.substring(path.end()))
+                : of(name);
     }
 
     /** The value of a field or of a key in the data. */
@@ -134,6 +156,13 @@ public final class PlainSecretMask {
                     passwords.remove(text);
                 }
             });
+        }
+        for (String password : List.copyOf(passwords)) {
+            // As the filters urlencode and b64encode write it.
+            String encoded = URLEncoder.encode(password, StandardCharsets.UTF_8).replace("+", "%20");
+            passwords.add(encoded);
+            passwords.add(encoded.replace("%2F", "/"));
+            passwords.add(Base64.getEncoder().encodeToString(password.getBytes(StandardCharsets.UTF_8)));
         }
         return passwords;
     }

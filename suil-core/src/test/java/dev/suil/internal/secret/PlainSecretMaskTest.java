@@ -16,6 +16,12 @@ final class PlainSecretMaskTest {
                 "+    auth_pass s3cr3t",
                 "+export MYSQL_PWD='s3cr3t'",
                 " password s3cr3t",
+                " define('DB_PASSWORD', 's3cr3t');",
+                " $cfg[\"password\"] = \"s3cr3t\";",
+                " <password>s3cr3t</password>",
+                " <property name=\"password\" value=\"s3cr3t\"/>",
+                " machine example.com login bob password s3cr3t",
+                "+curl -H 'Authorization: Bearer s3cr3t' https://example.com",
                 "+url: postgres://shop:s3cr3t@db/shop"
             })
     void hidesAPasswordOnce(String line) {
@@ -36,9 +42,17 @@ final class PlainSecretMaskTest {
                 "+url: postgres://shop:***@db/shop",
                 "+password = $PASSWORD",
                 " passwd: files systemd",
+                " define('DB_NAME', 'password');",
+                " <user>bob</user><password></password>",
                 "+PWD=home"
             })
     void leavesOtherSettingsAndEncryptedValues(String line) {
         assertThat(PlainSecretMask.of(line)).isEqualTo(line);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/etc/postfix/sasl_passwd: # relay", "line /etc/postfix/sasl_passwd: # relay"})
+    void takesNoPathForTheNameOfAPassword(String name) {
+        assertThat(PlainSecretMask.ofName(name)).isEqualTo(name);
     }
 }

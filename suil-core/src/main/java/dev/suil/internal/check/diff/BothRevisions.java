@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /** All modules of one node in both revisions. A module that does not differ is declared only if somebody asks. */
 final class BothRevisions {
@@ -93,6 +94,15 @@ final class BothRevisions {
 
     List<Owned> now(String subject) {
         return now.get().getOrDefault(subject, List.of());
+    }
+
+    /** The declarations of one revision that have another subject. */
+    Stream<DeclaredResource> without(String subject, boolean isOld) {
+        return (isOld ? old : now)
+                .get().entrySet().stream()
+                        .filter(same -> !same.getKey().equals(subject))
+                        .flatMap(same -> same.getValue().stream())
+                        .map(Owned::declared);
     }
 
     /** The declarations of the new revision whose paths lie in a folder that {@code step} replaces. */

@@ -16,6 +16,7 @@ import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -94,14 +95,17 @@ record DeclaredAccess(ComparedModule module, String subject, BothRevisions node)
         if (!on && (unlimited || !node.now(FIREWALL).isEmpty())) {
             return List.of(); // every port is open anyway
         }
-        return Stream.concat(
-                        after.stream()
-                                .filter(port -> !before.contains(port))
-                                .map(port -> AccessChange.of(Effect.BEGINS, port)),
-                        before.stream()
-                                .filter(port -> !after.contains(port))
-                                .map(port -> AccessChange.of(Effect.ENDS, port)))
-                .toList();
+        return PortAccess.between(before, after, otherPorts(true), otherPorts(false));
+    }
+
+    private Set<Access> otherPorts(boolean old) {
+        Set<Access> ports = new HashSet<>();
+        node.without(subject, old).forEach(item -> {
+            if (BuiltInResource.innermost(item.resource()) instanceof FirewallRules built && EditEffect.isKnown(item)) {
+                ports.addAll(PortAccess.in(built.rules()));
+            }
+        });
+        return ports;
     }
 
     private Set<Access> ports(boolean known, boolean old) {

@@ -25,6 +25,7 @@ import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.UnknownField;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -79,7 +80,8 @@ record EditEffect(
         Certainty certainty;
         if (last != null && !(isSettled(host, last, made) && isKnown(last) && isKnown(now))) {
             certainty = unplanned(last, now).certainty();
-            if (certainty != null && hasSameText(last, now)) {
+            boolean searches = made.isEmpty() && BuiltInResource.innermost(last.resource()) instanceof EditResource;
+            if (certainty != null && (searches || hasSameText(last, now))) {
                 certainty = Certainty.UNDECIDED;
             }
         } else if (work.isNothing() || asksMore(old, resource) && hasSameGoal(made, resource)) {
@@ -176,8 +178,8 @@ record EditEffect(
 
     /** Whether it leads to the state that the old declarations have made, and only asks the host in another way. */
     private static boolean hasSameGoal(Map<Fact<?, ?>, Object> made, Resource now) {
-        return new HashSet<>(made.values())
-                .containsAll(new AssumedHost().apply(now).values());
+        Collection<Object> goal = new AssumedHost().apply(now).values();
+        return !goal.isEmpty() && new HashSet<>(made.values()).containsAll(goal);
     }
 
     /** Without a plan, the fields decide. */

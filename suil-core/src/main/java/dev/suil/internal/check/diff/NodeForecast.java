@@ -5,7 +5,9 @@ import dev.suil.internal.check.diff.DiffStep.Scope;
 import dev.suil.internal.declared.BuiltInHandlers;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.module.ModuleFolder;
+import dev.suil.internal.module.declare.Handlers;
 import dev.suil.internal.plan.StepDescriptions;
+import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.state.prune.AssumedLeftovers;
 import dev.suil.internal.step.AccessChange;
@@ -19,6 +21,7 @@ import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Replaced;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.remark.Remark;
+import dev.suil.plan.HandlerRef;
 import dev.suil.plan.StepInfo.Certainty;
 import dev.suil.plan.StepInfo.Effect;
 import dev.suil.plan.StepInfo.Kind;
@@ -81,7 +84,7 @@ final class NodeForecast {
             Set<String> passwords = new HashSet<>();
             Stream.concat(node.oldInput(name).stream(), node.input(name).stream())
                     .forEach(input -> passwords.addAll(PlainSecretMask.valuesIn(input.configuration())));
-            withoutCoveredHandlers(steps).stream()
+            withoutNeedlessHandlers(result.module(), steps).stream()
                     .map(step -> passwords.isEmpty() ? step : DetailFacts.without(passwords, step))
                     .forEach(step -> all.add((named ? step : withPassword(step)).in(scope)));
             values.ifPresent(step -> all.add(step.in(scope)));
@@ -366,8 +369,10 @@ final class NodeForecast {
                 true);
     }
 
-    /** A handler runs once, and a restart does the work of a reload. */
-    private static List<DiffStep> withoutCoveredHandlers(List<DiffStep> steps) {
+    /** A handler runs once, a restart does the work of a reload, and a stopped service needs neither. */
+    private static List<DiffStep> withoutNeedlessHandlers(ComparedModule module, List<DiffStep> steps) {
+        Lazy<Handlers> handlers = new Lazy<>(() -> new Handlers(List.of(BothRevisions.desired(
+                module.name(), module.after(), module.after().certain()))));
         Set<String> certain = steps.stream()
                 .flatMap(step -> step.handlers().stream())
                 .filter(handler -> handler.certainty() == Certainty.CERTAIN)
@@ -375,6 +380,7 @@ final class NodeForecast {
                 .collect(Collectors.toSet());
         return steps.stream()
                 .map(step -> step.withHandlers(step.handlers().stream()
+                        .filter(handler -> !handlers.get().isIdle(new HandlerRef(module.name(), handler.name())))
                         .filter(handler -> certain.stream()
                                 .noneMatch(other ->
                                         !other.equals(handler.name()) && BuiltInHandlers.covers(other, handler.name())))

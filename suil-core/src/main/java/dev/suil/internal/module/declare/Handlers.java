@@ -94,6 +94,14 @@ public final class Handlers {
                 : builtIn.apply(handler.name());
     }
 
+    /** Whether it is the built-in handler of a service that the data wants stopped. No change notifies such a one. */
+    public boolean isIdle(HandlerRef handler) {
+        @Nullable Desired module = modules.get(handler.module());
+        return module != null
+                && !module.handlers().containsKey(handler.name())
+                && isStopped(BuiltInHandlers.service(handler.name()));
+    }
+
     /** Whether the data wants a service stopped, as on a standby. Its handlers must not start it. */
     private boolean isStopped(@Nullable String service) {
         return service != null && (stopped.contains(service) || stopped.contains(service + ".service"));

@@ -12,11 +12,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Says which ports open and close when the rules of the firewall change. */
 public final class PortAccess {
+
+    private static final Pattern RANGE = Pattern.compile("([0-9]{1,5})(?:-([0-9]{1,5}))?(/udp|)");
 
     private PortAccess() {}
 
@@ -26,16 +29,42 @@ public final class PortAccess {
      */
     public static List<AccessChange> between(
             String before, String after, Collection<String> open, Collection<String> staying) {
-        Set<Access> begins = in(List.of(after));
-        begins.removeAll(in(List.of(before)));
-        begins.removeAll(in(open));
-        Set<Access> ends = in(List.of(before));
-        ends.removeAll(in(List.of(after)));
-        ends.removeAll(in(staying));
-        return Stream.concat(
-                        begins.stream().map(port -> AccessChange.of(Effect.BEGINS, port)),
-                        ends.stream().map(port -> AccessChange.of(Effect.ENDS, port)))
-                .toList();
+        return between(in(List.of(before)), in(List.of(after)), in(open), in(staying));
+    }
+
+    /** A port that other items keep open for a sender neither opens nor closes for it. */
+    public static List<AccessChange> between(
+            Set<Access> before, Set<Access> after, Set<Access> open, Set<Access> staying) {
+        Stream<AccessChange> begins = after.stream()
+                .filter(port -> !before.contains(port) && !open.contains(port))
+                .filter(port -> !covers(open, port) || !covers(staying, port))
+                .map(port -> AccessChange.of(Effect.BEGINS, port));
+        Stream<AccessChange> ends = before.stream()
+                .filter(port -> !after.contains(port) && !covers(staying, port))
+                .map(port -> AccessChange.of(Effect.ENDS, port));
+        return Stream.concat(begins, ends).toList();
+    }
+
+    private static boolean covers(Set<Access> rules, Access port) {
+        return rules.stream()
+                .anyMatch(rule ->
+                        (rule.who().isEmpty() || rule.who().equals(port.who())) && includes(rule.what(), port.what()));
+    }
+
+    /** Each is a port, a range, unknown, or empty for all ports. */
+    private static boolean includes(String ports, String part) {
+        Matcher all = RANGE.matcher(ports);
+        Matcher some = RANGE.matcher(part);
+        if (!all.matches() || !some.matches()) {
+            return ports.isEmpty() || ports.equals(part);
+        }
+        return all.group(3).equals(some.group(3))
+                && Integer.parseInt(all.group(1)) <= Integer.parseInt(some.group(1))
+                && last(some) <= last(all);
+    }
+
+    private static int last(Matcher range) {
+        return Integer.parseInt(Objects.requireNonNullElse(range.group(2), range.group(1)));
     }
 
     public static Set<Access> in(@Nullable Bytes rules) {

@@ -15,7 +15,8 @@ final class LeftoverText {
     /** The row of leftovers with one fate, which no step removes. */
     static Row row(List<PlannedLeftover> same, String node, Layout layout) {
         PlannedLeftover leftover = same.get(0);
-        String names = same.stream().map(one -> PlainSecretMask.of(one.name())).collect(Collectors.joining(", "));
+        String names =
+                same.stream().map(one -> PlainSecretMask.ofName(one.name())).collect(Collectors.joining(", "));
         String reason = leftover.reason() == null ? "" : ": " + leftover.reason();
         String fate = switch (leftover.fate()) {
             case PlannedLeftover.PRUNED -> Messages.text("LeftoverText.pruned") + rest(leftover);

@@ -151,7 +151,8 @@ public final class NodeRecorder {
             }
         }
         if (folder != null) {
-            RecordMask mask = new RecordMask(safe, desired());
+            RecordMask mask = new RecordMask(
+                    safe, desired(), plan == null ? List.of() : plan.reported().leftovers());
             folder.write(
                     mask.of(nodeRecord(result, failure)),
                     mask.of(safe.all(outcomes)).stored(NodeGroups.of(context.directory(), node())),

@@ -7,10 +7,12 @@ import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.secret.PlainSecretMask;
+import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.internal.node.SafeText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Hides the unencrypted passwords of the data in a node's record. Its changes have the mask already. */
 final class RecordMask {
@@ -20,15 +22,21 @@ final class RecordMask {
     /** The names of resources that have a password, such as that of a line, each with its masked form. */
     private final Map<String, String> names = new LinkedHashMap<>();
 
-    RecordMask(SafeText safe, List<Desired> desired) {
+    RecordMask(SafeText safe, List<Desired> desired, List<PlannedLeftover> leftovers) {
         this.safe = safe;
-        desired.stream().flatMap(module -> module.resources().stream()).forEach(item -> {
-            String name = item.id().name();
-            String masked = PlainSecretMask.ofName(name);
-            if (!masked.equals(name)) {
-                names.put(safe.of(name), safe.of(masked));
-            }
-        });
+        Stream.concat(
+                        desired.stream()
+                                .flatMap(module -> module.resources().stream())
+                                .map(item -> item.id().name()),
+                        // That of a leftover starts with its type.
+                        leftovers.stream()
+                                .map(one -> one.name().substring(one.name().indexOf(' ') + 1)))
+                .forEach(name -> {
+                    String masked = PlainSecretMask.ofName(name);
+                    if (!masked.equals(name)) {
+                        names.put(safe.of(name), safe.of(masked));
+                    }
+                });
     }
 
     <T> T of(T value) {
