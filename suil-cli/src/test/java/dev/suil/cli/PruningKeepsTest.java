@@ -112,7 +112,7 @@ final class PruningKeepsTest extends PruningHost {
         resources();
 
         assertThat(prune()).contains("directory HOST/data was not pruned");
-        assertThat(prune()).contains("directory HOST/data");
+        assertThat(suil(0, "apply --all --confirm --prune -v")).contains("directory HOST/data");
     }
 
     @Test

@@ -127,10 +127,10 @@ final class PruningSecretsTest extends PruningHost {
         Files.writeString(host.resolve("plain"), "edited");
         resources();
 
-        for (String output : new String[] {prune(), prune()}) {
-            assertThat(output)
-                    .contains("the host has no original; it may still hold a secret")
-                    .contains("HOST/plain (stays: it has changed since suil wrote it)");
-        }
+        String secret = "the host has no original; it may still hold a secret";
+        String plain = "HOST/plain (stays: it has changed since suil wrote it)";
+        assertThat(prune()).contains(secret, plain);
+        assertThat(prune()).contains(secret).doesNotContain(plain);
+        assertThat(suil(0, "apply --all --confirm --prune -v")).contains(secret, plain);
     }
 }

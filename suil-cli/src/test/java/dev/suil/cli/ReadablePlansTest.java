@@ -124,7 +124,9 @@ final class ReadablePlansTest extends PruningHost {
                 "{command: touch HOST/a, creates: HOST/a}",
                 "{command: 'keygen {{ item }}', unless: 'true', each: [a, b, c]}");
 
-        assertThat(screen(DRY_RUN)).containsPattern("3 steps not needed").doesNotContain("keygen");
+        assertThat(screen(DRY_RUN))
+                .containsPattern("read again after this step: command keygen a, command keygen b,")
+                .doesNotContain("? command");
         assertThat(screen(DRY_RUN + " --diff full")).contains("keygen c");
     }
 

@@ -7,6 +7,7 @@ import dev.suil.cli.nodes.HostChanges.Change;
 import dev.suil.cli.nodes.PrintedRows.Row;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.releases.BuiltSuil;
+import dev.suil.resource.Sh;
 import dev.suil.testing.HostNetwork;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -117,7 +119,8 @@ final class PlanLaw {
                         .collect(Collectors.joining("\n--------\n")));
         if (applied.exit() == 0) {
             plans.put("runs show", past);
-            plans.forEach((report, rows) -> judge(report, rows, changes, prune, verdict));
+            Set<String> restored = restored(onHost(past, prune), changes);
+            plans.forEach((report, rows) -> judge(report, rows, changes, restored, prune, verdict));
             // diff takes the old revision for the host, so it cannot know a package that came in another way.
             before.keySet().stream()
                     .filter(thing -> thing.get(0).equals("package"))
@@ -142,7 +145,13 @@ final class PlanLaw {
                 .toList();
     }
 
-    private static void judge(String name, PrintedRows report, HostChanges changes, boolean prune, Verdict verdict) {
+    private void judge(
+            String name,
+            PrintedRows report,
+            HostChanges changes,
+            Set<String> restored,
+            boolean prune,
+            Verdict verdict) {
         List<Row> rows = onHost(report, prune);
         boolean open = report.steps().stream()
                 .anyMatch(row -> row.mark() == '?' && row.type().matches("module|OS"));
@@ -150,7 +159,10 @@ final class PlanLaw {
                 .filter(any -> !open)
                 .forEach(change -> verdict.unannounced().add(name + ": " + change));
         for (Row row : rows) {
-            if (!changes.has(row) && !row.isRecheck()) {
+            if (!changes.has(row)
+                    && !row.isRecheck()
+                    && !restored.contains(row.subject())
+                    && !hasUnderOtherName(row, changes)) {
                 (row.mark() == '?' ? verdict.vain() : verdict.untrue()).add(name + ": " + row);
             }
         }
@@ -174,6 +186,44 @@ final class PlanLaw {
         report.risks().stream()
                 .filter(risk -> !risk.startsWith("?") && !hasHappened(risk, rows, changes))
                 .forEach(risk -> verdict.untrue().add(name + ": risk " + risk));
+    }
+
+    /**
+     * The steps that an apply has made in a folder that it has replaced. One that brings the old state back leaves no
+     * difference between two readings. The twin host of the law of history judges those.
+     */
+    private Set<String> restored(List<Row> made, HostChanges changes) {
+        List<String> folders = made.stream()
+                .filter(row -> row.type().matches("mount|link|archive|git") && changes.has(row))
+                .map(this::realPath)
+                .toList();
+        return made.stream()
+                .filter(row ->
+                        !folders.isEmpty() && row.mark() != '?' && row.name().startsWith("/") && !changes.has(row))
+                .filter(row -> folders.stream().anyMatch(realPath(row)::startsWith))
+                .map(Row::subject)
+                .collect(Collectors.toSet());
+    }
+
+    private String realPath(Row row) {
+        return nodes.shell(host, "realpath -m -- " + Sh.quote(row.name().split(": | \\(", 2)[0]))
+                        .strip() + "/";
+    }
+
+    /** The observer follows no link and enters no mount, so it can know the file of a row by another path. */
+    private boolean hasUnderOtherName(Row row, HostChanges changes) {
+        List<String> changed = changes.all().stream()
+                .filter(change -> change.kind().matches("path|content"))
+                .map(Change::name)
+                .toList();
+        String inode = "stat -c %d:%i -- 2>/dev/null ";
+        return row.name().startsWith("/")
+                && !changed.isEmpty()
+                && !nodes.shell(
+                                host,
+                                "own=$(%1$s%2$s) && %1$s%3$s | grep -Fx \"$own\" || true"
+                                        .formatted(inode, Sh.quote(row.name().split(": ", 2)[0]), Sh.words(changed)))
+                        .isBlank();
     }
 
     /** An account's own row stands for its keys and rights, and a group's row for the rules of that group. */

@@ -143,7 +143,12 @@ final class RealNodesGroupsTest {
             if (host.startsWith("alone")) {
                 assertThat(message).contains(victim);
             }
-            note(stage + ", message", message.lines());
+            // That list is cut after ten items, among them separators. The outcomes have it whole.
+            note(stage + ", message", message.lines().filter(line -> !line.startsWith("these stay changed")));
+            note(
+                    stage + ", outcome",
+                    StreamSupport.stream(record.at("/outcomes/steps").spliterator(), false)
+                            .map(step -> step.path("resource") + " " + step.path("outcome")));
             JsonNode log = json(shell("tail -n 1 /var/lib/suil/log"));
             Stream.of("changed", "handlers").forEach(key -> note(stage + ", " + key, items(log.path(key))));
             json(shell("cat /var/lib/suil/state.json"))

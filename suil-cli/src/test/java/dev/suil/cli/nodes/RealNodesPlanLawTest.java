@@ -149,10 +149,11 @@ final class RealNodesPlanLawTest {
         }
     }
 
-    /** Without times and commits. A list gets semicolons if its items have commas. */
+    /** Without times, commits and the progress of a slow run. A list gets semicolons if its items have commas. */
     private static String comparable(String report) {
         return report.replaceAll(
                         "[\\d.]+ m?s\\b|\\d{8}T\\d{6}Z\\S*|\\d\\d:\\d\\d(:\\d\\d)?|\\b[0-9a-f]{7,40}\\b|\\[\\d+]", "")
+                .replaceAll("(?m)^" + HOST + ": \\w+ing\\b.* \\(\\)\n", "")
                 .replace(';', ',')
                 .replaceAll("\\s*\\n\\s*", "\n");
     }

@@ -30,6 +30,11 @@ public record Leftover(
         this(holding, thing, verdict, givesAccess, pruned, note, false);
     }
 
+    boolean mayHoldSecret(Set<String> secrets) {
+        return secrets.contains(holding.resource())
+                && CONTENT.contains(holding.removal().kind());
+    }
+
     /** Whether the host stops tracking it after this run. */
     public boolean ends() {
         return pruned && verdict.stays() == null;
@@ -42,9 +47,7 @@ public record Leftover(
      */
     public NodePlan.Leftover shown(Set<String> secrets) {
         String stays = verdict.stays();
-        if (stays != null
-                && secrets.contains(holding.resource())
-                && CONTENT.contains(holding.removal().kind())) {
+        if (stays != null && mayHoldSecret(secrets)) {
             stays = Messages.text("Leftovers.secret", stays);
         }
         boolean removable = verdict.changes() || stays == null && note.isEmpty();

@@ -326,9 +326,15 @@ public final class Leftovers {
         return cleared.contains(key);
     }
 
-    /** The names of the leftovers that an earlier apply has listed. Only a run that prunes judges a costly one. */
-    public List<String> noted() {
+    /**
+     * The names of the leftovers that an earlier apply has listed, and that ask for nothing. Only a run that prunes
+     * judges a costly one.
+     *
+     * @param secrets the resources that may have left a secret on the host
+     */
+    public List<String> noted(Set<String> secrets) {
         return judged.stream()
+                .filter(one -> !one.mayHoldSecret(secrets))
                 .filter(one -> one.holding().leftover() && !one.thing().isCostly())
                 .map(one -> one.holding().name())
                 .toList();

@@ -174,7 +174,8 @@ final class RecoveryTest {
         assertThat(host.events)
                 .filteredOn(RunEvent.ResourcePlanned.class::isInstance)
                 .map(event -> ((RunEvent.ResourcePlanned) event).undecided())
-                .containsExactly(false, true, false, true);
+                .as("the plan, and then the step that its turn has found necessary")
+                .containsExactly(false, true, false, true, false);
         assertThat(host.root.toFile().list()).containsExactly("disabled");
     }
 

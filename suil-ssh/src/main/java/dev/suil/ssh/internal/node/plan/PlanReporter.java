@@ -130,7 +130,7 @@ public final class PlanReporter {
         NodeFacts facts = new NodeFacts(
                 steps,
                 behind.stream().map(Message::toString).toList(),
-                result.leftovers().noted(),
+                result.leftovers().noted(found.probe().memory().secrets()),
                 null,
                 null,
                 templates.get());
