@@ -196,7 +196,8 @@ final class PruningConsentTest extends PruningHost {
         resources();
         apply();
 
-        assertThat(suil(0, DRIFT))
+        assertThat(suil(0, DRIFT)).contains("nothing to do").doesNotContain("(stays");
+        assertThat(suil(0, DRIFT + " -v"))
                 .containsOnlyOnce("(stays")
                 .contains("HOST/a", "HOST/b", "private key", "nothing to do");
     }

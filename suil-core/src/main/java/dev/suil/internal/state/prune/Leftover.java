@@ -30,6 +30,11 @@ public record Leftover(
         this(holding, thing, verdict, givesAccess, pruned, note, false);
     }
 
+    /** Whether the thing itself has decided its fate. One that a doubt or another resource keeps has no note. */
+    boolean isSettled() {
+        return !note.isEmpty();
+    }
+
     boolean mayHoldSecret(Set<String> secrets) {
         return secrets.contains(holding.resource())
                 && CONTENT.contains(holding.removal().kind());

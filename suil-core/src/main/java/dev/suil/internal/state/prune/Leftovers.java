@@ -334,7 +334,7 @@ public final class Leftovers {
      */
     public List<String> noted(Set<String> secrets) {
         return judged.stream()
-                .filter(one -> !one.mayHoldSecret(secrets))
+                .filter(one -> one.isSettled() && !one.mayHoldSecret(secrets))
                 .filter(one -> one.holding().leftover() && !one.thing().isCostly())
                 .map(one -> one.holding().name())
                 .toList();
