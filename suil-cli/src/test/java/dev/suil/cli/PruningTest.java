@@ -60,7 +60,7 @@ final class PruningTest extends PruningHost {
                 .isEqualTo("rw-r-----");
         assertThat(Files.readSymbolicLink(host.resolve("linked"))).hasToString("equal");
         assertThat(host.resolve("equal")).hasContent("a");
-        assertThat(prune())
+        assertThat(suil(0, "apply --all --confirm --prune -v"))
                 .contains("HOST/edited", "HOST/log", "HOST/data (stays", "HOST/password")
                 .contains("private key", "nothing to do")
                 .doesNotContain("pruned", "waits");
@@ -220,7 +220,7 @@ final class PruningTest extends PruningHost {
         Files.writeString(keys, "both\nadded\nby hand\n");
         resources();
 
-        assertThat(prune()).contains("Access on a - access ends: file HOST/authorized_keys");
+        assertThat(prune()).contains("Access on a - HOST/authorized_keys: added");
         assertThat(keys).hasContent("both\nby hand\n");
     }
 }
