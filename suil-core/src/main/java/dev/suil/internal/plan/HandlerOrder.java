@@ -48,7 +48,6 @@ public final class HandlerOrder {
     List<HandlerRef> listed(Desired module, DeclaredResource item) {
         return item.notifies().stream()
                 .flatMap(notify -> handlers.find(module.module(), notify).stream())
-                .filter(handler -> !handlers.isIdle(handler))
                 .toList();
     }
 

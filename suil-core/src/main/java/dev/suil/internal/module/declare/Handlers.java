@@ -94,7 +94,7 @@ public final class Handlers {
                 : builtIn.apply(handler.name());
     }
 
-    /** Whether it is the built-in handler of a service that the data wants stopped. No change notifies such a one. */
+    /** Whether it is the built-in handler of a service that the data wants stopped, so that it does nothing. */
     public boolean isIdle(HandlerRef handler) {
         @Nullable Desired module = modules.get(handler.module());
         return module != null

@@ -189,6 +189,10 @@ public final class Journal {
             }
             note(known, key(step), handlers.get(at).status(), awaitsUndo && at >= confirmedHandlers);
         }
+        // A handler that the plan knew to do nothing has only looked at its service.
+        planned.stream()
+                .filter(step -> step.outcome() == Outcome.NOT_NEEDED)
+                .forEach(step -> known.replace(key(step), Outcome.DONE, Outcome.NOT_NEEDED));
         return steps.values().stream()
                 .map(step -> step.with(known.getOrDefault(
                         key(step),

@@ -53,7 +53,7 @@ public record LaterSteps(NodeSession session, CheckedPlan plan, Journal journal)
                     .filter(handler -> handler.notifiedBy().contains(step.id()))
                     .filter(handler -> Optional.ofNullable(
                                     planned.get("handler " + handler.handler().name()))
-                            .filter(one -> one.certainty() == StepInfo.Certainty.RECHECKED)
+                            .filter(one -> one.certainty() == StepInfo.Certainty.RECHECKED && one.outcome() == null)
                             .isPresent())
                     .toList();
             note(

@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.node.plan;
 import dev.suil.Node;
 import dev.suil.data.Origin;
 import dev.suil.internal.declared.Desired;
+import dev.suil.internal.module.declare.Handlers;
 import dev.suil.internal.plan.AffectedModules;
 import dev.suil.internal.plan.StepDescriptions;
 import dev.suil.internal.plan.node.NodePlanner;
@@ -19,6 +20,7 @@ import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedHandler;
 import dev.suil.plan.PlannedResource;
+import dev.suil.plan.StepInfo;
 import dev.suil.resource.Operation;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.NodeRecord;
@@ -49,6 +51,7 @@ public final class PlanReporter {
     private final UnaryOperator<String> wording;
     private final List<StepFacts> steps = new ArrayList<>();
     private final Map<ResourceId, Step> byId = new HashMap<>();
+    private Handlers handlers = new Handlers(List.of());
 
     /** @param wording gives the template of each message in a step */
     PlanReporter(RunContext context, ShownChanges shown, UnaryOperator<String> wording) {
@@ -77,6 +80,7 @@ public final class PlanReporter {
             boolean afterPending) {
         Node node = found.node();
         NodePlan plan = result.plan();
+        handlers = new Handlers(result.desired());
         ResolvedRun run = ResolvedRun.of(context.directory());
         run.before(node).filter(command -> changes).ifPresent(command -> report(node, "before", command));
         Map<String, List<ModulePlan>> plans =
@@ -235,8 +239,12 @@ public final class PlanReporter {
     private void report(String node, PlannedHandler planned, boolean undecided) {
         HandlerRef handler = planned.handler();
         if (!context.settings().handlersLater()) {
-            steps.add(StepDescriptions.of(
-                    planned, !undecided, planned.notifiedBy().stream().flatMap(id -> Stream.ofNullable(byId.get(id)))));
+            StepFacts step = StepDescriptions.of(
+                    planned, !undecided, planned.notifiedBy().stream().flatMap(id -> Stream.ofNullable(byId.get(id))));
+            steps.add(
+                    handlers.isIdle(handler)
+                            ? step.with(StepInfo.Certainty.RECHECKED, null).with(StepInfo.Outcome.NOT_NEEDED)
+                            : step);
         }
         context.listener()
                 .on(
