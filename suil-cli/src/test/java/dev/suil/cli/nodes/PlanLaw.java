@@ -195,19 +195,24 @@ final class PlanLaw {
     private Set<String> restored(List<Row> made, HostChanges changes) {
         List<String> folders = made.stream()
                 .filter(row -> row.type().matches("mount|link|archive|git") && changes.has(row))
-                .map(this::realPath)
+                .map(row -> realPath(path(row)))
                 .toList();
         return made.stream()
                 .filter(row ->
                         !folders.isEmpty() && row.mark() != '?' && row.name().startsWith("/") && !changes.has(row))
-                .filter(row -> folders.stream().anyMatch(realPath(row)::startsWith))
+                .filter(row -> Stream.of(path(row), path(row).replaceFirst("[^/]+$", ""))
+                        .map(this::realPath)
+                        .anyMatch(real -> folders.stream().anyMatch(real::startsWith)))
                 .map(Row::subject)
                 .collect(Collectors.toSet());
     }
 
-    private String realPath(Row row) {
-        return nodes.shell(host, "realpath -m -- " + Sh.quote(row.name().split(": | \\(", 2)[0]))
-                        .strip() + "/";
+    private String realPath(String path) {
+        return nodes.shell(host, "realpath -m -- " + Sh.quote(path)).strip() + "/";
+    }
+
+    private static String path(Row row) {
+        return row.name().split(": | \\(", 2)[0];
     }
 
     /** The observer follows no link and enters no mount, so it can know the file of a row by another path. */
@@ -222,7 +227,7 @@ final class PlanLaw {
                 && !nodes.shell(
                                 host,
                                 "own=$(%1$s%2$s) && %1$s%3$s | grep -Fx \"$own\" || true"
-                                        .formatted(inode, Sh.quote(row.name().split(": ", 2)[0]), Sh.words(changed)))
+                                        .formatted(inode, Sh.quote(path(row)), Sh.words(changed)))
                         .isBlank();
     }
 
