@@ -3,7 +3,7 @@
 # shellcheck shell=sh
 exec 2>/dev/null
 cd / || exit
-roots='/etc /srv /home /opt /usr/local /root/.ssh /var/spool/cron /var/www/site /var/lib/app'
+roots='/etc /srv /home /opt /usr/local /root/.ssh /var/spool/cron /var/www/site /var/lib/app /var/lib/metrics /var/log/import.log /var/log/export.log'
 # shellcheck disable=SC2086 # the roots are words
 {
   find $roots \( -name .git -o -name .suil-archive -o -name 'law*.answers' -o -name 'draw*.log' \) -prune \

@@ -97,12 +97,11 @@ final class BothRevisions {
     }
 
     /** The declarations of one revision that have another subject. */
-    Stream<DeclaredResource> without(String subject, boolean isOld) {
+    Stream<Owned> without(String subject, boolean isOld) {
         return (isOld ? old : now)
                 .get().entrySet().stream()
                         .filter(same -> !same.getKey().equals(subject))
-                        .flatMap(same -> same.getValue().stream())
-                        .map(Owned::declared);
+                        .flatMap(same -> same.getValue().stream());
     }
 
     /** The declarations of the new revision whose paths lie in a folder that {@code step} replaces. */

@@ -100,7 +100,7 @@ record DeclaredAccess(ComparedModule module, String subject, BothRevisions node)
 
     private Set<Access> otherPorts(boolean old) {
         Set<Access> ports = new HashSet<>();
-        node.without(subject, old).forEach(item -> {
+        node.without(subject, old).map(BothRevisions.Owned::declared).forEach(item -> {
             if (BuiltInResource.innermost(item.resource()) instanceof FirewallRules built && EditEffect.isKnown(item)) {
                 ports.addAll(PortAccess.in(built.rules()));
             }

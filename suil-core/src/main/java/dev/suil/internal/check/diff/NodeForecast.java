@@ -20,6 +20,7 @@ import dev.suil.internal.types.account.AuthorizedKeyResource;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Replaced;
 import dev.suil.internal.types.file.DirectoryResource;
+import dev.suil.internal.types.packages.AptForecast;
 import dev.suil.internal.types.remark.Remark;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.StepInfo.Certainty;
@@ -49,7 +50,7 @@ final class NodeForecast {
     private final Losses losses;
     private final List<ModuleComparison.Result> modules;
     private final List<DiffStep> steps = new ArrayList<>();
-    /** The items in the folders that these steps replace. */
+    /** The other items that these steps affect, such as those in a folder that one replaces. */
     private final List<DiffStep> readAgain = new ArrayList<>();
 
     private NodeForecast(List<ModuleComparison.Result> modules, BothRevisions node, Edits edits) {
@@ -201,29 +202,34 @@ final class NodeForecast {
         Replaced folder = effect.replaced();
         if (acts && folder != null && !node.isNew()) {
             for (BothRevisions.Owned item : node.in(folder, now.resource())) {
-                readAgain.add(inReplacedFolder(item, folder, difference));
+                readAgain.add(affected(
+                        item, folder.wholly(), Messages.text("NodeForecast.replaced", folder.path()), difference));
             }
+        }
+        if (acts && !node.isNew() && AptForecast.choosesVersions(now.resource())) {
+            node.without(subject, false)
+                    .filter(item -> AptForecast.wantsCandidates(item.declared().resource()))
+                    .forEach(item ->
+                            readAgain.add(affected(item, true, Messages.text("NodeForecast.candidates"), found)));
         }
     }
 
-    /** As in a plan, an item is likely to change only if nothing of its old folder stays. */
-    private static DiffStep inReplacedFolder(BothRevisions.Owned item, Replaced folder, Difference cause) {
+    /** @param likely false if the item is only read again, as in a folder whose old content stays */
+    private static DiffStep affected(BothRevisions.Owned item, boolean likely, String why, Difference cause) {
         DeclaredResource declared = item.declared();
         StepFacts facts = StepDescriptions.of(item.module(), declared.resource(), Kind.CHANGE);
         facts = facts.with(
                         facts.role() == StepRole.COMMAND
                                 ? Kind.RUN
                                 : StepDescriptions.isAbsent(declared) ? Kind.REMOVE : Kind.CHANGE)
-                .with(
-                        folder.wholly() ? Certainty.UNDECIDED : Certainty.RECHECKED,
-                        folder.wholly() ? null : cause.subject());
+                .with(likely ? Certainty.UNDECIDED : Certainty.RECHECKED, likely ? null : cause.subject());
         Difference difference = new Difference(
                 Difference.Kind.CHANGED,
                 item.module(),
                 facts.resource(),
                 List.of(),
                 List.of(),
-                Messages.text("NodeForecast.replaced", folder.path()),
+                why,
                 null,
                 cause.causes(),
                 List.of());

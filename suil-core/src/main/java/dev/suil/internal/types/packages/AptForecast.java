@@ -76,13 +76,23 @@ public final class AptForecast {
                 exact &= !(resource instanceof UpgradeResource)
                         && resource.footprint().claims().stream()
                                 .noneMatch(claim -> claim.backup() == Backup.Copy.PACKAGES);
-                if (!transactions.isEmpty()
-                        && resource.footprint().claims().stream()
-                                .anyMatch(claim -> claim.name().matches("/etc/apt/(sources|preferences).*"))) {
+                if (!transactions.isEmpty() && choosesVersions(resource)) {
                     withSameSources = Math.min(withSameSources, transactions.size());
                 }
             }
         }
+    }
+
+    /** Whether a change of it can give packages other candidates. */
+    public static boolean choosesVersions(Resource resource) {
+        return resource.footprint().claims().stream()
+                .anyMatch(claim -> claim.name().matches("/etc/apt/(sources|preferences).*"));
+    }
+
+    /** Whether it wants the candidates of its packages, whatever they are. */
+    public static boolean wantsCandidates(Resource resource) {
+        return BuiltInResource.innermost(resource) instanceof PackageResource packages
+                && packages.wanted() instanceof PackageState.Latest;
     }
 
     private void add(Transaction next) {
