@@ -105,7 +105,7 @@ public record PackageRemoval(PackageManager manager, String name) implements Rem
         Set<String> removed = new LinkedHashSet<>(List.of(name));
         removed.addAll(others.needing());
         removed.addAll(unwanted(others.brought(), past));
-        Work plan = removal(List.copyOf(removed), is, facts).withRisk(risk(removed, past));
+        Work plan = removal(List.copyOf(removed), is, facts);
         List<String> lost = others.lost().stream().filter(removed::contains).toList();
         if (!lost.isEmpty()) {
             plan = plan.withRisk(Message.of("PackageRemoval.lost", String.join(", ", lost)));
@@ -168,17 +168,7 @@ public record PackageRemoval(PackageManager manager, String name) implements Rem
                 List.of(Operation.of(Messages.text("Operation.remove", name), script)),
                 PackageManager.known(then, facts),
                 true,
-                List.of());
-    }
-
-    /** apt names the dependencies that several packages share only when the last of them goes. */
-    private Message risk(Set<String> removed, Past past) {
-        boolean alone = past.going().stream()
-                .filter(key -> key.startsWith("package "))
-                .allMatch(key -> removed.contains(key.substring("package ".length())));
-        return manager != Apt.INSTANCE || alone
-                ? Message.of("PackageRemoval.risk", String.join(", ", removed))
-                : Message.of("PackageRemoval.shared", String.join(", ", removed));
+                List.of(Message.of("PackageRemoval.risk", String.join(", ", removed))));
     }
 
     private String script(List<String> removed) {
