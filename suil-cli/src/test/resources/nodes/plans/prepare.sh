@@ -2,6 +2,23 @@
 # shellcheck shell=sh
 set -e
 export DEBIAN_FRONTEND=noninteractive
+mkdir -p /var/lib/debs
+cd /var/lib/debs
+package() { # NAME VERSION [FIELD]
+  mkdir -p "$1/DEBIAN"
+  printf 'Package: %s\nVersion: %s\nArchitecture: all\nMaintainer: Bob <bob@example.com>\nDescription: none\n%s\n' "$1" "$2" "${3:-Section: misc}" >"$1/DEBIAN/control"
+  dpkg-deb --build "$1" "$1_$2.deb" >/dev/null
+  dpkg-deb -f "$1_$2.deb"
+  printf 'Filename: ./%s\nSize: %s\nSHA256: %s\n\n' "$1_$2.deb" "$(stat -c %s "$1_$2.deb")" "$(sha256sum <"$1_$2.deb" | cut -c1-64)"
+}
+{
+  package suil-common 1
+  package suil-left 1 'Depends: suil-common'
+  package suil-right 1 'Depends: suil-common'
+  package suil-tool 1
+  package suil-tool 2
+} >Packages
+echo 'deb [trusted=yes] file:/var/lib/debs ./' >/etc/apt/sources.list.d/debs.list
 apt-get -qq update
 apt-get -qqy --no-install-recommends install curl git nftables >/dev/null
 printf '[user]\nname = Bob\nemail = bob@example.com\n' >/etc/gitconfig

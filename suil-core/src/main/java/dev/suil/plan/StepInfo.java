@@ -104,7 +104,7 @@ public interface StepInfo {
     /** What it does that cannot be taken back, or what stops working. */
     List<String> risks();
 
-    /** What became of it, from the journal of the apply; null in a plan. */
+    /** What became of it, from the journal of the apply. In a plan it is null, except for a handler that is known not to be needed. */
     @Nullable
     Outcome outcome();
 }

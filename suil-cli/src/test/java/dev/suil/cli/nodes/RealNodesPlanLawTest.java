@@ -54,9 +54,7 @@ final class RealNodesPlanLawTest {
     @BeforeAll
     static void prepareHost(@TempDir Path messages) throws IOException {
         reworded = new RewordedSuil(messages);
-        RealNodes nodes = RealNodes.of(HOST);
-        nodes.copy(HOST, WrittenEdit.FILES.resolve("prepare.sh"), "/root/prepare.sh");
-        nodes.shell(HOST, "sh /root/prepare.sh");
+        WrittenEdit.prepare(RealNodes.of(HOST), HOST);
     }
 
     static List<WrittenEdit> edits() throws IOException {
@@ -189,13 +187,8 @@ final class RealNodesPlanLawTest {
                 .replace("$V", Integer.toString(version));
     }
 
-    /** A workspace that suil has not applied to the host yet. Its role has the module {@code m}. */
     private ExampleSite site(String folder, String preparation) {
-        nodes.shell(HOST, "rm -rf /var/lib/suil; cd /; set -e\n" + preparation);
-        return ExampleSite.copy(
-                        WrittenEdit.FILES.resolveSibling("ready/empty"), scratch.resolve(folder), nodes.host(HOST))
-                .node(nodes.host(HOST), "server", "deploy", "  workspace: law", "  watch: 0")
-                .file("data/roles/server.yaml", "modules: [m]\n");
+        return WrittenEdit.site(nodes, HOST, scratch.resolve(folder), preparation);
     }
 
     private PlanLaw applied(ExampleSite site) {

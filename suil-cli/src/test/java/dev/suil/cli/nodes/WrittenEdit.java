@@ -35,6 +35,20 @@ record WrittenEdit(String name, Map<String, String> parts) {
         return edits;
     }
 
+    /** Installs what the edits use. */
+    static void prepare(RealNodes nodes, String host) {
+        nodes.copy(host, FILES.resolve("prepare.sh"), "/root/prepare.sh");
+        nodes.shell(host, "sh /root/prepare.sh");
+    }
+
+    /** A workspace that suil has not applied to the host yet. Its role has the module {@code m}. */
+    static ExampleSite site(RealNodes nodes, String host, Path folder, String preparation) {
+        nodes.shell(host, "rm -rf /var/lib/suil; cd /; set -e\n" + preparation);
+        return ExampleSite.copy(FILES.resolveSibling("ready/empty"), folder, nodes.host(host))
+                .node(nodes.host(host), "server", "deploy", "  workspace: law", "  watch: 0")
+                .file("data/roles/server.yaml", "modules: [m]\n");
+    }
+
     /** The lines of a part that have {@code sign} or a space. */
     String side(String part, char sign) {
         return parts.getOrDefault(part, "")

@@ -19,6 +19,7 @@ import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.PathFacts;
 import dev.suil.internal.types.base.Replaced;
 import dev.suil.internal.types.file.FileResource;
+import dev.suil.internal.types.packages.AptForecast;
 import dev.suil.internal.types.packages.AptTrials;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
@@ -95,6 +96,9 @@ public final class Planner {
     private boolean unforeseen;
     /** True if the host's repositories may offer other packages after the operations planned so far. */
     private boolean otherPackages;
+
+    /** Whether an earlier step changes apt's sources or pins. */
+    private boolean otherCandidates;
 
     /** Null to take every condition as it was read. */
     private @Nullable OpenConditions conditions;
@@ -336,6 +340,12 @@ public final class Planner {
             facts = isDue ? facts : facts.with(later);
             plan = isDue ? plan : otherwise;
         }
+        boolean mayUpgrade = plan.isNothing() && otherCandidates && AptForecast.wantsCandidates(publicly);
+        if (mayUpgrade) {
+            plan = BuiltInResource.workOf(wanted, facts, true);
+            undecided = true;
+        }
+        otherCandidates |= isDue && AptForecast.choosesVersions(publicly);
         if (plan.isNothing()) {
             return Optional.empty();
         } else if (isDue) {
@@ -361,7 +371,8 @@ public final class Planner {
             throw new PlanException(String.join("; ", missing));
         }
         Set<Fact<?, ?>> unsettles = unsettles(plan, replaced);
-        boolean isRight = !isDue || asItIs.filter(Work::isNothing).isPresent();
+        boolean isRight =
+                !mayUpgrade && (!isDue || asItIs.filter(Work::isNothing).isPresent());
         ResourceId recheckedAfter = isRight ? rechecks.causeOf(publicly) : null;
         List<AccessChange> access = recheckedAfter != null
                 ? List.of()

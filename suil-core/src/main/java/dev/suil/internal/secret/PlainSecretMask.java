@@ -29,7 +29,7 @@ public final class PlainSecretMask {
     private static final int SEARCHED = 6;
 
     /** A text without any of these has nothing to hide. */
-    private static final Pattern CUES = Pattern.compile("(?i)pass|pw|secret|token|key|credential|auth|://");
+    private static final Pattern CUES = Pattern.compile("(?i)pass|pw|secret|token|key|credential|auth|://| -p|:(\\d{4}|\\*:)");
 
     private static final Pattern NAME = Pattern.compile("(?<![\\w.-])([\\w.-]++)[\"']?(\\h*+(?:=>|[:=])\\h*+)");
     /** A line with a name and one value, as Redis, msmtp and keepalived have them. */
@@ -40,9 +40,15 @@ public final class PlainSecretMask {
     private static final Pattern MARKED_UP = Pattern.compile("(?:define\\(\\h*+[\"']|\\[[\"']|name=[\"']|<)([\\w.-]++)"
             + "(?:[\"'](?:\\h*+,|]\\h*+=|\\h++value=)\\h*+|>)(\"[^\"\n]*+\"|'[^'\n]*+'|[^<\n]++(?=</))");
 
-    /** A bearer token, and the password in a line of {@code .netrc}. */
+    /** A name, and the first line of its block in YAML. */
+    private static final Pattern BLOCK = Pattern.compile("(?<![\\w.-])([\\w.-]++):\\h*+[|>][-+]?\r?\n[-+]?\\h++(.++)");
+
+    /** A line of {@code .pgpass}. */
+    private static final Pattern PGPASS = Pattern.compile("(?m)^([-+ ]?[\\w.*/-]++:(?:\\d{4,5}|\\*)(?::[\\w.*-]++){2}):([^\\s:]++)$");
+
+    /** A bearer token, and the password in a line of {@code .netrc} or in a call of a MariaDB client. */
     private static final Pattern AFTER_WORDS =
-            Pattern.compile("(Authorization: Bearer|login \\S++ password) ([^\\s\"']++)");
+            Pattern.compile("(Authorization: Bearer |login \\S++ password |\\b(?:mysql|mariadb)[a-z-]*+(?: [^\\s|;&]++){0,12}? -p[\"']?)([^\\s\"']++)");
 
     private static final Pattern PATH_OF_EDIT = Pattern.compile("(\\w+ )?/.*?: ");
 
@@ -57,7 +63,7 @@ public final class PlainSecretMask {
     /** Digests of secrets, unknown values without a string, shell code, and settings such as those of nsswitch.conf. */
     private static final Pattern PUBLIC = Pattern.compile(
             "sha256:\\p{XDigit}+.*|<[^']*>|<[(']*sha256:.*>|\\$[({].*|\\$[A-Z_]+|true|false|(files|compat)( .*)?"
-                    + "|\\*\\*\\*.*|\\[unencrypted].*|\\d|null");
+                    + "|\\*\\*\\*.*|\\[unencrypted].*|\\d|null|[|>][-+]?");
 
     private PlainSecretMask() {}
 
@@ -93,6 +99,7 @@ public final class PlainSecretMask {
         }
         String named = masked(DIRECTIVE, shown.append(text, done, text.length()), PlainSecretMask::namesSecret);
         named = masked(MARKED_UP, named, PlainSecretMask::namesSecret);
+        named = masked(PGPASS, masked(BLOCK, named, PlainSecretMask::namesSecret), any -> true);
         return IN_URL.matcher(masked(AFTER_WORDS, named, any -> true)).replaceAll("$1" + MARK);
     }
 

@@ -1,5 +1,6 @@
 package dev.suil.internal.step;
 
+import java.util.List;
 import dev.suil.internal.support.text.Message;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
@@ -59,6 +60,11 @@ public record StepChange(
 
     public static StepChange flag(Aspect aspect, String what, boolean wanted) {
         return of(aspect, what, Boolean.toString(!wanted), Boolean.toString(wanted));
+    }
+
+    /** Whether there are changes, and none has an old value. */
+    public static boolean areAllNew(List<StepChange> changes) {
+        return !changes.isEmpty() && changes.stream().allMatch(change -> change.from() == null);
     }
 
     /** The resource's thing is created or removed. */

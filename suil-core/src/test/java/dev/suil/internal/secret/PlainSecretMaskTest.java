@@ -22,6 +22,10 @@ final class PlainSecretMaskTest {
                 " <property name=\"password\" value=\"s3cr3t\"/>",
                 " machine example.com login bob password s3cr3t",
                 "+curl -H 'Authorization: Bearer s3cr3t' https://example.com",
+                "+mysqldump -u shop -ps3cr3t shop",
+                "+mariadb -p's3cr3t' -e 'select 1'",
+                " db.example.com:5432:*:shop:s3cr3t",
+                "+password: |\n+  s3cr3t",
                 "+url: postgres://shop:s3cr3t@db/shop"
             })
     void hidesAPasswordOnce(String line) {
@@ -44,6 +48,10 @@ final class PlainSecretMaskTest {
                 " passwd: files systemd",
                 " define('DB_NAME', 'password');",
                 " <user>bob</user><password></password>",
+                "+mysqldump -p shop | ssh -p2222 backup",
+                "+mysql -p$PASSWORD",
+                " bob:*:19000:0:99999:7:::",
+                "+script: |\n+  echo password",
                 "+PWD=home"
             })
     void leavesOtherSettingsAndEncryptedValues(String line) {

@@ -1,5 +1,6 @@
 package dev.suil.internal.check.diff;
 
+import java.util.function.Predicate;
 import dev.suil.diff.Difference;
 import dev.suil.internal.check.diff.DiffStep.Scope;
 import dev.suil.internal.declared.BuiltInHandlers;
@@ -300,10 +301,11 @@ final class NodeForecast {
                                         : loss.needsPruning() ? one.dependingOn(AccessChange.Condition.PRUNING) : one)
                                 .toList();
         List<String> risks = loss.risks().stream().map(Message::toString).toList();
-        // Pruning stops only a service that suil has started, and the system's own may have run before.
-        boolean mayBeFound = was.resource().footprint().claims().stream()
-                .anyMatch(claim -> claim.kind().equals("unit")
-                        && node.old("file /etc/systemd/system/" + claim.name()).isEmpty());
+                // Only a service that suil has started from its own unit file is sure to stop.
+        boolean mayBeFound = loss.risks().stream().anyMatch(risk -> risk.is("UnitRemoval.risk"))
+                && was.resource().footprint().claims().stream()
+                .noneMatch(claim -> claim.kind().equals("unit")
+                        && !node.old("file /etc/systemd/system/" + claim.name()).isEmpty());
         StepFacts facts = StepDescriptions.of(module.name(), was.resource(), kind)
                 .with(found.doubt() == null || kind == Kind.NONE ? Certainty.CERTAIN : Certainty.UNDECIDED, null)
                 .withDangers(access, mayBeFound ? List.of() : risks);
@@ -376,9 +378,13 @@ final class NodeForecast {
     }
 
     /** A handler runs once, a restart does the work of a reload, and a stopped service needs neither. */
-    private static List<DiffStep> withoutNeedlessHandlers(ComparedModule module, List<DiffStep> steps) {
-        Lazy<Handlers> handlers = new Lazy<>(() -> new Handlers(List.of(BothRevisions.desired(
+    private List<DiffStep> withoutNeedlessHandlers(ComparedModule module, List<DiffStep> steps) {
+        Lazy<Handlers> own = new Lazy<>(() -> new Handlers(List.of(BothRevisions.desired(
                 module.name(), module.after(), module.after().certain()))));
+        Lazy<Handlers> all = new Lazy<>(() -> new Handlers(node.desired()));
+        // The other modules are declared only for a service of which this one says nothing.
+        Predicate<String> isIdle = name -> BuiltInHandlers.service(name) != null
+                && (own.get().knowsState(name) ? own : all).get().isIdle(new HandlerRef(module.name(), name));
         Set<String> certain = steps.stream()
                 .flatMap(step -> step.handlers().stream())
                 .filter(handler -> handler.certainty() == Certainty.CERTAIN)
@@ -386,7 +392,7 @@ final class NodeForecast {
                 .collect(Collectors.toSet());
         return steps.stream()
                 .map(step -> step.withHandlers(step.handlers().stream()
-                        .filter(handler -> !handlers.get().isIdle(new HandlerRef(module.name(), handler.name())))
+                        .filter(handler -> !isIdle.test(handler.name()))
                         .filter(handler -> certain.stream()
                                 .noneMatch(other ->
                                         !other.equals(handler.name()) && BuiltInHandlers.covers(other, handler.name())))

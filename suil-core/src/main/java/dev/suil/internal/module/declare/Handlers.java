@@ -1,5 +1,6 @@
 package dev.suil.internal.module.declare;
 
+import java.util.HashMap;
 import dev.suil.data.Origin;
 import dev.suil.internal.declared.BuiltInHandlers;
 import dev.suil.internal.declared.Desired;
@@ -15,12 +16,10 @@ import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Resource;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -28,16 +27,18 @@ import org.jspecify.annotations.Nullable;
 public final class Handlers {
 
     private final Map<String, Desired> modules = new LinkedHashMap<>();
-    private final Set<String> stopped = new HashSet<>();
+    /** Whether each service must run, by its name in handlers. */
+    private final Map<String, Boolean> running = new HashMap<>();
 
     public Handlers(List<Desired> desired) {
         for (Desired module : desired) {
             modules.put(module.module(), module);
             for (Desired.Item item : module.resources()) {
                 Resource resource = BuiltInResource.innermost(item.applied());
-                if (resource instanceof SystemdServiceResource unit && Boolean.FALSE.equals(unit.running())
-                        || resource instanceof OpenRcServiceResource script && Boolean.FALSE.equals(script.running())) {
-                    stopped.add(resource.id().name());
+                Boolean runs = resource instanceof SystemdServiceResource unit ? unit.running()
+                        : resource instanceof OpenRcServiceResource script ? script.running() : null;
+                if (runs != null) {
+                    running.merge(resource.id().name().replaceFirst("\\.service$", ""), runs, Boolean::logicalAnd);
                 }
             }
         }
@@ -102,9 +103,14 @@ public final class Handlers {
                 && isStopped(BuiltInHandlers.service(handler.name()));
     }
 
+    /** Whether these modules say if the service of a built-in handler must run. */
+    public boolean knowsState(String handler) {
+        return running.containsKey(BuiltInHandlers.service(handler));
+    }
+
     /** Whether the data wants a service stopped, as on a standby. Its handlers must not start it. */
     private boolean isStopped(@Nullable String service) {
-        return service != null && (stopped.contains(service) || stopped.contains(service + ".service"));
+        return Boolean.FALSE.equals(running.get(service));
     }
 
     Problem unknown(String module, String notify, @Nullable Origin place) {

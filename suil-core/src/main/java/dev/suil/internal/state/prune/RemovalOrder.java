@@ -1,5 +1,6 @@
 package dev.suil.internal.state.prune;
 
+import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.internal.declared.BuiltInHandlers;
 import dev.suil.internal.declared.Desired;
 import dev.suil.plan.HandlerRef;
@@ -56,9 +57,10 @@ public final class RemovalOrder {
             LedgerEntry holding = removal.holding();
             if (removal.thing().serves()) {
                 dismantled.add(holding.applied().module());
-                if (removal.past().created() && !holding.key().startsWith("file ")) {
-                    stopped.add(holding.key().replaceFirst("^\\S+ ", "").replaceFirst("\\.service$", ""));
-                }
+                Optional<String> unit = removal.thing() instanceof FileRemoval file
+                        ? file.stoppedUnit(removal.past(), facts)
+                        : Optional.of(holding.key().replaceFirst("^\\S+ ", "")).filter(any -> removal.past().created());
+                unit.ifPresent(name -> stopped.add(name.replaceFirst("\\.service$", "")));
             }
         }
     }

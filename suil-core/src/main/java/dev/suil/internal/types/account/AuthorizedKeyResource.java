@@ -282,7 +282,7 @@ public record AuthorizedKeyResource(
 
     @Override
     public boolean isCreatedBy(List<StepChange> changes) {
-        return !changes.isEmpty() && changes.stream().allMatch(change -> change.from() == null);
+        return StepChange.areAllNew(changes);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.suil.internal.types.file;
 
+import dev.suil.internal.types.base.CommandChecks;
+import java.util.stream.Stream;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
@@ -116,6 +118,7 @@ public record FileRemoval(String path, Part part, String written, List<String> m
     public Set<Fact<?, ?>> readsToPrune() {
         Set<Fact<?, ?>> reads = new HashSet<>(SuilLogin.readsFor(path));
         reads.addAll(List.of(whole(), Originals.of(path)));
+        unit().ifPresent(unit -> reads.addAll(List.of(isPackaged(unit), isInactive(unit))));
         return reads;
     }
 
@@ -170,7 +173,7 @@ public record FileRemoval(String path, Part part, String written, List<String> m
         if (AccessFiles.grants(path) && (found != null || !asWritten || !own.isEmpty() || forbids)) {
             return withoutGrants(is, found, own, facts);
         } else if (found == null) {
-            return asWritten ? removed(past) : Verdict.keep(Messages.text("FileRemoval.changed"));
+            return asWritten ? removed(past, facts) : Verdict.keep(Messages.text("FileRemoval.changed"));
         } else if (found.type() == FileState.Type.FILE
                 && (found.detail().equals(now) || part != Part.CONTENT && part != Part.TARGET)) {
             return attributesRestored(found, is, facts);
@@ -181,7 +184,7 @@ public record FileRemoval(String path, Part part, String written, List<String> m
         return restored.changes() ? Verdict.remove(withUnits(restored.plan(), List.of())) : restored;
     }
 
-    private Verdict removed(Past past) {
+    private Verdict removed(Past past, Facts facts) {
         List<Operation> before = new ArrayList<>();
         unit().filter(unit -> !past.declared().contains("unit " + unit))
                 .ifPresent(unit -> before.add(Operation.of(
@@ -194,9 +197,29 @@ public record FileRemoval(String path, Part part, String written, List<String> m
         Work whole = withUnits(plan, before);
         // A unit that was declared too has its own removal, which names this risk.
         return Verdict.remove(
-                unit().filter(unit -> !before.isEmpty() && !past.going().contains("unit " + unit))
+                stoppedUnit(past, facts).filter(unit -> !facts.get(isInactive(unit)) && !past.going().contains("unit " + unit))
                         .map(unit -> whole.withRisk(Message.of("UnitRemoval.risk", unit)))
                         .orElse(whole));
+    }
+
+    /** The unit that is stopped and unknown once this file is removed. */
+    public Optional<String> stoppedUnit(Past past, Facts facts) {
+        return unit().filter(unit -> past.created() && !past.declared().contains("unit " + unit) && !facts.get(isPackaged(unit)));
+    }
+
+    /** Whether the file only overrides that of a package. */
+    private static Fact<?, Boolean> isPackaged(String unit) {
+        return CommandChecks.holds(
+                "a package has " + unit,
+                Stream.of("/usr/lib", "/lib", "/usr/local/lib")
+                        .map(folder -> "[ -e " + Sh.quote(folder + "/systemd/system/" + unit) + " ]")
+                        .collect(Collectors.joining(" || ")));
+    }
+
+    private static Fact<?, Boolean> isInactive(String unit) {
+        return CommandChecks.holds(
+                unit + " is inactive",
+                "systemctl show -p ActiveState -- " + Sh.quote(unit) + " 2>/dev/null | grep -qE '=(inactive|failed)$'");
     }
 
     /** Without a unit file, other services can be in another state. */
@@ -273,7 +296,7 @@ public record FileRemoval(String path, Part part, String written, List<String> m
         return new String(bytes.toArray(), StandardCharsets.UTF_8);
     }
 
-    private Optional<String> unit() {
+    public Optional<String> unit() {
         Matcher unit = UNIT_FILE.matcher(path);
         return unit.matches() ? Optional.of(unit.group(1)) : Optional.empty();
     }

@@ -230,6 +230,6 @@ public record SelfSignedCertificate(
 
     @Override
     public boolean isCreatedBy(List<StepChange> changes) {
-        return !changes.isEmpty() && changes.stream().allMatch(change -> change.from() == null);
+        return StepChange.areAllNew(changes);
     }
 }

@@ -1,5 +1,6 @@
 package dev.suil.internal.types.packages;
 
+import java.util.TreeMap;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
 import dev.suil.resource.Fact;
@@ -31,10 +32,11 @@ public final class PackageNeeds implements FactSource<String, PackageNeeds.Other
      * @param brought the packages that were installed automatically, and that only it needs; only apt reports them
      * @param files the files with data that would go too
      * @param lost the packages that would go and that no repository has; only apt reports them
+     * @param shared the packages that only several of the keys of one read need, each with these keys; only apt reports them
      */
-    public record Others(List<String> needing, List<String> brought, List<String> files, List<String> lost) {
+    public record Others(List<String> needing, List<String> brought, List<String> files, List<String> lost, Map<String, List<String>> shared) {
         public Others(List<String> needing, List<String> brought, List<String> files) {
-            this(needing, brought, files, List.of());
+            this(needing, brought, files, List.of(), Map.of());
         }
     }
 
@@ -56,13 +58,14 @@ public final class PackageNeeds implements FactSource<String, PackageNeeds.Other
         String functions = tool.equals("apt")
                 ? Bundled.script(PackageNeeds.class, "apt-needs.sh")
                 : Bundled.script(PackageNeeds.class, "rpm-needs.sh");
-        return functions + "for name in " + Sh.words(keys) + "; do suil_needs \"$name\"; done\necho end\n";
+        return functions + "for name in " + Sh.words(keys) + "; do suil_needs \"$name\"; done\n" + (tool.equals("apt") ? "suil_shared\n" : "") + "echo end\n";
     }
 
     @Override
     public Map<String, Others> parse(byte[] output, List<String> keys) {
         AnswerReader answer = new AnswerReader(name(), output);
         Map<String, Others> all = new LinkedHashMap<>();
+        Map<String, List<String>> shared = new TreeMap<>();
         for (String key : keys) {
             answer.next("of " + key);
             List<String> lines = new ArrayList<>();
@@ -75,7 +78,11 @@ public final class PackageNeeds implements FactSource<String, PackageNeeds.Other
                             marked("needs ", lines),
                             marked("with ", lines),
                             marked("holds ", lines),
-                            marked("lost ", lines)));
+                            marked("lost ", lines), shared));
+        }
+        while (String.valueOf(answer.peek()).matches("shares \\S+ \\S+")) {
+            String[] words = answer.next().split(" ", -1);
+            shared.computeIfAbsent(words[2], any -> new ArrayList<>()).add(words[1]);
         }
         answer.next("end");
         answer.end();

@@ -1,5 +1,6 @@
 package dev.suil.internal.types.packages;
 
+import java.util.function.Predicate;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
@@ -93,10 +94,7 @@ public record PackageRemoval(PackageManager manager, String name) implements Rem
             return Verdict.keep(Messages.text("PackageRemoval.cannotTell"));
         }
         PackageNeeds.Others others = facts.get(needs().get());
-        Set<String> going = going(others.needing(), past, facts);
-        List<String> needing = others.needing().stream()
-                .filter(other -> !going.contains(other) || stays(other))
-                .toList();
+        List<String> needing = stayingUsers(others, past, facts);
         if (!needing.isEmpty()) {
             return Verdict.keep(Messages.text("PackageRemoval.needed", String.join(", ", needing)));
         } else if (!others.files().isEmpty()) {
@@ -106,6 +104,10 @@ public record PackageRemoval(PackageManager manager, String name) implements Rem
         removed.addAll(others.needing());
         removed.addAll(unwanted(others.brought(), past));
         Work plan = removal(List.copyOf(removed), is, facts);
+        List<String> shared = shared(others, past, facts);
+        if (!shared.isEmpty()) {
+            plan = plan.withRisk(Message.of("PackageRemoval.shared", String.join(", ", shared)));
+        }
         List<String> lost = others.lost().stream().filter(removed::contains).toList();
         if (!lost.isEmpty()) {
             plan = plan.withRisk(Message.of("PackageRemoval.lost", String.join(", ", lost)));
@@ -117,6 +119,28 @@ public record PackageRemoval(PackageManager manager, String name) implements Rem
             plan = plan.withRisk(Message.of("PackageRemoval.displaced", String.join(", ", displaced)));
         }
         return Verdict.remove(plan);
+    }
+
+    /** The packages that depend on one, and that this run leaves. */
+    private List<String> stayingUsers(PackageNeeds.Others others, Past past, Facts facts) {
+        Set<String> going = going(others.needing(), past, facts);
+        return others.needing().stream()
+                .filter(other -> !going.contains(other) || stays(other))
+                .toList();
+    }
+
+    /** The dependencies that go with the last of several pruned packages. Only one of these packages names each. */
+    private List<String> shared(PackageNeeds.Others others, Past past, Facts facts) {
+        Predicate<String> goes = user -> past.going().contains("package " + user)
+                && PackageNeeds.of(manager, user)
+                        .filter(fact -> facts.has(fact) && stayingUsers(facts.get(fact), past, facts).isEmpty())
+                        .isPresent();
+        return unwanted(
+                others.shared().entrySet().stream()
+                        .filter(one -> one.getValue().get(0).equals(name) && one.getValue().stream().allMatch(goes))
+                        .map(Map.Entry::getKey)
+                        .toList(),
+                past);
     }
 
     /** Those of {@code packages} that this run prunes, and the dependencies that go with them. */

@@ -348,6 +348,6 @@ public record ArchiveResource(
 
     @Override
     public boolean isCreatedBy(List<StepChange> changes) {
-        return !changes.isEmpty() && changes.stream().allMatch(change -> change.from() == null);
+        return StepChange.areAllNew(changes);
     }
 }

@@ -259,6 +259,6 @@ public record GitResource(
 
     @Override
     public boolean isCreatedBy(List<StepChange> changes) {
-        return !changes.isEmpty() && changes.stream().allMatch(change -> change.from() == null);
+        return StepChange.areAllNew(changes);
     }
 }

@@ -1,4 +1,5 @@
 # Creates the folder $home before it becomes the home of an existing user. A user who logs in with a key always needs it.
+# It goes again if usermod fails.
 # shellcheck shell=sh
 # shellcheck disable=SC2154 # set earlier: $name, $home, $make_home, $was
 suil_needs_home() {
@@ -12,5 +13,6 @@ if [ -n "$was" ] && [ "${home:-$was}" != "$was" ] && [ "$home" != /nonexistent ]
   mode=$(awk '$1 == "HOME_MODE" { print $2 }' /etc/login.defs 2>/dev/null) || :
   (umask 022 && mkdir -p "${home%/*}/")
   mkdir -m "${mode:-755}" "$home"
+  trap '[ $? = 0 ] || { suil_find; [ "$was" = "$home" ] || rmdir "$home"; }' EXIT
   chown -h "$(id -u -- "$name"):$(id -g -- "$name")" "$home"
 fi

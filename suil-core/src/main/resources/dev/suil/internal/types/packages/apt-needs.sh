@@ -3,6 +3,7 @@
 # them, and NAME, that no repository in the index has.
 # shellcheck shell=sh
 LC_ALL=C; export LC_ALL
+installed='' named=''
 suil_simulated() {
   said=$(apt-get -s -q -o APT::AutoRemove::SuggestsImportant=false "$@" 2>&1 </dev/null) || { echo "$said" >&2; return 1; }
   printf '%s\n' "$said" | awk '$1 == "Remv" { print $2 }'
@@ -26,6 +27,7 @@ suil_needs() {
     printf '%s\n' "$own" | grep -qxF -e "$other" && echo "with $other" || echo "needs $other"
   done
   all=$(suil_simulated remove --auto-remove -- "$1")
+  installed="$installed $1" named=$(printf '%s\n' "$named" "$all")
   for other in $all; do
     printf '%s\n' "$1" "$others" "$unneeded" | grep -qxF -e "$other" || echo "with $other"
   done
@@ -35,5 +37,16 @@ suil_needs() {
   offered=$(apt-cache madison -- $all 2>/dev/null | awk '$NF == "Packages" { print $1 }')
   for other in $all; do
     printf '%s\n' "$offered" | grep -qxF -e "$other" || echo "lost $other"
+  done
+}
+# After the last `suil_needs`, prints `shares NAME PACKAGE` for each package that only several of these names need.
+# shellcheck disable=SC2046,SC2086 # lists of names
+suil_shared() {
+  set -- $installed
+  [ $# -gt 1 ] || return 0
+  shared=$(suil_simulated remove --auto-remove -- "$@" | grep -vxF -e "$named" -e "$unneeded") || return 0
+  for name; do
+    without=$(suil_simulated remove --auto-remove -- $(printf '%s\n' "$@" | grep -vxF -e "$name"))
+    printf '%s\n' "$shared" | grep -vxF -e "$without" | while read -r other; do echo "shares $name $other"; done
   done
 }

@@ -15,7 +15,6 @@ import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.service.UnitFiles;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
-import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Resource;
@@ -67,7 +66,7 @@ public record ReleasedPlan(
         return plan != null && version(plan).matches("0\\.[23]\\.0");
     }
 
-    private static String version(SavedPlan plan) {
+    static String version(SavedPlan plan) {
         return Objects.toString(plan.suil(), "0.2.0");
     }
 
@@ -125,23 +124,6 @@ public record ReleasedPlan(
                                         risk -> risk.is("UserAbsent.homeLost"),
                                         wording))
                         .toList());
-    }
-
-    /** Adds the risks that no release up to 0.5.0 knew, if {@code plan} is of one. */
-    public static PlannedNode withLaterRisks(
-            SavedPlan plan, PlannedNode saved, NodePlan now, UnaryOperator<String> wording) {
-        Stream<String> later = risks(
-                now.modules(),
-                step -> true,
-                risk -> risk.is("OpenSecret.readable") || risk.is("MountResource.hides"),
-                wording);
-        return version(plan).matches("0\\.[1-5]\\..*")
-                ? PlanCopies.of(
-                        saved,
-                        saved.resources(),
-                        saved.handlers(),
-                        Stream.concat(saved.risks().stream(), later).toList())
-                : saved;
     }
 
     /** No release showed the mode of a file that an edit creates. */
@@ -253,7 +235,7 @@ public record ReleasedPlan(
         return plan.format() == 1 || version(plan).equals("0.2.0");
     }
 
-    private static Stream<String> risks(
+    static Stream<String> risks(
             List<ModulePlan> modules,
             Predicate<PlannedResource> steps,
             Predicate<Message> risks,

@@ -23,7 +23,19 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Reports the steps that an apply finds necessary, like those of the node's plan. */
-public record LaterSteps(NodeSession session, CheckedPlan plan, Journal journal) {
+public final class LaterSteps {
+
+    private final NodeSession session;
+    private final CheckedPlan plan;
+    private final Journal journal;
+    private final Map<String, StepFacts> planned = new HashMap<>();
+
+    public LaterSteps(NodeSession session, CheckedPlan plan, Journal journal) {
+        this.session = session;
+        this.plan = plan;
+        this.journal = journal;
+        plan.reported().facts().steps().forEach(step -> planned.put(step.resource(), step));
+    }
 
     /** Call this before the journal has them. A resource that the apply has changed already has its row. */
     public void report(List<Desired> desired, List<ModulePlan> parts) {
@@ -42,8 +54,6 @@ public record LaterSteps(NodeSession session, CheckedPlan plan, Journal journal)
      */
     public void decided(
             List<Desired> desired, String module, List<PlannedResource> steps, List<PlannedHandler> handlers) {
-        Map<String, StepFacts> planned = new HashMap<>();
-        plan.reported().facts().steps().forEach(step -> planned.put(step.resource(), step));
         for (PlannedResource step : steps) {
             StepFacts before = planned.get(step.id().toString());
             List<AccessChange> access = Step.of(step).access();

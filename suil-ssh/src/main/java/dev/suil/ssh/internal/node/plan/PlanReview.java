@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.node.plan;
 
+import dev.suil.ssh.internal.released.CorrectedRows;
 import dev.suil.Node;
 import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.plan.review.StepDigests;
@@ -99,15 +100,14 @@ final class PlanReview {
             requireReached(plan, planned, released == null ? digests::mayBeOf : released::mayBeOf);
             return;
         }
-        PlannedNode now = withoutReload(PlannedNode.of(node.name(), node.phase(), "", null, reported));
-        PlannedNode saved = withoutReload(plan.node(node.name())
+        PlannedNode today = withoutReload(PlannedNode.of(node.name(), node.phase(), "", null, reported));
+        PlannedNode stored = withoutReload(plan.node(node.name())
                 .map(session.safe()::all) // older plans have the unencrypted passwords of the data
                 .orElseThrow(() -> refusal(plan, List.of(Messages.text("PlanReview.nodeNotInPlan")))));
-        PlannedNode whole = ReleasedPlan.withLaterRisks(
-                plan,
-                released == null ? saved : released.completed(saved, now, this::wording),
-                planned.plan(),
-                this::wording);
+        CorrectedRows corrected = new CorrectedRows(plan, planned.plan(), this::wording);
+        PlannedNode now = corrected.asSaved(today, stored);
+        PlannedNode saved = corrected.withoutIdleHandlers(stored, today);
+        PlannedNode whole = released == null ? saved : released.completed(saved, now, this::wording);
         Optional<UnfinishedPlan> unfinished = whole.differences(now).isEmpty()
                 ? Optional.empty()
                 : UnfinishedPlan.read(session, probe.memory().after());

@@ -1,0 +1,68 @@
+package dev.suil.cli.nodes;
+
+import dev.suil.cli.SuilCommand;
+import dev.suil.cli.releases.BuiltSuil;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Sample;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** The last release saves a plan for each written edit, and this one applies it. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.RELEASES)
+@Needs(
+        hosts = "web-01",
+        programs = {"git", "mvn"},
+        packages = "curl fail2ban git htop logrotate nftables nginx python3-systemd redis restic sqlite3 sudo")
+final class RealNodesLastReleasePlansTest {
+
+    private static final String HOST = "web-01.example.com";
+
+    private final RealNodes nodes = RealNodes.of(HOST);
+
+    @TempDir
+    private Path scratch;
+
+    @BeforeAll
+    static void prepareHost() {
+        WrittenEdit.prepare(RealNodes.of(HOST), HOST);
+    }
+
+    static List<WrittenEdit> edits() throws IOException {
+        return Sample.of(
+                "saved edits",
+                WrittenEdit.in("edits.txt").stream()
+                        .filter(edit -> !edit.parts().containsKey("fails"))
+                        .toList(),
+                3,
+                Sample.ALL);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource
+    void edits(WrittenEdit edit) {
+        ExampleSite site = WrittenEdit.site(nodes, HOST, scratch, edit.side("sh", ' '));
+        edit.write(site, '-');
+        succeeds(BuiltSuil.oldSide(), site, "apply --all --confirm");
+        edit.write(site, '+');
+        succeeds(BuiltSuil.oldSide(), site, "apply --all --prune --dry-run --out plan.json");
+
+        succeeds(BuiltSuil.newSide(), site, "apply --plan plan.json --confirm");
+
+        succeeds(BuiltSuil.newSide(), site, "apply --all --prune --dry-run --detailed-exit-code");
+    }
+
+    private static void succeeds(BuiltSuil suil, ExampleSite site, String arguments) {
+        SuilCommand.Result result = suil.run(site.suil(), arguments.split(" ", -1));
+        assertThat(result.exit()).as("%s%n%s", arguments, result.all()).isZero();
+    }
+}

@@ -1,0 +1,92 @@
+package dev.suil.ssh.internal.released;
+
+import dev.suil.internal.declared.BuiltInHandlers;
+import dev.suil.internal.state.prune.Removing;
+import dev.suil.internal.types.file.FileRemoval;
+import dev.suil.internal.types.packages.AptForecast;
+import dev.suil.plan.HandlerRef;
+import dev.suil.plan.NodePlan;
+import dev.suil.ssh.PlannedNode;
+import dev.suil.ssh.SavedPlan;
+import dev.suil.ssh.internal.node.PlanCopies;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+/**
+ * The rows in which today's plan of a node is more exact than that of a release up to 0.5.0. The apply does the same, so
+ * they must not make it refuse the saved plan.
+ */
+public record CorrectedRows(SavedPlan plan, NodePlan planned, UnaryOperator<String> wording) {
+
+    private static final Set<String> LATER_RISKS =
+            Set.of("OpenSecret.readable", "MountResource.hides", "PackageRemoval.shared");
+
+    /** Returns {@code now} without these risks, and without the upgrades that a new pin or source of apt may bring. */
+    public PlannedNode asSaved(PlannedNode now, PlannedNode saved) {
+        if (!isOlder()) {
+            return now;
+        }
+        Set<String> upgrades = planned.resources().stream()
+                .filter(step -> step.undecided()
+                        && AptForecast.wantsCandidates(step.declared().resource()))
+                .map(step -> step.id().toString())
+                .collect(Collectors.toCollection(HashSet::new));
+        saved.resources().forEach(step -> upgrades.remove(step.resource()));
+        Set<String> risks = ReleasedPlan.risks(
+                        planned.modules(),
+                        step -> true,
+                        risk -> LATER_RISKS.stream().anyMatch(risk::is),
+                        wording)
+                .collect(Collectors.toSet());
+        return PlanCopies.of(
+                now,
+                now.resources().stream()
+                        .filter(step -> !upgrades.contains(step.resource()))
+                        .toList(),
+                now.handlers().stream()
+                        .filter(handler -> has(saved, handler) || !isOnlyFor(upgrades, handler))
+                        .toList(),
+                now.risks().stream().filter(risk -> !risks.contains(risk)).toList());
+    }
+
+    /** Returns {@code saved} without the restart of a service whose unit file is pruned. That restart did nothing. */
+    public PlannedNode withoutIdleHandlers(PlannedNode saved, PlannedNode now) {
+        if (!isOlder()) {
+            return saved;
+        }
+        Set<String> stopped = planned.resources().stream()
+                .flatMap(step -> step.declared().resource() instanceof Removing removal
+                                && removal.thing() instanceof FileRemoval file
+                        ? file.unit().stream()
+                        : Stream.empty())
+                .map(unit -> unit.replaceFirst("\\.service$", ""))
+                .collect(Collectors.toSet());
+        return PlanCopies.of(
+                saved,
+                saved.resources(),
+                saved.handlers().stream()
+                        .filter(one -> has(now, one) || !stopped.contains(BuiltInHandlers.service(one.handler())))
+                        .toList(),
+                saved.risks());
+    }
+
+    private boolean isOlder() {
+        return ReleasedPlan.version(plan).matches("0\\.[1-5]\\..*");
+    }
+
+    private boolean isOnlyFor(Set<String> steps, PlannedNode.Handler handler) {
+        return planned.modules().stream()
+                .flatMap(module -> module.handlers().stream())
+                .filter(one -> one.handler().equals(new HandlerRef(handler.module(), handler.handler())))
+                .allMatch(one -> !one.pending()
+                        && one.notifiedBy().stream().map(Object::toString).allMatch(steps::contains));
+    }
+
+    private static boolean has(PlannedNode node, PlannedNode.Handler handler) {
+        return node.handlers().stream()
+                .anyMatch(other ->
+                        other.module().equals(handler.module()) && other.handler().equals(handler.handler()));
+    }
+}
