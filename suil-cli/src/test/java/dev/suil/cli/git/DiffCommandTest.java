@@ -72,6 +72,13 @@ class DiffCommandTest {
     }
 
     @Test
+    void unknownModuleIsAnErrorAndNoWarning() {
+        site().file("site/data/roles/web.yaml", "modules: [m, nginx]\n");
+
+        assertThat(suil("diff").all()).contains("[module.unknown]").doesNotContain("[module.data-only]");
+    }
+
+    @Test
     void aBranchIsComparedWithWhereItBeganAndTheCheckoutStaysAsItIs() {
         Repository site = site();
         site.git("checkout", "-qb", "mine");

@@ -1,7 +1,10 @@
 package dev.suil.cli.nodes;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.suil.cli.SuilCommand;
 import dev.suil.cli.releases.BuiltSuil;
+import dev.suil.cli.releases.Differences;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Sample;
 import dev.suil.testing.Subject;
@@ -14,7 +17,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** The last release saves a plan for each written edit, and this one applies it. */
 @Tag(Tier.SUBJECT)
@@ -49,20 +51,23 @@ final class RealNodesLastReleasePlansTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource
-    void edits(WrittenEdit edit) {
+    void edits(WrittenEdit edit) throws IOException {
         ExampleSite site = WrittenEdit.site(nodes, HOST, scratch, edit.side("sh", ' '));
         edit.write(site, '-');
-        succeeds(BuiltSuil.oldSide(), site, "apply --all --confirm");
+        withRelease(site, "apply --all --confirm");
         edit.write(site, '+');
-        succeeds(BuiltSuil.oldSide(), site, "apply --all --prune --dry-run --out plan.json");
+        withRelease(site, "apply --all --prune --dry-run --out plan.json");
 
-        succeeds(BuiltSuil.newSide(), site, "apply --plan plan.json --confirm");
+        Differences differences = new Differences();
+        if (differences.succeeds(site.suil(), "apply", "--plan", "plan.json", "--confirm")) {
+            differences.succeeds(site.suil(), "apply", "--all", "--prune", "--dry-run", "--detailed-exit-code");
+        }
 
-        succeeds(BuiltSuil.newSide(), site, "apply --all --prune --dry-run --detailed-exit-code");
+        differences.assertNone(edit);
     }
 
-    private static void succeeds(BuiltSuil suil, ExampleSite site, String arguments) {
-        SuilCommand.Result result = suil.run(site.suil(), arguments.split(" ", -1));
+    private static void withRelease(ExampleSite site, String arguments) {
+        SuilCommand.Result result = BuiltSuil.oldSide().run(site.suil(), arguments.split(" ", -1));
         assertThat(result.exit()).as("%s%n%s", arguments, result.all()).isZero();
     }
 }

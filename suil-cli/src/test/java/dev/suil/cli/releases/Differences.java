@@ -101,7 +101,8 @@ public final class Differences {
         List<String> unexplained = new ArrayList<>(found);
         for (Intended one : intended()) {
             if (one.page().equals("CHANGELOG.md") || !old.isLastRelease()) {
-                unexplained.removeIf(one.difference().asPredicate());
+                unexplained.removeIf(text ->
+                        one.difference().matcher(text + "\nfor " + input).find());
             }
         }
         if (found.stream().anyMatch(one -> one.startsWith(HOST))) {

@@ -29,7 +29,8 @@ public final class PlainSecretMask {
     private static final int SEARCHED = 6;
 
     /** A text without any of these has nothing to hide. */
-    private static final Pattern CUES = Pattern.compile("(?i)pass|pw|secret|token|key|credential|auth|://| -p|:(\\d{4}|\\*:)");
+    private static final Pattern CUES =
+            Pattern.compile("(?i)pass|pw|secret|token|key|credential|auth|://| -p|:(\\d{4}|\\*:)");
 
     private static final Pattern NAME = Pattern.compile("(?<![\\w.-])([\\w.-]++)[\"']?(\\h*+(?:=>|[:=])\\h*+)");
     /** A line with a name and one value, as Redis, msmtp and keepalived have them. */
@@ -44,11 +45,12 @@ public final class PlainSecretMask {
     private static final Pattern BLOCK = Pattern.compile("(?<![\\w.-])([\\w.-]++):\\h*+[|>][-+]?\r?\n[-+]?\\h++(.++)");
 
     /** A line of {@code .pgpass}. */
-    private static final Pattern PGPASS = Pattern.compile("(?m)^([-+ ]?[\\w.*/-]++:(?:\\d{4,5}|\\*)(?::[\\w.*-]++){2}):([^\\s:]++)$");
+    private static final Pattern PGPASS =
+            Pattern.compile("(?m)^([-+ ]?[\\w.*/-]++:(?:\\d{4,5}|\\*)(?::[\\w.*-]++){2}):([^\\s:]++)$");
 
     /** A bearer token, and the password in a line of {@code .netrc} or in a call of a MariaDB client. */
-    private static final Pattern AFTER_WORDS =
-            Pattern.compile("(Authorization: Bearer |login \\S++ password |\\b(?:mysql|mariadb)[a-z-]*+(?: [^\\s|;&]++){0,12}? -p[\"']?)([^\\s\"']++)");
+    private static final Pattern AFTER_WORDS = Pattern.compile(
+            "(Authorization: Bearer |login \\S++ password |\\b(?:mysql|mariadb)[a-z-]*+(?: [^\\s|;&]++){0,12}? -p[\"']?)([^\\s\"']++)");
 
     private static final Pattern PATH_OF_EDIT = Pattern.compile("(\\w+ )?/.*?: ");
 

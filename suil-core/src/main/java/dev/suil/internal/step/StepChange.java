@@ -1,10 +1,10 @@
 package dev.suil.internal.step;
 
-import java.util.List;
 import dev.suil.internal.support.text.Message;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
 import java.util.Collection;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;

@@ -120,6 +120,9 @@ public final class FleetComparison {
         Set<Problem> ofNew = new LinkedHashSet<>(ModuleMistakes.ofLabels(after.directory(), after::loaded));
         WholeWorkspace.warnings(after.workspace(), sample(steps)).stream()
                 .filter(warning -> edits.touches(warning.place()) || edits.touches(warning.other()))
+                // An error at the same place says more, as validate has it.
+                .filter(warning ->
+                        problems.list().stream().noneMatch(error -> Objects.equals(error.place(), warning.place())))
                 .filter(warning -> ofNew.stream()
                         .noneMatch(known -> known.message().equals(warning.message())
                                 && Objects.equals(known.place(), warning.place())))

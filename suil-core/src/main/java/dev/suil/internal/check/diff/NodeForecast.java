@@ -1,6 +1,5 @@
 package dev.suil.internal.check.diff;
 
-import java.util.function.Predicate;
 import dev.suil.diff.Difference;
 import dev.suil.internal.check.diff.DiffStep.Scope;
 import dev.suil.internal.declared.BuiltInHandlers;
@@ -38,6 +37,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -301,11 +301,12 @@ final class NodeForecast {
                                         : loss.needsPruning() ? one.dependingOn(AccessChange.Condition.PRUNING) : one)
                                 .toList();
         List<String> risks = loss.risks().stream().map(Message::toString).toList();
-                // Only a service that suil has started from its own unit file is sure to stop.
+        // Only a service that suil has started from its own unit file is sure to stop.
         boolean mayBeFound = loss.risks().stream().anyMatch(risk -> risk.is("UnitRemoval.risk"))
                 && was.resource().footprint().claims().stream()
-                .noneMatch(claim -> claim.kind().equals("unit")
-                        && !node.old("file /etc/systemd/system/" + claim.name()).isEmpty());
+                        .noneMatch(claim -> claim.kind().equals("unit")
+                                && !node.old("file /etc/systemd/system/" + claim.name())
+                                        .isEmpty());
         StepFacts facts = StepDescriptions.of(module.name(), was.resource(), kind)
                 .with(found.doubt() == null || kind == Kind.NONE ? Certainty.CERTAIN : Certainty.UNDECIDED, null)
                 .withDangers(access, mayBeFound ? List.of() : risks);

@@ -1,6 +1,5 @@
 package dev.suil.internal.module.declare;
 
-import java.util.HashMap;
 import dev.suil.data.Origin;
 import dev.suil.internal.declared.BuiltInHandlers;
 import dev.suil.internal.declared.Desired;
@@ -16,6 +15,7 @@ import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Resource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +35,8 @@ public final class Handlers {
             modules.put(module.module(), module);
             for (Desired.Item item : module.resources()) {
                 Resource resource = BuiltInResource.innermost(item.applied());
-                Boolean runs = resource instanceof SystemdServiceResource unit ? unit.running()
+                Boolean runs = resource instanceof SystemdServiceResource unit
+                        ? unit.running()
                         : resource instanceof OpenRcServiceResource script ? script.running() : null;
                 if (runs != null) {
                     running.merge(resource.id().name().replaceFirst("\\.service$", ""), runs, Boolean::logicalAnd);

@@ -1,8 +1,8 @@
 package dev.suil.internal.state.prune;
 
-import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.internal.declared.BuiltInHandlers;
 import dev.suil.internal.declared.Desired;
+import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.plan.HandlerRef;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Facts;
@@ -59,7 +59,8 @@ public final class RemovalOrder {
                 dismantled.add(holding.applied().module());
                 Optional<String> unit = removal.thing() instanceof FileRemoval file
                         ? file.stoppedUnit(removal.past(), facts)
-                        : Optional.of(holding.key().replaceFirst("^\\S+ ", "")).filter(any -> removal.past().created());
+                        : Optional.of(holding.key().replaceFirst("^\\S+ ", ""))
+                                .filter(any -> removal.past().created());
                 unit.ifPresent(name -> stopped.add(name.replaceFirst("\\.service$", "")));
             }
         }

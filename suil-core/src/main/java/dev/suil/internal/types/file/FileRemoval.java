@@ -1,7 +1,5 @@
 package dev.suil.internal.types.file;
 
-import dev.suil.internal.types.base.CommandChecks;
-import java.util.stream.Stream;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
@@ -10,6 +8,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AccessFiles;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.CommandChecks;
 import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.FileScripts;
 import dev.suil.internal.types.base.FileState;
@@ -37,6 +36,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -196,15 +196,16 @@ public record FileRemoval(String path, Part part, String written, List<String> m
                 FilesSource.predict(path, FileState.ABSENT));
         Work whole = withUnits(plan, before);
         // A unit that was declared too has its own removal, which names this risk.
-        return Verdict.remove(
-                stoppedUnit(past, facts).filter(unit -> !facts.get(isInactive(unit)) && !past.going().contains("unit " + unit))
-                        .map(unit -> whole.withRisk(Message.of("UnitRemoval.risk", unit)))
-                        .orElse(whole));
+        return Verdict.remove(stoppedUnit(past, facts)
+                .filter(unit -> !facts.get(isInactive(unit)) && !past.going().contains("unit " + unit))
+                .map(unit -> whole.withRisk(Message.of("UnitRemoval.risk", unit)))
+                .orElse(whole));
     }
 
     /** The unit that is stopped and unknown once this file is removed. */
     public Optional<String> stoppedUnit(Past past, Facts facts) {
-        return unit().filter(unit -> past.created() && !past.declared().contains("unit " + unit) && !facts.get(isPackaged(unit)));
+        return unit().filter(unit ->
+                past.created() && !past.declared().contains("unit " + unit) && !facts.get(isPackaged(unit)));
     }
 
     /** Whether the file only overrides that of a package. */

@@ -1,6 +1,5 @@
 package dev.suil.internal.types.packages;
 
-import java.util.TreeMap;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
 import dev.suil.resource.Fact;
@@ -11,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** What the removal of a package would take with it. */
@@ -34,7 +34,12 @@ public final class PackageNeeds implements FactSource<String, PackageNeeds.Other
      * @param lost the packages that would go and that no repository has; only apt reports them
      * @param shared the packages that only several of the keys of one read need, each with these keys; only apt reports them
      */
-    public record Others(List<String> needing, List<String> brought, List<String> files, List<String> lost, Map<String, List<String>> shared) {
+    public record Others(
+            List<String> needing,
+            List<String> brought,
+            List<String> files,
+            List<String> lost,
+            Map<String, List<String>> shared) {
         public Others(List<String> needing, List<String> brought, List<String> files) {
             this(needing, brought, files, List.of(), Map.of());
         }
@@ -58,7 +63,8 @@ public final class PackageNeeds implements FactSource<String, PackageNeeds.Other
         String functions = tool.equals("apt")
                 ? Bundled.script(PackageNeeds.class, "apt-needs.sh")
                 : Bundled.script(PackageNeeds.class, "rpm-needs.sh");
-        return functions + "for name in " + Sh.words(keys) + "; do suil_needs \"$name\"; done\n" + (tool.equals("apt") ? "suil_shared\n" : "") + "echo end\n";
+        return functions + "for name in " + Sh.words(keys) + "; do suil_needs \"$name\"; done\n"
+                + (tool.equals("apt") ? "suil_shared\n" : "") + "echo end\n";
     }
 
     @Override
@@ -78,7 +84,8 @@ public final class PackageNeeds implements FactSource<String, PackageNeeds.Other
                             marked("needs ", lines),
                             marked("with ", lines),
                             marked("holds ", lines),
-                            marked("lost ", lines), shared));
+                            marked("lost ", lines),
+                            shared));
         }
         while (String.valueOf(answer.peek()).matches("shares \\S+ \\S+")) {
             String[] words = answer.next().split(" ", -1);

@@ -1,6 +1,5 @@
 package dev.suil.internal.types.packages;
 
-import java.util.function.Predicate;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -133,11 +133,13 @@ public record PackageRemoval(PackageManager manager, String name) implements Rem
     private List<String> shared(PackageNeeds.Others others, Past past, Facts facts) {
         Predicate<String> goes = user -> past.going().contains("package " + user)
                 && PackageNeeds.of(manager, user)
-                        .filter(fact -> facts.has(fact) && stayingUsers(facts.get(fact), past, facts).isEmpty())
+                        .filter(fact -> facts.has(fact)
+                                && stayingUsers(facts.get(fact), past, facts).isEmpty())
                         .isPresent();
         return unwanted(
                 others.shared().entrySet().stream()
-                        .filter(one -> one.getValue().get(0).equals(name) && one.getValue().stream().allMatch(goes))
+                        .filter(one -> one.getValue().get(0).equals(name)
+                                && one.getValue().stream().allMatch(goes))
                         .map(Map.Entry::getKey)
                         .toList(),
                 past);

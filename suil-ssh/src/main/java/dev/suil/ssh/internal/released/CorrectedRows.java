@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 /**
  * The rows in which today's plan of a node is more exact than that of a release up to 0.5.0. The apply does the same, so
  * they must not make it refuse the saved plan.
@@ -86,7 +87,7 @@ public record CorrectedRows(SavedPlan plan, NodePlan planned, UnaryOperator<Stri
 
     private static boolean has(PlannedNode node, PlannedNode.Handler handler) {
         return node.handlers().stream()
-                .anyMatch(other ->
-                        other.module().equals(handler.module()) && other.handler().equals(handler.handler()));
+                .anyMatch(other -> other.module().equals(handler.module())
+                        && other.handler().equals(handler.handler()));
     }
 }

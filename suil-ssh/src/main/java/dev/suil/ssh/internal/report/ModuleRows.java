@@ -86,7 +86,11 @@ final class ModuleRows {
         }
         List<String> aside = new ArrayList<>();
         if (!idle.isEmpty()) {
-            aside.add(Messages.text("ModuleRows.notNeeded", Messages.count(idle.size(), "step")));
+            String count = Messages.count(idle.size(), "step");
+            aside.add(
+                    idle.stream().anyMatch(step -> step.facts().outcome() == null)
+                            ? Messages.text("ModuleRows.checkedLater", count)
+                            : Messages.text("ModuleRows.notNeeded", count));
         }
         if (!settingUp.isEmpty()) {
             aside.add(Messages.text("ModuleRows.folded"));

@@ -28,7 +28,7 @@ final class ReportLawTest {
 
     private static final List<String> MODULES = List.of("own", "shop", "nginx", "hardening", "logs", "chrony");
     private static final Pattern FOLD = Pattern.compile(
-            "(?m)^ +and (\\d+) \\w+ (?:like|with|whose)|~ file \\S+  (\\d+) edits|(\\d+) steps? not needed|(\\d+) checks? of the module");
+            "(?m)^ +and (\\d+) \\w+ (?:like|with|whose)|~ file \\S+  (\\d+) edits|(\\d+) steps? (?:not needed|checked again)|(\\d+) checks? of the module");
     private static final Pattern SUMMARY = Pattern.compile("(?m)^ +[+~] (?:nginx|hardening|logs|chrony|setup)  (.*)");
 
     @TempDir

@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.node.plan;
 
-import dev.suil.ssh.internal.released.CorrectedRows;
 import dev.suil.Node;
 import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.plan.review.StepDigests;
@@ -21,6 +20,7 @@ import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.node.PlanCopies;
 import dev.suil.ssh.internal.node.RunContext;
+import dev.suil.ssh.internal.released.CorrectedRows;
 import dev.suil.ssh.internal.released.ReleasedPlan;
 import java.util.ArrayList;
 import java.util.HashMap;
