@@ -270,8 +270,9 @@ final class ArchitectureTest {
                     "are inside released",
                     used -> used.getPackageName().contains(".internal.released")
                             && !used.getSimpleName()
-                                    .matches("ReleasedPlan|OlderSteps|StoredDigests|NotInOlderDigests|HostEdits|"
-                                            + FOR_OLDER_HOSTS)));
+                                    .matches(
+                                            "ReleasedPlan|CorrectedRows|OlderSteps|StoredDigests|NotInOlderDigests|HostEdits|"
+                                                    + FOR_OLDER_HOSTS)));
 
     @ArchTest
     static final ArchRule reportsUseNoType = noClasses()

@@ -1,7 +1,13 @@
 package dev.suil.internal.check.diff;
 
 import dev.suil.diff.Difference;
+import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.StepFacts;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.plan.StepInfo.Effect;
+import dev.suil.plan.StepInfo.Kind;
+import dev.suil.resource.Access;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +43,37 @@ public record DiffStep(
     /** A step that is about no resource. */
     static DiffStep of(Difference difference, StepFacts facts) {
         return new DiffStep(difference, facts, List.of(), List.of(), List.of(), null, false, Scope.OWN, true);
+    }
+
+    /** @param handlers the names of those that it notifies */
+    static DiffStep of(
+            Difference difference,
+            StepFacts facts,
+            List<String> handlers,
+            List<String> remarks,
+            List<String> possibleRisks,
+            @Nullable String title) {
+        List<String> risks = new ArrayList<>(facts.risks());
+        risks.addAll(possibleRisks);
+        if (facts.access().stream()
+                .filter(one -> one.condition() != AccessChange.Condition.HOST || facts.kind() == Kind.REMOVE)
+                .anyMatch(one -> one.effect() == Effect.ENDS
+                        && one.way() != Access.Way.PORT
+                        && one.way() != Access.Way.OTHER_PORTS)) {
+            risks.add(Messages.text("ResourceComparison.access"));
+        }
+        return new DiffStep(
+                DifferenceCopies.withEffects(difference, handlers, risks),
+                facts,
+                handlers.stream()
+                        .map(name -> StepFacts.handler(facts.module(), name).with(facts.certainty(), facts.after()))
+                        .toList(),
+                remarks,
+                possibleRisks,
+                title,
+                false,
+                Scope.OWN,
+                true);
     }
 
     DiffStep with(Difference other) {

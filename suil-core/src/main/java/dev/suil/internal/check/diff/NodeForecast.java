@@ -9,9 +9,7 @@ import dev.suil.internal.module.declare.Handlers;
 import dev.suil.internal.plan.StepDescriptions;
 import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.secret.PlainSecretMask;
-import dev.suil.internal.state.prune.AssumedLeftovers;
 import dev.suil.internal.step.AccessChange;
-import dev.suil.internal.step.ChangeFacts;
 import dev.suil.internal.step.StepFacts;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.support.text.Message;
@@ -19,14 +17,11 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.account.AuthorizedKeyResource;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Replaced;
-import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.packages.AptForecast;
 import dev.suil.internal.types.remark.Remark;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.StepInfo.Certainty;
-import dev.suil.plan.StepInfo.Effect;
 import dev.suil.plan.StepInfo.Kind;
-import dev.suil.resource.Access;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Resource;
 import java.util.ArrayList;
@@ -41,7 +36,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Turns the differences in one node's modules into steps, on a host that has the old revision. */
 final class NodeForecast {
@@ -117,7 +111,7 @@ final class NodeForecast {
         if (old.isEmpty() && now.isEmpty()) {
             steps.add(OtherSteps.ofModule(module, difference));
         } else if (now.isEmpty()) {
-            undeclared(module, difference, old);
+            steps.addAll(new UndeclaredItems(node, losses).steps(module, difference, old));
         } else {
             declared(module, difference, first);
         }
@@ -198,8 +192,9 @@ final class NodeForecast {
 
         boolean acts = first && kind != Kind.NONE && (effect.certainty() != null || difference.doubt() != null);
         List<String> possible = first && (acts || checks) ? possibleRisks(old, now, risks) : List.of();
-        steps.add(step(difference, facts, acts ? now.notifies() : loss.handlers(), remarks, possible, now.title())
-                .ifPruned(effect.certainty() == null && loss.needsPruning()));
+        steps.add(
+                DiffStep.of(difference, facts, acts ? now.notifies() : loss.handlers(), remarks, possible, now.title())
+                        .ifPruned(effect.certainty() == null && loss.needsPruning()));
         Replaced folder = effect.replaced();
         if (acts && folder != null && !node.isNew()) {
             for (BothRevisions.Owned item : node.in(folder, now.resource())) {
@@ -234,7 +229,7 @@ final class NodeForecast {
                 null,
                 cause.causes(),
                 List.of());
-        return step(difference, facts, declared.notifies(), List.of(), List.of(), declared.title())
+        return DiffStep.of(difference, facts, declared.notifies(), List.of(), List.of(), declared.title())
                 .unlisted();
     }
 
@@ -281,101 +276,6 @@ final class NodeForecast {
                 .filter(at -> path.charAt(at) == '/')
                 .anyMatch(at ->
                         edits.touches(folder.place("files/" + source.replaceFirst("/$", "") + path.substring(at))));
-    }
-
-    private void undeclared(ComparedModule module, Difference found, List<DeclaredResource> old) {
-        String subject = found.subject();
-        Losses.Loss loss = losses.of(old, true);
-        boolean elsewhere = !node.now(subject).isEmpty();
-        if (elsewhere && !loss.goes() || found.kind() == Difference.Kind.REMOVED && node.isBroken()) {
-            return;
-        }
-        DeclaredResource was = old.get(0);
-        Kind kind = !loss.goes() ? Kind.NONE : elsewhere ? Kind.CHANGE : Kind.REMOVE;
-        List<AccessChange> access = !loss.goes() || module.traces().mayBeRenamed(subject)
-                ? List.of()
-                : new DeclaredAccess(module, subject, node)
-                        .of(was).orElse(loss.access()).stream()
-                                .map(one -> found.doubt() != null
-                                        ? one.dependingOn(AccessChange.Condition.HOST)
-                                        : loss.needsPruning() ? one.dependingOn(AccessChange.Condition.PRUNING) : one)
-                                .toList();
-        List<String> risks = loss.risks().stream().map(Message::toString).toList();
-        // Only a service that suil has started from its own unit file is sure to stop.
-        boolean mayBeFound = loss.risks().stream().anyMatch(risk -> risk.is("UnitRemoval.risk"))
-                && was.resource().footprint().claims().stream()
-                        .noneMatch(claim -> claim.kind().equals("unit")
-                                && !node.old("file /etc/systemd/system/" + claim.name())
-                                        .isEmpty());
-        StepFacts facts = StepDescriptions.of(module.name(), was.resource(), kind)
-                .with(found.doubt() == null || kind == Kind.NONE ? Certainty.CERTAIN : Certainty.UNDECIDED, null)
-                .withDangers(access, mayBeFound ? List.of() : risks);
-        facts = facts.withChanges(DetailFacts.of(found, facts, ResourceFields.of(was), Map.of(), false));
-        List<String> remarks = new ArrayList<>();
-        if (loss.goes() || !loss.stays().isEmpty()) {
-            remarks.add(Messages.text("NodeForecast.undeclared"));
-        }
-
-        loss.stays().stream()
-                .limit(1)
-                .forEach(why -> remarks.add(
-                        loss.goes()
-                                ? Messages.text("NodeForecast.partStays", why)
-                                : Messages.text("NodeForecast.stays", why)));
-        steps.add(step(found, facts, loss.handlers(), remarks, mayBeFound ? risks : List.of(), was.title())
-                .ifPruned(loss.needsPruning()));
-        loss.cleaners().stream()
-                .filter(by -> BuiltInResource.innermost(by.declared().resource()) instanceof DirectoryResource folder
-                        && folder.purge())
-                .forEach(by -> cleared(by, found));
-    }
-
-    private void cleared(AssumedLeftovers.Cleaner by, Difference removal) {
-        Resource folder = by.declared().resource();
-        Difference difference = new Difference(
-                Difference.Kind.CHANGED,
-                by.module(),
-                folder.id().toString(),
-                List.of(new Difference.Detail(by.path(), "present", "absent", null)),
-                List.of(),
-                removal.doubt(),
-                null,
-                removal.causes(),
-                List.of());
-        StepFacts facts = StepDescriptions.of(by.module(), folder, Kind.CHANGE)
-                .with(removal.doubt() == null ? Certainty.CERTAIN : Certainty.UNDECIDED, null)
-                .withChanges(List.of(ChangeFacts.PLAIN));
-        steps.add(step(difference, facts, by.declared().notifies(), List.of(), List.of(), null));
-    }
-
-    private static DiffStep step(
-            Difference difference,
-            StepFacts facts,
-            List<String> handlers,
-            List<String> remarks,
-            List<String> possibleRisks,
-            @Nullable String title) {
-        List<String> risks = new ArrayList<>(facts.risks());
-        risks.addAll(possibleRisks);
-        if (facts.access().stream()
-                .filter(one -> one.condition() != AccessChange.Condition.HOST || facts.kind() == Kind.REMOVE)
-                .anyMatch(one -> one.effect() == Effect.ENDS
-                        && one.way() != Access.Way.PORT
-                        && one.way() != Access.Way.OTHER_PORTS)) {
-            risks.add(Messages.text("ResourceComparison.access"));
-        }
-        return new DiffStep(
-                DifferenceCopies.withEffects(difference, handlers, risks),
-                facts,
-                handlers.stream()
-                        .map(name -> StepFacts.handler(facts.module(), name).with(facts.certainty(), facts.after()))
-                        .toList(),
-                remarks,
-                possibleRisks,
-                title,
-                false,
-                Scope.OWN,
-                true);
     }
 
     /** A handler runs once, a restart does the work of a reload, and a stopped service needs neither. */

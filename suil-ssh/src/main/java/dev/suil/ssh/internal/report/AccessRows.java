@@ -64,20 +64,28 @@ final class AccessRows {
         return rows;
     }
 
-    /** A rule that moves to another file, or gets another name, neither begins nor ends. */
+    /**
+     * A rule that moves to another file, or gets another name, neither begins nor ends. If only one half of the move is
+     * certain, that half may have an effect.
+     */
     private Map<Entry, Set<String>> withoutMoves() {
         Map<List<?>, Set<String>> byEffect = new HashMap<>();
         all.forEach((entry, nodes) -> byEffect.computeIfAbsent(
-                        List.of(entry.access().effect(), entry.access().identity()), any -> new HashSet<>())
+                        List.of(entry.access().effect(), entry.access().identity(), entry.certain()),
+                        any -> new HashSet<>())
                 .addAll(nodes));
         Map<Entry, Set<String>> left = new LinkedHashMap<>();
         all.forEach((entry, nodes) -> {
             Effect opposite = entry.access().effect() == Effect.BEGINS ? Effect.ENDS : Effect.BEGINS;
-            Set<String> real = new LinkedHashSet<>(nodes);
-            real.removeAll(
-                    byEffect.getOrDefault(List.of(opposite, entry.access().identity()), Set.of()));
-            if (!real.isEmpty()) {
-                left.put(entry, real);
+            Set<String> undone =
+                    byEffect.getOrDefault(List.of(opposite, entry.access().identity(), true), Set.of());
+            Set<String> mayBeUndone =
+                    byEffect.getOrDefault(List.of(opposite, entry.access().identity(), false), Set.of());
+            for (String node : nodes) {
+                if (!undone.contains(node) && (entry.certain() || !mayBeUndone.contains(node))) {
+                    Entry rest = mayBeUndone.contains(node) ? new Entry(entry.access(), false) : entry;
+                    left.computeIfAbsent(rest, any -> new LinkedHashSet<>()).add(node);
+                }
             }
         });
         return left;
