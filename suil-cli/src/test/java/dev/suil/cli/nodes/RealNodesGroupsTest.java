@@ -56,6 +56,15 @@ final class RealNodesGroupsTest {
         aloneEqualsJoined(new GroupCase(Trouble.USERADD_FAILS_ONCE, false, Sample.seed()));
     }
 
+    @Test
+    @Tag(Tier.SUBJECT)
+    void fullDiskLeavesTheKeysWithBusyBox() throws IOException {
+        aloneEqualsJoined(new GroupCase(Trouble.DISK_FULL_FOR_KEY, true, 0));
+
+        assertThat(nodes.shell("joined-01.example.com", "cat $(findmnt -rno TARGET -S small)/.ssh/authorized_keys"))
+                .contains("Q0Z");
+    }
+
     @ParameterizedTest
     @Tag(Tier.SUBJECT)
     @SampleSource(value = "cases", few = 4, more = 12)

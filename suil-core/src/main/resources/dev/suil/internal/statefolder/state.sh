@@ -28,14 +28,14 @@ add_to_journal() {
 add_to_log() (
   state_folder && : >>"$state/log" || exit 1
   if [ $(($(wc -c <"$state/log") + ${#1} + 2)) -gt 1048576 ]; then
-    tail -c 786432 "$state/log" | sed 1d >"$state/log.new" && mv -f "$state/log.new" "$state/log" || exit 1
+    tail -c 786432 "$state/log" | sed 1d | cat >"$state/log.new" && mv -f "$state/log.new" "$state/log" || exit 1
   fi
   case $(tail -n 1 "$state/log") in
-    "${1%%,*},"*) sed '$d' "$state/log" >"$state/log.new" && mv -f "$state/log.new" "$state/log" || exit 1 ;;
+    "${1%%,*},"*) sed '$d' "$state/log" | cat >"$state/log.new" && mv -f "$state/log.new" "$state/log" || exit 1 ;;
   esac
   # If the last entry was cut off, the new one still gets its own line.
   [ -z "$(tail -c 1 "$state/log")" ] || echo >>"$state/log"
-  # The printf of the shell does not report a full disk, but cat does.
+  # The printf of the shell and BusyBox's sed do not report a full disk, but cat does.
   printf '%s\n' "$1" | cat >>"$state/log"
 )
 

@@ -31,12 +31,13 @@ suil_set() {
 ' "$2" "$3" >>lines
   else
     { head -n $((line - 1)) lines; printf '%s = %s
-' "$2" "$3"; tail -n +$((line + 1)) lines; } >edited
+' "$2" "$3"; tail -n +$((line + 1)) lines; } | cat >edited # BusyBox's head does not report a full disk
     mv edited lines
   fi
 }
 suil_unset() {
-  grep -v -E -e "$1" lines >edited || [ $? = 1 ]
+  grep -q -E -e "$1" lines || [ $? = 1 ] # the pipe hides an error of grep
+  grep -v -E -e "$1" lines | cat >edited
   mv edited lines
 }
 # shellcheck disable=SC2154 # set earlier: $path
