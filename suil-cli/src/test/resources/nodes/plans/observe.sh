@@ -3,7 +3,7 @@
 # shellcheck shell=sh
 exec 2>/dev/null
 cd / || exit
-roots='/etc /srv /home /opt /usr/local /root/.ssh /var/spool/cron /var/www/site /var/lib/app /var/lib/metrics /var/log/import.log /var/log/export.log'
+roots='/etc /srv /home /mnt /opt /usr/local /root/.ssh /var/cache/portal* /var/spool/cron /var/spool/jobs /var/www/site /var/lib/app /var/lib/metrics /var/log/import.log /var/log/export.log'
 # shellcheck disable=SC2086 # the roots are words
 {
   find $roots \( -name .git -o -name .suil-archive -o -name 'law*.answers' -o -name 'draw*.log' \) -prune \
@@ -39,8 +39,10 @@ nft -s list table inet suil | sed -n 's/^[[:space:]]*\(.*\(accept\|drop\|reject\
 dpkg-query -Wf 'package\t${Package}\t${Version} ${db:Status-Abbrev}\n'
 systemctl list-units --all --plain --no-legend --type=service,timer | awk '$1 !~ /^(user|systemd-|suil-undo|run-|ssh@|apt-daily|phpsession|logrotate\.service|man-db|e2scrub|dpkg-db|fstrim)/ { print $1 }' |
   xargs systemctl show -p Id,InvocationID,ActiveState,ExecReload |
-  awk -v RS= -F '\n' '{ id = ""; state = ""; for (i = 1; i <= NF; i++) if ($i ~ /^Id=/) id = substr($i, 4); else state = state " " $i
-    if (state !~ /InvocationID= /) print "unit\t" id "\t" state }'
+  awk -v RS= -F '\n' '{ id = ""; state = ""; reload = ""
+    for (i = 1; i <= NF; i++) if ($i ~ /^Id=/) id = substr($i, 4); else if ($i ~ /^ExecReload=/) reload = reload $i; else state = state " " $i
+    if (state !~ /InvocationID= /) print "unit\t" id "\t" state
+    if (reload ~ /pid=[1-9]/) print "reloaded\t" id "\t" reload }'
 sysctl -a -r '^(net\.ipv4\.(tcp|ip)_|vm\.swappiness)' | sed 's/^\([^ ]*\) = /kernel\t\1\t/'
 printf 'kernel\thostname\t%s\n' "$(hostname)"
 printf 'database\tmariadb\t%s\n' "$(mariadb -BNe 'SELECT * FROM mysql.global_priv; SELECT * FROM mysql.db; SELECT * FROM information_schema.schemata' | md5sum)"

@@ -69,7 +69,11 @@ record HostChanges(List<Change> all) {
                 .distinct()
                 .filter(thing -> !Objects.equals(before.get(thing), after.get(thing)))
                 .filter(thing -> !thing.get(1).matches("/etc/(\\.pwd\\.lock|\\w+-|ld.so.cache)"))
-                .map(thing -> new Change(thing.get(0), thing.get(1), !before.containsKey(thing)))
+                // systemd forgets a unit's last reload when it reloads itself.
+                .filter(thing -> !thing.get(0).equals("reloaded") || after.containsKey(thing))
+                .map(thing -> thing.get(0).equals("reloaded")
+                        ? new Change("unit", thing.get(1), false)
+                        : new Change(thing.get(0), thing.get(1), !before.containsKey(thing)))
                 .toList());
     }
 

@@ -115,8 +115,13 @@ final class RealNodesQuietApplyTest {
 
         SuilCommand.Result dry = site.suil().run(with(more, "apply", "--dry-run"));
         assertThat(dry.out())
-                .containsPattern("\\? file /etc/nginx/conf.d/default.conf +goes if it is there")
-                .containsPattern("\\? restart nginx +decided during the apply")
+                .contains("read again after this step: file /etc/nginx/conf.d/default.conf")
+                .doesNotContain("restart nginx");
+        assertThat(site.suil()
+                        .run(with(more, "apply", "--dry-run", "--diff=full"))
+                        .out())
+                .containsPattern("\\? file /etc/nginx/conf.d/default.conf +not needed now")
+                .containsPattern("\\? restart nginx +not needed now")
                 .doesNotContain("> restart nginx");
 
         String applied = site.apply(with(more, "--json")).out();

@@ -72,7 +72,9 @@ final class RealNodesReadyRemovalTest {
         assertThat(nodes.shell(host, "systemctl list-timers --all")).doesNotContain("restic");
         assertThat(nodes.shell(host, "set -a; . /etc/restic/environment; restic snapshots"))
                 .contains("1 snapshots");
-        assertThat(site.apply("--all", "--prune", "--detailed-exit-code").all())
-                .contains("/etc/ssh/sshd_config", "firewall default", "/etc/restic/environment");
+        String[] kept = {"/etc/ssh/sshd_config", "firewall default", "/etc/restic/environment"};
+        assertThat(pruned).contains(kept);
+        assertThat(site.apply("--all", "--prune", "--detailed-exit-code", "-v").all())
+                .contains(kept);
     }
 }
