@@ -11,7 +11,9 @@ public record Command(List<String> words, boolean shell) {
 
     public Command {
         words = List.copyOf(words);
-        if (isolated(words, shell).getBytes(StandardCharsets.UTF_8).length > LONGEST) {
+        // No character takes more than four bytes, even in quotes.
+        int most = words.stream().mapToInt(word -> 4 * word.length() + 3).sum() + 30;
+        if (most > LONGEST && isolated(words, shell).getBytes(StandardCharsets.UTF_8).length > LONGEST) {
             throw new ResourceType.BadResource(Messages.text("Command.tooLong", LONGEST));
         }
     }

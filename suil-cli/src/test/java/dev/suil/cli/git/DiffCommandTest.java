@@ -79,6 +79,20 @@ class DiffCommandTest {
     }
 
     @Test
+    void valueThatASharedBlockShowsIsNotRepeatedForEachNode() {
+        Repository site = site().file(
+                        "site/modules/m/module.yaml",
+                        "resources: [{file: /etc/m, content: \"{{ sites.values() | join }}\"}]\n")
+                .file("site/data/roles/web.yaml", "modules: [m]\nbuild: one\n")
+                .file("site/data/nodes/a.yaml", "role: web\nm: {sites: {first: !REF '{build}'}}\n")
+                .file("site/data/nodes/b.yaml", "role: web\nm: {sites: {second: !REF '{build}'}}\n");
+        site.commit();
+        site.file("site/data/roles/web.yaml", "modules: [m]\nbuild: two\n");
+
+        assertThat(suil("diff").out()).containsOnlyOnce("two").doesNotContain("settings", "\na\n");
+    }
+
+    @Test
     void aBranchIsComparedWithWhereItBeganAndTheCheckoutStaysAsItIs() {
         Repository site = site();
         site.git("checkout", "-qb", "mine");

@@ -39,6 +39,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -111,8 +112,15 @@ public final class ModuleChecks {
         return new ModuleChecks(workspace, loader.load(names, java));
     }
 
-    static ModuleChecks of(LayeredWorkspace workspace, Collection<String> names, boolean java) {
-        return new ModuleChecks(workspace, new ModuleLoader(workspace).load(names, java));
+    /** @param known correct modules that need not be loaded again */
+    static ModuleChecks of(LayeredWorkspace workspace, Collection<String> names, Map<String, LoadedModule> known) {
+        ModuleLoader.Loaded rest = new ModuleLoader(workspace)
+                .load(names.stream().filter(name -> !known.containsKey(name)).toList(), true);
+        Map<String, LoadedModule> all = new LinkedHashMap<>();
+        names.forEach(name -> all.compute(
+                name, (any, none) -> known.getOrDefault(name, rest.modules().get(name))));
+        return new ModuleChecks(
+                workspace, new ModuleLoader.Loaded(all, rest.broken(), rest.problems(), rest.complete()));
     }
 
     /** The names under which the code for a node's modules is loaded. */

@@ -8,6 +8,7 @@ import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
 import dev.suil.internal.check.mistakes.MistakeSearch;
 import dev.suil.internal.json.export.Exports;
+import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleSchemas;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.resolve.LayeredWorkspace;
@@ -22,6 +23,7 @@ import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -41,24 +43,29 @@ public final class WholeWorkspace {
 
     public static Checked check(LayeredWorkspace workspace) {
         try {
-            return new WholeWorkspace(workspace).check(node -> true);
+            return new WholeWorkspace(workspace).check(node -> true, Map.of());
         } catch (SuilException e) { // a file has changed, or a source has failed
             return new Checked(0, 0, List.of(), e.problems(), List.of());
         }
     }
 
-    /** The warnings of {@link #check}. Only the modules of these nodes are declared. */
-    public static List<Problem> warnings(LayeredWorkspace workspace, Set<String> nodes) {
+    /**
+     * The warnings of {@link #check}. Only the modules of these nodes are declared.
+     *
+     * @param loaded the correct modules that the caller has already
+     */
+    public static List<Problem> warnings(
+            LayeredWorkspace workspace, Set<String> nodes, Map<String, LoadedModule> loaded) {
         try {
             return new WholeWorkspace(workspace)
-                    .check(node -> nodes.contains(node.name()))
+                    .check(node -> nodes.contains(node.name()), loaded)
                     .warnings();
         } catch (SuilException e) {
             return List.of(); // the comparison reports it
         }
     }
 
-    private Checked check(Predicate<Node> declared) {
+    private Checked check(Predicate<Node> declared, Map<String, LoadedModule> known) {
         List<LoadedNode> nodes = new ArrayList<>();
         // The search for mistakes waits until the modules are loaded.
         LayeredWorkspace unsearched = workspace.searching((data, run, loaded, overrides) -> {
@@ -69,7 +76,7 @@ public final class WholeWorkspace {
         Set<String> names = new TreeSet<>();
         directory.nodes().forEach(node -> names.addAll(ModuleChecks.code(node)));
         attempt(workspace::modules).ifPresent(modules -> modules.forEach(module -> names.add(module.name())));
-        ModuleChecks modules = ModuleChecks.of(workspace, names, true);
+        ModuleChecks modules = ModuleChecks.of(workspace, names, known);
         problems.addAll(modules.checkWithSavedFacts(ResolvedRun.of(directory)
                         .with(directory.nodes().stream().filter(declared).toList(), directory.problems()))
                 .problems());

@@ -11,6 +11,7 @@ import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.edit.EditResource;
+import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.prepared.PreparedResource;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
@@ -63,10 +64,25 @@ final class AssumedHost {
             return Optional.empty();
         }
         try {
-            return Optional.of(BuiltInResource.workOf(resource, before(resource).with(assuming), false));
+            return Optional.of(BuiltInResource.workOf(
+                    unvalidated(resource), before(resource).with(assuming), false));
         } catch (PlanException | FactException | SuilException | IllegalArgumentException e) {
             return Optional.empty();
         }
+    }
+
+    /** Nothing runs here, and the script of a validation can be long. */
+    private static Resource unvalidated(Resource resource) {
+        return resource instanceof FileResource file && file.validate() != null
+                ? new FileResource(
+                        file.path(),
+                        file.wanted(),
+                        file.attributes(),
+                        file.absent(),
+                        null,
+                        file.secret(),
+                        file.existing())
+                : resource;
     }
 
     /** Returns what the resource has changed. A command counts as due. */

@@ -71,8 +71,10 @@ record EditEffect(
         related.forEach(one -> host.apply(one.resource()));
         old.forEach(one -> made.putAll(host.apply(one.resource())));
         DeclaredResource last = old.isEmpty() ? null : old.get(old.size() - 1);
-        Optional<Work> due = host.plan(resource, assuming(last, now, made, true));
-        Optional<Work> notDue = host.plan(resource, assuming(last, now, made, false));
+        Map<Fact<?, ?>, Object> ifDue = assuming(last, now, made, true);
+        Map<Fact<?, ?>, Object> ifNotDue = assuming(last, now, made, false);
+        Optional<Work> due = host.plan(resource, ifDue);
+        Optional<Work> notDue = ifDue.equals(ifNotDue) ? due : host.plan(resource, ifNotDue);
         if (due.isEmpty() || notDue.isEmpty()) {
             return unplanned(last, now);
         }

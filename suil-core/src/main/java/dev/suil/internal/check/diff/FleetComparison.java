@@ -8,7 +8,6 @@ import dev.suil.data.Origin;
 import dev.suil.diff.Difference;
 import dev.suil.diff.WorkspaceDiff;
 import dev.suil.internal.check.SavedFacts;
-import dev.suil.internal.check.WholeWorkspace;
 import dev.suil.internal.check.mistakes.ModuleMistakes;
 import dev.suil.internal.module.ModuleSupport;
 import dev.suil.internal.plan.NodeGroups;
@@ -118,7 +117,7 @@ public final class FleetComparison {
         steps.sort(Comparator.comparing(DiffStep::difference, DifferenceList.order()));
         modules.problems(problems, oldProblems);
         Set<Problem> ofNew = new LinkedHashSet<>(ModuleMistakes.ofLabels(after.directory(), after::loaded));
-        WholeWorkspace.warnings(after.workspace(), sample(steps)).stream()
+        after.warnings(sample(steps)).stream()
                 .filter(warning -> edits.touches(warning.place()) || edits.touches(warning.other()))
                 // An error at the same place says more, as validate has it.
                 .filter(warning ->

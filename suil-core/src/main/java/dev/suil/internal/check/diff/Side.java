@@ -9,6 +9,7 @@ import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.internal.check.Rendered;
 import dev.suil.internal.check.SavedFacts;
+import dev.suil.internal.check.WholeWorkspace;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleSupport;
 import dev.suil.internal.module.load.ModuleLoader;
@@ -46,6 +47,7 @@ public final class Side {
 
     private final Map<String, OsFacts> systems = new HashMap<>();
     private final Map<String, ModuleCode> modules = new ConcurrentHashMap<>();
+    private final Map<String, LoadedModule> correct = new ConcurrentHashMap<>();
     private @Nullable Directory everyNode;
     private final List<Problem> problems = new ArrayList<>();
 
@@ -86,7 +88,15 @@ public final class Side {
                 .load(codes, true);
         codes.forEach(
                 code -> modules.computeIfAbsent(code, any -> ModuleCode.of(workspace.moduleHomes(), loaded, code)));
+        if (directory.run().job() == null) {
+            correct.putAll(loaded.correct());
+        }
         return loaded.problems();
+    }
+
+    /** The warnings of {@code validate}. Only the modules of these nodes are declared. */
+    List<Problem> warnings(Set<String> nodes) {
+        return WholeWorkspace.warnings(workspace, nodes, correct);
     }
 
     synchronized Directory everyNode() {

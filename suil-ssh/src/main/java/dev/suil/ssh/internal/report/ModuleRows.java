@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,13 +34,13 @@ final class ModuleRows {
 
     /**
      * @param isNew whether a module is new on a node; null if only its steps can tell
-     * @param above the text of the blocks before this one
+     * @param above gives the text that earlier blocks show of a module
      */
     static Block block(
             List<String> nodes,
             List<ReportedStep> steps,
             @Nullable BiPredicate<String, String> isNew,
-            String above,
+            UnaryOperator<String> above,
             Layout layout) {
         List<ReportedStep> idle = new ArrayList<>(
                 steps.stream().filter(step -> layout.folds() && step.isIdle()).toList());
@@ -82,7 +83,7 @@ final class ModuleRows {
             }
             all.stream()
                     .filter(step -> step.is(StepRole.VALUES))
-                    .forEach(values -> rows.addHidden(values, first, above));
+                    .forEach(values -> rows.addHidden(values, first, above.apply(module)));
         }
         List<String> aside = new ArrayList<>();
         if (!idle.isEmpty()) {

@@ -19,7 +19,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Collects what happens on each node, and arranges it: danger first, and each thing once, with all nodes that share it. */
@@ -149,11 +151,7 @@ final class ReportBlocks {
         listed(Kind.RISKS, Messages.text("ReportBlocks.risks"), risks).ifPresent(blocks::add);
         listed(Kind.ACCESS, Messages.text("ReportBlocks.access"), access.rows()).ifPresent(blocks::add);
         listed(Kind.REMOVALS, Messages.text("ReportBlocks.removals"), removed).ifPresent(blocks::add);
-        String above = ModuleRows.text(blocks.stream().flatMap(block -> block.groups().stream()));
-        changes.entrySet().stream()
-                .sorted(Comparator.comparingInt(one -> -one.getKey().size()))
-                .forEach(one ->
-                        blocks.add(ModuleRows.block(List.copyOf(one.getKey()), one.getValue(), isNew, above, layout)));
+        blocks.addAll(ofChanges(changes, ModuleRows.text(blocks.stream().flatMap(block -> block.groups().stream()))));
         listed(Kind.LEFTOVERS, Messages.text("ReportBlocks.leftovers"), leftovers)
                 .ifPresent(blocks::add);
         failures.forEach((one, nodes) -> blocks.add(new Block(
@@ -165,6 +163,44 @@ final class ReportBlocks {
                 one.groups())));
         blocks.addAll(others);
         blocks.sort(Comparator.comparing(Block::kind));
+        return blocks;
+    }
+
+    /**
+     * The blocks with most nodes come first. A value of the commit that one of them shows is not repeated for its nodes.
+     *
+     * @param dangers the text of the blocks at the top
+     */
+    private List<Block> ofChanges(Map<Set<String>, List<ReportedStep>> changes, String dangers) {
+        record Shown(Set<String> nodes, Map<String, String> byModule) {}
+        Map<String, List<Shown>> byNode = new HashMap<>();
+        List<Block> blocks = new ArrayList<>();
+        for (Set<String> nodes : changes.keySet().stream()
+                .sorted(Comparator.comparingInt(set -> -set.size()))
+                .toList()) {
+            List<Shown> wider = nodes.stream()
+                    .limit(1)
+                    .flatMap(node -> byNode.getOrDefault(node, List.of()).stream())
+                    .filter(shown -> shown.nodes().containsAll(nodes))
+                    .toList();
+            UnaryOperator<String> above = module -> wider.stream()
+                    .map(shown -> shown.byModule().getOrDefault(module, ""))
+                    .collect(Collectors.joining("", dangers, ""));
+            Block block =
+                    ModuleRows.block(List.copyOf(nodes), changes.getOrDefault(nodes, List.of()), isNew, above, layout);
+            if (block.groups().isEmpty() && block.aside().isEmpty() && !wider.isEmpty()) {
+                continue;
+            }
+            blocks.add(block);
+            if (nodes.size() > 1) {
+                Shown shown = new Shown(nodes, new HashMap<>());
+                block.groups()
+                        .forEach(group -> shown.byModule()
+                                .merge(group.module(), ModuleRows.text(Stream.of(group)), String::concat));
+                nodes.forEach(node ->
+                        byNode.computeIfAbsent(node, any -> new ArrayList<>()).add(shown));
+            }
+        }
         return blocks;
     }
 
