@@ -43,7 +43,10 @@ record WrittenEdit(String name, Map<String, String> parts) {
 
     /** A workspace that suil has not applied to the host yet. Its role has the module {@code m}. */
     static ExampleSite site(RealNodes nodes, String host, Path folder, String preparation) {
-        nodes.shell(host, "rm -rf /var/lib/suil; cd /; set -e\n" + preparation);
+        // Pruning removes only a package that suil has installed, so none may be left from an earlier edit.
+        nodes.shell(
+                host,
+                "dpkg -P htop restic sqlite3 >/dev/null 2>&1; rm -rf /var/lib/suil; cd /; set -e\n" + preparation);
         return ExampleSite.copy(FILES.resolveSibling("ready/empty"), folder, nodes.host(host))
                 .node(nodes.host(host), "server", "deploy", "  workspace: law", "  watch: 0")
                 .file("data/roles/server.yaml", "modules: [m]\n");
