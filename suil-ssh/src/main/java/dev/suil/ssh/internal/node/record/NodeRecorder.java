@@ -286,7 +286,18 @@ public final class NodeRecorder {
         Map<String, NodeRecord.Planned> steps = new LinkedHashMap<>();
         Stream.concat(planned.stream(), journal.laterSteps().stream())
                 .filter(one -> ids.contains(one.resource()))
-                .forEach(one -> steps.put(one.resource(), one));
+                .forEach(one -> steps.merge(one.resource(), one, NodeRecorder::decided));
         return List.copyOf(steps.values());
+    }
+
+    /** The step as it was planned at its turn. If a change has got a secret by then, its first form says more. */
+    private static NodeRecord.Planned decided(NodeRecord.Planned first, NodeRecord.Planned later) {
+        List<RunEvent.ShownChange> changes = later.changes().stream()
+                .map(change -> first.changes().stream()
+                        .filter(old -> change.secret() && old.what().equals(change.what()))
+                        .findFirst()
+                        .orElse(change))
+                .toList();
+        return new NodeRecord.Planned(later.module(), later.resource(), later.place(), changes, later.title());
     }
 }
