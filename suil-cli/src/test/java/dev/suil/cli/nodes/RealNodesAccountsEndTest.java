@@ -227,9 +227,9 @@ final class RealNodesAccountsEndTest {
                 .replaceAll("\\s+", " ");
     }
 
-    /** The output of a run with pruning that must have nothing to do. */
+    /** The output of a run with pruning that must have nothing to do. Only -v lists a closed account again. */
     private String settled() {
-        String output = apply("--prune");
+        String output = site.apply("--all", "--prune", "-v").all().replaceAll("\\s+", " ");
         assertThat(output).contains("nothing to do");
         return output;
     }

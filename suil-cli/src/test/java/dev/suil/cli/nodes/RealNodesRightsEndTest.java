@@ -6,6 +6,7 @@ import dev.suil.testing.Needs;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,7 +91,8 @@ final class RealNodesRightsEndTest {
         apply(site, taken, "--prune");
         assertThat(psql("bob", "x", "")).contains("authentication failed");
         RealNodes.await("the end of the session", () -> postgres(sessions).equals("0"));
-        assertThat(apply(site, taken, "--prune")).contains("nothing to do", "postgresql_user bob", "a closed account");
+        assertThat(apply(site, taken, "--prune", "-v"))
+                .contains("nothing to do", "postgresql_user bob", "a closed account");
 
         nodes.shell(SERVER, "postgresql-restore /root/dump");
         assertThat(apply(site, taken)).doesNotContain("superuser", "membership", "state: privileges");
@@ -179,7 +181,8 @@ final class RealNodesRightsEndTest {
         apply(site, taken, "--prune");
         assertThat(mariadb("bob", "x", "DO 0")).contains("Access denied");
         RealNodes.await("the end of the session", () -> root(sessions).equals("0"));
-        assertThat(apply(site, taken, "--prune")).contains("nothing to do", "mariadb_user bob@", "a closed account");
+        assertThat(apply(site, taken, "--prune", "-v"))
+                .contains("nothing to do", "mariadb_user bob@", "a closed account");
 
         nodes.shell(SERVER, "mariadb-restore /root/dump");
         assertThat(root("SELECT count(*) FROM a")).isEqualTo("0");
@@ -214,7 +217,7 @@ final class RealNodesRightsEndTest {
 
     private static String apply(ExampleSite site, String role, String... more) {
         return site.file("data/roles/server.yaml", role)
-                .apply(more.length == 0 ? new String[] {"--all"} : new String[] {"--all", more[0]})
+                .apply(Stream.concat(Stream.of("--all"), Stream.of(more)).toArray(String[]::new))
                 .all()
                 .replaceAll("\\s+", " ");
     }

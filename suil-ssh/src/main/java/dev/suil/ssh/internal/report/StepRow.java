@@ -59,7 +59,9 @@ final class StepRow {
 
     private static boolean isShortList(ReportedChange change) {
         ListChange items = change.facts().items();
+        // Lines beside a value, such as the options of a key, are more than its items.
         return items != null
+                && change.shown().to() == null
                 && items.size() > 0
                 && items.toString().length() < 200
                 && !items.toString().contains("\n");
