@@ -40,8 +40,10 @@ import org.jspecify.annotations.Nullable;
 /** The templates and files of a module, for one declaration. If a file is missing, {@link BadResource} is thrown. */
 public record ModuleContent(ModuleFolder folder, Templates templates, Variables variables) implements ModuleFiles {
 
-    /** The template that every module has. It defines the shell function {@code suil_wrote}. */
+    /** A template that every module has. It defines the shell function {@code suil_wrote}. */
     private static final String WROTE = "templates/suil/wrote.sh";
+    /** Another one, with checks of a service's folders and ports. */
+    private static final String SERVICE_CHECKS = "templates/suil/service-checks.sh";
     /** A comment that needs no quoting. */
     private static final Pattern COMMENT = Pattern.compile("(?m)^# [\\w ,.:;()/-]{12,}");
 
@@ -54,6 +56,9 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
                         String name = file.substring(folder.shown().length() + 1);
                         if (name.equals(WROTE) && !folder.files().isFile(name)) {
                             return Optional.of(wrote(folder));
+                        }
+                        if (name.equals(SERVICE_CHECKS) && !folder.files().isFile(name)) {
+                            return Optional.of(Bundled.script(ModuleContent.class, "service-checks.sh"));
                         }
                         int slash = name.indexOf('/');
                         folder.files().need(name);

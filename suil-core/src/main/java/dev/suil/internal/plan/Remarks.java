@@ -49,17 +49,35 @@ public final class Remarks {
     /** What the risks of the modules that {@code plan} changes ask. Plan again once these facts are read. */
     public static Set<Fact<?, ?>> riskReads(List<Desired> desired, NodePlan plan) {
         Set<Fact<?, ?>> reads = new LinkedHashSet<>();
+        for (Risk risk : ofChangedModules(desired, plan)) {
+            if (risk.question() != null) {
+                reads.add(risk.question().fact());
+            }
+        }
+        return reads;
+    }
+
+    /** The risks of {@code plan} that only a saved plan may take. */
+    public static List<String> needingReview(List<Desired> desired, NodePlan plan, Facts facts) {
+        return ofChangedModules(desired, plan).stream()
+                .filter(Risk::needsReview)
+                .flatMap(risk -> risk.findings(facts).stream())
+                .toList();
+    }
+
+    private static List<Risk> ofChangedModules(List<Desired> desired, NodePlan plan) {
+        List<Risk> risks = new ArrayList<>();
         for (Desired module : desired) {
             boolean changes = plan.modules().stream()
                     .anyMatch(part -> part.module().equals(module.module())
                             && !part.resources().isEmpty());
             for (Desired.Item item : changes ? module.resources() : List.<Desired.Item>of()) {
-                if (item.declared().resource() instanceof Risk risk && risk.question() != null) {
-                    reads.add(risk.question().fact());
+                if (item.declared().resource() instanceof Risk risk) {
+                    risks.add(risk);
                 }
             }
         }
-        return reads;
+        return risks;
     }
 
     public static List<Message> risks(Desired module, Facts facts) {

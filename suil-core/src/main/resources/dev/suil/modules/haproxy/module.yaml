@@ -4,6 +4,13 @@ vars:
   ports: >-
     8404{% for frontend in frontends %}{% if not frontend.value.absent %}
     {{ frontend.value.port | default(frontend.value.tls ? "443" : "80") }}{% endif %}{% endfor %}
+  # Servers with a name in place of an address, unless the data says how to resolve them.
+  named: >-
+    {% for backend in backends if not backend.value.absent %}{% for server in backend.value.servers %}
+    {% set words = server | split %}{{ words[words | length > 1 ? 1 : 0] is match("[^:/@]*[A-Za-z][^:/@]*(:[+-]?[0-9]+)?$") ? "yes" : "" }}
+    {% endfor %}{% endfor %}
+  has_names: '{{ (named | trim) and not ((settings.defaults | json) contains "init-addr") }}'
+  start_without_names: default-server init-addr last,libc,none
 resources:
   - risk: haproxy.cfg is replaced. These frontends stop working, unless they are in the data too
     command: |
@@ -19,6 +26,20 @@ resources:
       [Service]
       RestartSec=5
     notify: reload haproxy
+
+  # A name that does not resolve must not stop the other servers. haproxy itself never asks for it again.
+  - when: has_names
+    mode: "0644"
+    resources:
+      - file: /usr/local/lib/haproxy-await-names
+        source: haproxy-await-names
+        mode: "0755"
+      - file: /etc/systemd/system/haproxy.service.d/await-names.conf
+        content: |
+          [Service]
+          {% for event in ["ExecStartPost", "ExecReload"] %}
+          {{ event }}=-/usr/bin/systemd-run -q --collect --unit haproxy-await-names /usr/local/lib/haproxy-await-names
+          {% endfor %}
 
   - directory: /etc/haproxy/tls
     mode: "0700"
@@ -39,7 +60,13 @@ resources:
   - file: /etc/haproxy/haproxy.cfg
     template: haproxy.cfg
     mode: "0640"
-    validate: haproxy -c -q -f %s
+    validate: |-
+      {% if has_names %}
+      strict=$(mktemp) && trap 'rm "$strict"' EXIT
+      sed 's/^    {{ start_without_names }}$//' %s >"$strict" && haproxy -c -q -f "$strict"
+      {%- else %}
+      haproxy -c -q -f %s
+      {%- endif %}
     notify: reload haproxy
   - service: haproxy
     running: yes

@@ -1,6 +1,14 @@
 description: A journal that survives a restart and does not fill the disk, and log files that are rotated
 supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04, redhat/9, redhat/10, fedora], others: warning}
 resources:
+  - risk: old logs are deleted
+    needs_review: yes
+    command: |
+      {% include "lost-logs.sh" %}
+      journal {{ settings.SystemMaxUse | default(size) | sh }} {{ settings.MaxRetentionSec | default("") | sh }}
+      {% for file in files if not file.value.absent %}
+      rotated {{ [file.key, file.value.settings.rotate | default(file.value.days)] | merge(file.value.paths) | sh }}
+      {% endfor %}
   - directory: /etc/systemd/journald.conf.d
   - file: /etc/systemd/journald.conf.d/logs.conf
     content: |

@@ -14,7 +14,16 @@ vars:
   accounts: "{% for user in users %}{% for host in hosts %}{{ user.key }}@{{ host }} {% endfor %}{% endfor %}"
   login: '{% include "local-login.sh" %}'
   file: /etc/mysql/mariadb.conf.d/90-settings.cnf
+  folder_text: '{% include "folders" %}'
+  folders: "{{ folder_text | from_yaml }}"
+  has_secret: "{{ (settings | json) is secret }}"
 resources:
+  - risk: MariaDB leaves its databases behind
+    needs_review: yes
+    command: |
+      file={{ file }} new={{ folders.datadir | default("") | sh }}
+      {% include "suil/service-checks.sh" %}
+      {% include "moved-data.sh" %}
   - risk: the MariaDB server has settings of its own
     command: |
       file={{ file }} port={{ settings.port | default(3306) | sh }}
@@ -25,7 +34,7 @@ resources:
     content: |
       #!/bin/sh
       {% include "local-login.sh" %}
-      suil_local_mariadb 'mysqldump mariadb-dump' mariadb-dump "$@"
+      suil_local_mariadb 'mysqldump mariadb-dump' mariadb-dump "$@" --max-allowed-packet=1G
     mode: "0755"
   - file: /usr/local/sbin/mariadb-restore
     content: |
@@ -35,13 +44,26 @@ resources:
     mode: "0755"
   - file: "{{ file }}"
     template: settings.cnf
-    mode: "0644"
+    mode: '{{ has_secret ? "" : "0644" }}'
     # suil would put the path into the format of a printf too.
     validate: |
       {{ login | replace("'%s", "'%''s") }}
+      {% if folders or (settings.port | int) < 1024 %}
+      {% include "suil/service-checks.sh" %}
+      suil_can_listen mariadb {{ settings.port | default("") | sh }} || exit
+      {% endif %}
+      {% for folder in folders %}
+      suil_can_write mariadb {{ folder.value | sh }} || exit
+      {% if folder.key == "datadir" %}
+      [ -d {{ folder.value | sh }}/mysql ] ||
+        { echo "datadir has no databases: stop mariadb, and copy them there with cp -a" >&2; exit 1; }
+      {% endif %}
+      {% endfor %}
       {% include "check.sh" %}
       ! errors --defaults-file=%s | grep . >&2
     notify: restart mariadb
+  # An item of its own, because the mode needs no restart.
+  - {file: "{{ file }}", group: mysql, mode: "0640", when: has_secret}
   - run_handlers: yes
   - service: mariadb
     running: yes

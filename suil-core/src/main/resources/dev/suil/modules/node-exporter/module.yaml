@@ -5,6 +5,8 @@ vars:
     file=/etc/default/prometheus-node-exporter setting=node-exporter.settings declared={{ settings | keys | join(" ") | sh }}
     {% include "suil/wrote.sh" %}
     {% include "lost-limits.sh" %}
+  listen: "{{ settings['web.listen-address'] | default(':9100') }}"
+  port: "{{ listen | split(':') | last }}"
 resources:
   - risk: the apply will stop before it replaces the options of node-exporter
     command: "{{ lost_limits }}"
@@ -23,6 +25,10 @@ resources:
     mode: "0644"
     validate: |
       ! sh -c {{ lost_limits | sh }} | grep . >&2 || exit 1
+      {% if (port | int) < 1024 %}
+      {% include "suil/service-checks.sh" %}
+      suil_can_listen prometheus-node-exporter {{ port | sh }} || exit
+      {% endif %}
       test -f %s
     notify: restart prometheus-node-exporter
   - service: prometheus-node-exporter
@@ -30,4 +36,24 @@ resources:
     enabled: yes
   - assert: node-exporter listens on its port
     unit: prometheus-node-exporter
-    listens: "{{ settings['web.listen-address'] | default(':9100') | split(':') | last }}"
+    listens: "{{ port }}"
+  # On the loopback address, it is behind a proxy.
+  - when: port != "9100" and listen is not match('127[.]|localhost|.::1')
+    optional: yes
+    resources:
+      - assert: prometheus asks node-exporter at its port
+        that: (address | split(":") | last) == port
+        message: "set node-exporter.address to '{{ address | regex_replace(':[0-9]+$', '') }}:{{ port }}'"
+      - assert: the firewall opens the port of node-exporter
+        command: |
+          cd /etc/suil/firewall 2>/dev/null && [ -e node-exporter.nft ] || exit 0
+          grep -qw {{ port | sh }} ./*.nft
+        message: "set firewall.open.node-exporter.ports to !replace [{{ port }}]"
+  # Debian's build leaves out these folders.
+  - assert: node-exporter measures the disks below /mnt and /media
+    when: not (settings | keys | select("search", "filesystem") | list)
+    command: "! grep -E '^/dev/[^ ]+ /(mnt|media)(/[^ ]*)? (ext[234]|xfs|btrfs) rw' /proc/mounts | cut -d ' ' -f 2 | grep ."
+    message: >-
+      no alert tells you when it is full; set node-exporter.settings:
+      {collector.filesystem.mount-points-exclude: '^/(dev|proc|run|sys|var/lib/(docker|containers)/.+)($|/)'}
+    optional: yes

@@ -21,7 +21,14 @@ vars:
     {% endfor %}
     {% include "suil/wrote.sh" %}
     {% include "lost-limits.sh" %}
+  has_secret: "{{ (settings | json) is secret }}"
 resources:
+  - risk: PostgreSQL leaves its databases behind
+    needs_review: yes
+    command: |
+      version={{ major }} new={{ settings.data_directory | default("") | sh }}
+      {% include "suil/service-checks.sh" %}
+      {% include "moved-data.sh" %}
   - risk: the apply will stop before it replaces pg_hba.conf
     command: "{{ lost_limits }}"
   - risk: the PostgreSQL server has settings of its own
@@ -73,13 +80,23 @@ resources:
     resources:
       - file: "{{ cluster }}/conf.d/settings.conf"
         template: settings.conf
-        mode: "0644"
+        mode: '{{ has_secret ? "" : "0644" }}'
         validate: |
           ! sh -c {{ lost_limits | sh }} | grep . >&2 || exit 1
+          {% if (settings.port | int) < 1024 %}
+          {% include "suil/service-checks.sh" %}
+          suil_can_listen {{ server }} {{ settings.port | default("") | sh }} || exit
+          {% endif %}
+          {% if settings.data_directory %}
+          [ -e {{ settings.data_directory | sh }}/PG_VERSION ] ||
+            { echo "data_directory has no cluster: stop postgresql, and copy it there with cp -a" >&2; exit 1; }
+          {% endif %}
           /usr/lib/postgresql/{{ major }}/bin/postgres -C port -D {{ cluster }} --config-file=%s
       - file: "{{ cluster }}/pg_hba.conf"
         template: pg_hba.conf
         mode: "0640"
+  # An item of its own, because the mode needs no reload.
+  - {file: "{{ cluster }}/conf.d/settings.conf", mode: "0640", when: has_secret}
   - command: sed -i s/^manual/auto/ {{ cluster }}/start.conf
     name: start the cluster main at boot
     only_if: grep -qs ^manual {{ cluster }}/start.conf

@@ -5,10 +5,26 @@ vars:
     file=/etc/default/prometheus setting=prometheus.options declared={{ options | keys | merge(["web.listen-address"]) | join(" ") | sh }}
     {% include "suil/wrote.sh" %}
     {% include "lost-limits.sh" %}
+  data: '{{ options["storage.tsdb.path"] | default("") }}'
+  port: "{{ listen | split(':') | last }}"
+  lost_history: |
+    retention={{ retention | sh }} size={{ options["storage.tsdb.retention.size"] | default("") | sh }} data={{ data | sh }}
+    {% include "suil/wrote.sh" %}
+    {% include "suil/service-checks.sh" %}
+    {% include "lost-history.sh" %}
 resources:
+  - risk: Prometheus loses history
+    needs_review: yes
+    command: "when=now\n{{ lost_history }}"
+  - risk: Prometheus will keep less history
+    command: "when=later\n{{ lost_history }}"
   - risk: the apply will stop before it replaces the options of prometheus
     command: "{{ lost_limits }}"
   - package: prometheus
+  - when: data is match("/")
+    command: [install, -d, -o, prometheus, -g, prometheus, -m, "750", "{{ data }}"]
+    name: create the folder of Prometheus
+    creates: "{{ data }}"
   - owner: root
     group: prometheus
     mode: "0640"
@@ -17,6 +33,13 @@ resources:
         template: defaults
         validate: |
           ! sh -c {{ lost_limits | sh }} | grep . >&2 || exit 1
+          {% if data or (port | int) < 1024 %}
+          {% include "suil/service-checks.sh" %}
+          suil_can_listen prometheus {{ port }} || exit
+          {% endif %}
+          {% if data %}
+          suil_can_write prometheus {{ data | sh }} || exit
+          {% endif %}
           test -f %s
         notify: restart prometheus
       - file: /etc/prometheus/alerts.yml
@@ -32,7 +55,7 @@ resources:
     enabled: yes
   - assert: prometheus listens on its port
     unit: prometheus
-    listens: "{{ listen | split(':') | last }}"
+    listens: "{{ port }}"
   - assert: prometheus has loaded its configuration
     command: |
       address={{ listen | sh }} metric=prometheus_config_last_reload_successful

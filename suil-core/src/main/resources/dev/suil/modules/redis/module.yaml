@@ -9,7 +9,32 @@ vars:
     {% include "suil/wrote.sh" %}
     {% include "config.sh" %}
     {% include "lost-limits.sh" %}
+  path_text: '{% include "paths" %}'
+  paths: "{{ path_text | from_yaml }}"
+  data: '{{ paths.dir | default("/var/lib/redis") }}'
+  # Debian's unit lets the server write only to its usual folders.
+  folders: >-
+    {{ ([data] + (paths | dict2items | selectattr("key", "in", ["logfile", "pidfile", "unixsocket"]) | map(attribute="value")
+    | map("dirname") | list)) | select("match", "/") | reject("match", "(/var/(lib|log|run)|/run|/etc)/redis(/|$)|/dev(/|$)") | unique | list }}
 resources:
+  - risk: Redis leaves its keys behind
+    when: persistence != "none"
+    needs_review: yes
+    command: |
+      data={{ data | sh }} dump={{ paths.dbfilename | default("dump.rdb") | sh }}
+      log={{ paths.appenddirname | default("appendonlydir") | sh }} name={{ paths.appendfilename | default("appendonly.aof") | sh }}
+      {% include "suil/wrote.sh" %}
+      {% include "suil/service-checks.sh" %}
+      {% include "config.sh" %}
+      {% include "client.sh" %}
+      {% include "moved-data.sh" %}
+  - risk: Redis deletes its files, and its next restart loses the keys
+    when: persistence == "none"
+    command: |
+      {% include "config.sh" %}
+      {% include "client.sh" %}
+      [ -e /etc/redis/redis.conf ] && ! is_empty || exit 0
+      [ "$(setting appendonly)" != yes ] && [ "$(client CONFIG GET save 2>/dev/null)" = save ] || echo 'redis.persistence is none'
   - risk: the apply will stop before it replaces redis.conf
     command: "{{ lost_limits }}"
   - risk: redis.conf is replaced, and the server will lose these settings
@@ -23,6 +48,24 @@ resources:
   # Without this, the server cannot write a snapshot if it uses more than half of the memory.
   - sysctl: vm.overcommit_memory
     value: 1
+  - file: /usr/local/sbin/redis-dump-local
+    content: |
+      #!/bin/sh
+      {% include "config.sh" %}
+      {% include "client.sh" %}
+      client --rdb -
+    mode: "0755"
+  - file: /usr/local/sbin/redis-restore
+    content: |
+      #!/bin/sh
+      {% include "config.sh" %}
+      {% include "data-files.sh" %}
+      {% include "restore.sh" %}
+    mode: "0755"
+  - when: data in folders
+    command: [install, -d, -o, redis, -g, redis, -m, "750", "{{ data }}"]
+    name: create the folder of Redis
+    creates: "{{ data }}"
   - owner: redis
     group: redis
     mode: "0640"
@@ -41,7 +84,25 @@ resources:
           {% include "suil/wrote.sh" %}
           {% include "config.sh" %}
           {% include "same-data.sh" %}
+          {% if folders or (settings.port | int) < 1024 %}
+          {% include "suil/service-checks.sh" %}
+          suil_can_listen redis-server {{ settings.port | default("") | sh }} || exit
+          {% endif %}
+          {% for folder in folders if folder != data or persistence != "none" %}
+          suil_can_write redis-server {{ folder | sh }} opened || exit
+          {% endfor %}
           {% include "check.sh" %}
+  - when: folders
+    resources:
+      - directory: /etc/systemd/system/redis-server.service.d
+      - file: /etc/systemd/system/redis-server.service.d/suil-folders.conf
+        content: |
+          [Service]
+          {% for folder in folders %}
+          ReadWritePaths={{ ("-" ~ folder) | systemd("list") }}
+          {% endfor %}
+        mode: "0644"
+        notify: reload or restart redis
   - run_handlers: yes
   - service: redis-server
     running: yes
@@ -50,6 +111,19 @@ resources:
     command: |
       {% include "config.sh" %}
       {% include "in-force.sh" %}
+  - assert: Redis can save its keys
+    when: persistence != "none"
+    command: |
+      {% include "config.sh" %}
+      {% include "data-files.sh" %}
+      ! is_read_only || { echo "the unit does not let the running server write to $data"; exit 1; }
+  # The handler has marked the dump if it failed after the restart.
+  - assert: restic can dump Redis
+    command: |
+      mark=/var/cache/restic/unproved/redis
+      [ -e $mark ] && [ ! -s $mark ] && grep -qs -e --try-dumps /usr/local/sbin/restic-backup || exit 0
+      /usr/local/sbin/restic-backup --try-dumps redis
+    message: the default user needs SYNC; or give restic.dumps.redis another command
 
 handlers:
   # Most changes need no restart, which would empty a cache.
@@ -57,4 +131,6 @@ handlers:
     command: |
       {% include "suil/wrote.sh" %}
       {% include "config.sh" %}
+      {% include "client.sh" %}
+      {% include "data-files.sh" %}
       {% include "reload.sh" %}

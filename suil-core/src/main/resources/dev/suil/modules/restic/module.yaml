@@ -4,7 +4,16 @@ vars:
   place: "{{ repository | replace('{node}', node.name) }}"
   for_ssh: "{{ ssh_key or host_key ? {'SUIL_RESTIC': 'yes'} : {} }}"
   variables: "{{ environment | merge(for_ssh) | merge({'RESTIC_REPOSITORY': place, 'RESTIC_PASSWORD': password}) }}"
+  keep_options: "{% for rule in keep %}--keep-{{ rule.key }}={{ rule.value | sh }}{{ loop.last ? '' : ' ' }}{% endfor %}"
+  logins: "{{ environment | without(['RESTIC_CACHE_DIR']) | lines('{key}={value}') }}{{ ssh_key }}{{ host_key }}"
 resources:
+  - risk: the next backup removes snapshots
+    when: keep
+    needs_review: yes
+    command: |
+      keep={{ keep_options | sh }} node={{ node.name | sh }}
+      {% include "snapshot-ids.sh" %}
+      {% include "lost-snapshots.sh" %}
   - risk: restic starts an empty repository
     command: |
       place={{ (repository is secret ? "" : place) | sh }} node={{ node.name | sh }}
@@ -34,9 +43,12 @@ resources:
       # If the repository cannot be reached or has a different password, this fails before the next items change anything.
       - command: |
           eval "set -- $(cat)"
+          keep={{ keep_options | sh }} node={{ node.name | sh }}
           {% include "repository.sh" %}
+          {% include "snapshot-ids.sh" %}
+          {% include "can-back-up.sh" %}
         name: restic repository
-        triggers: "{{ [place, password] + old_passwords }}"
+        triggers: "{{ [place, password] + old_passwords + (logins ? [logins] : []) }}"
         stdin: "{{ old_passwords | sh }}"
         environment: "{{ variables }}"
 
@@ -50,10 +62,13 @@ resources:
           set -- {{ paths | unique | sh }}
           excluded={{ exclude | join("\n") | sh }}
           {% include "linked-folders.sh" %}
+      - file: /etc/restic/paths
+        content: "{{ paths | unique | lines('{value}') }}\n"
       - file: /usr/local/sbin/restic-backup
         template: restic-backup
         mode: "0700"
-        validate: sh -n %s && sh %s --test-options
+        validate: sh -n %s && sh %s --prepare
+        notify: try new dumps
       - file: /etc/systemd/system/restic-backup.service
         source: restic-backup.service
         mode: "0644"
@@ -75,3 +90,32 @@ resources:
     command: test ! -e /etc/restic/linked-folders.sh || sh /etc/restic/linked-folders.sh
     message: restic stores only the link; add it to paths, or to exclude
     optional: yes
+  - assert: the paths of the backup exist
+    command: |
+      [ ! -e /etc/restic/paths ] || while IFS= read -r path; do
+        [ -e "${path:-/}" ] || { printf '%s\n' "$path"; missing=yes; }
+      done </etc/restic/paths
+      [ -z "$missing" ]
+    message: no backup is complete until you create it, or remove it from paths
+    optional: yes
+  # Assertions are judged after all modules, so a later one can still set up the database.
+  - assert: the new dumps can log in and read
+    command: |
+      set -- /var/cache/restic/unproved/*
+      [ -e "$1" ] && grep -qs -e --try-dumps /usr/local/sbin/restic-backup || exit 0
+      /usr/local/sbin/restic-backup --try-dumps
+    message: correct the command, or set it to "" for a backup without it
+  - assert: the new dumps are known to work
+    command: |
+      for mark in /var/cache/restic/unproved/*; do
+        [ ! -s "$mark" ] || { cat "$mark"; unknown=yes; }
+      done
+      [ -z "$unknown" ]
+    message: the next backup will show it
+    optional: yes
+
+handlers:
+  # The assertion tries again, and reports the failure.
+  try new dumps:
+    command: /usr/local/sbin/restic-backup --try-dumps >/dev/null 2>&1 || true
+    go_back: yes

@@ -10,8 +10,12 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What the changes of a module put at risk. Its findings lead the plan if the module changes something. */
-public record Risk(String text, @Nullable Question question) implements Remark {
+/**
+ * What the changes of a module put at risk. Its findings lead the plan if the module changes something.
+ *
+ * @param needsReview whether only a saved plan may make those changes if there are findings
+ */
+public record Risk(String text, @Nullable Question question, boolean needsReview) implements Remark {
 
     @Override
     public ResourceId id() {
@@ -20,7 +24,7 @@ public record Risk(String text, @Nullable Question question) implements Remark {
 
     @Override
     public Risk as(String user) {
-        return question == null ? this : new Risk(text, new Question(question.command(), user));
+        return question == null ? this : new Risk(text, new Question(question.command(), user), needsReview);
     }
 
     /** Its question is asked only once a plan changes its module, so that it costs nothing otherwise. */

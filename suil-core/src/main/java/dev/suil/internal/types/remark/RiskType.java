@@ -16,12 +16,16 @@ record RiskType(
 
         @Description("A command without side effects. The warning is shown only if it prints something, and that is"
                 + " added to the text.")
-        Optional<Command> command)
+        Optional<Command> command,
+
+        @Description("Whether only a saved plan that showed the warning may make the changes, as for a loss of data."
+                + " Any other apply stops before its first change. Default: no.")
+        Optional<Boolean> needsReview)
         implements ResourceType {
 
     @Override
     public List<Resource> resources(NodeContext node, ModuleFiles files) {
         return List.of(
-                new Risk(text, command.map(line -> new Question(line, "")).orElse(null)));
+                new Risk(text, command.map(line -> new Question(line, "")).orElse(null), needsReview.orElse(false)));
     }
 }

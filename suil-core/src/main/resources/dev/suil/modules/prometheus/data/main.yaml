@@ -30,7 +30,10 @@ prometheus:
       for: 15m
       summary: "The clock of {instance} is wrong or not synchronised"
     BackupOld:
-      expr: time() - restic_last_success_timestamp_seconds > 2 * 86400
+      # A schedule with longer gaps may be one day late.
+      expr: >-
+        time() - restic_last_success_timestamp_seconds > 2 * 86400 unless
+        time() - restic_last_success_timestamp_seconds < restic_backup_interval_seconds + 86400
       summary: "The last complete backup of {instance} is more than two days old"
   receiver: {}
   options: {}

@@ -19,8 +19,4 @@ firewall:
 
 restic:
   dumps:
-    # The password is only in a file that redis itself can read.
-    redis: >-
-      password=$(sed -n 's/^requirepass "\(.*\)"$/\1/p' /etc/redis/limits.conf | sed 's/\\\(.\)/\1/g');
-      [ -z "$password" ] || export REDISCLI_AUTH="$password";
-      redis-cli -s /run/redis/redis-server.sock --rdb -
+    redis: /usr/local/sbin/redis-dump-local

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.node.plan;
 
+import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
@@ -20,7 +21,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Decides what the removals of a plan ask of the user: consent, a reviewed plan, or an answer to a doubt. */
+/** Decides what the removals and risks of a plan ask of the user: consent, a reviewed plan, or an answer to a doubt. */
 public record Consent(NodeSession session, Inspection found, NodePlanner.Result planned) {
 
     /** What the checkout lacks of the applies to the host; empty if it lacks nothing. */
@@ -82,6 +83,10 @@ public record Consent(NodeSession session, Inspection found, NodePlanner.Result 
         List<Message> doubted = doubted();
         if (!doubted.isEmpty()) {
             refuse(String.join("\n", doubted), Messages.text("Consent.doubtedHint", session.name()));
+        }
+        List<String> risks = Remarks.needingReview(planned.desired(), planned.due(), planned.facts());
+        if (!risks.isEmpty()) {
+            refuse(String.join("\n", risks), Messages.text("Consent.riskHint", session.name()));
         }
         List<String> removals = planned.leftovers().needingConsent();
         if (!removals.isEmpty() && !settings.prune() && DeploymentReader.isReviewed(found.node())) {

@@ -1,0 +1,9 @@
+# After config.sh: talks to the server. The password is only in a file that redis itself can read.
+# shellcheck shell=sh
+client() (
+  password=$(setting requirepass) socket=$(setting unixsocket)
+  unset REDISCLI_AUTH
+  [ -z "$password" ] || export REDISCLI_AUTH="$password"
+  exec redis-cli ${socket:+-s "$socket"} "$@"
+)
+is_empty() { [ "$(client INFO keyspace 2>/dev/null | tr -d '\r')" = '# Keyspace' ]; }
