@@ -43,6 +43,7 @@ record LawCase(List<String> releases, List<String> packages, List<String> pasts,
      * @param before a script for the host
      * @param files files to write into the workspace. The key {@code role} gives the role's file
      * @param plan texts that the dry run prints
+     * @param reviewed whether it applies the saved plan of the dry run
      * @param exit the exit code of the apply
      * @param says texts that the apply prints
      * @param hides texts that neither prints
@@ -53,6 +54,7 @@ record LawCase(List<String> releases, List<String> packages, List<String> pasts,
             String before,
             Map<String, String> files,
             List<String> plan,
+            boolean reviewed,
             int exit,
             List<String> says,
             List<String> hides,
@@ -73,7 +75,7 @@ record LawCase(List<String> releases, List<String> packages, List<String> pasts,
 
     private static Step step(Node node) {
         Map<String, Node> step = TypeSteps.mapping(node);
-        assertThat(Set.of("before", "role", "files", "plan", "exit", "says", "hides", "works", "holds"))
+        assertThat(Set.of("before", "role", "files", "plan", "reviewed", "exit", "says", "hides", "works", "holds"))
                 .containsAll(step.keySet());
         Map<String, String> files = new TreeMap<>();
         Node role = step.get("role");
@@ -93,6 +95,7 @@ record LawCase(List<String> releases, List<String> packages, List<String> pasts,
                 TypeSteps.scalar(step, "before"),
                 files,
                 plan,
+                TypeSteps.scalar(step, "reviewed").equals("yes"),
                 step.containsKey("exit") ? Integer.parseInt(TypeSteps.scalar(step, "exit")) : 0,
                 TypeSteps.list(step, "says"),
                 TypeSteps.list(step, "hides"),

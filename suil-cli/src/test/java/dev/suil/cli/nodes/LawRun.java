@@ -101,7 +101,14 @@ final class LawRun {
         nodes.shell(host, "set -e; cd /\n" + step.before());
         step.files().forEach(site::file);
         String plan = site.suil().run("apply", "--all", "--dry-run").all();
-        SuilCommand.Result result = site.suil().run(ExampleSite.applyArguments("--all"));
+        if (step.reviewed()) {
+            site.suil().run("apply", "--all", "--dry-run", "--out", "plan.json");
+        }
+        SuilCommand.Result result = site.suil()
+                .run(
+                        step.reviewed()
+                                ? ExampleSite.applyArguments("--plan", "plan.json")
+                                : ExampleSite.applyArguments("--all"));
         assertThat(result.exit()).as("%s: %s", when, result.all()).isEqualTo(step.exit());
         step.plan().forEach(text -> assertThat(plan).as(when).containsIgnoringWhitespaces(text));
         step.says().forEach(text -> assertThat(result.all()).as(when).containsIgnoringWhitespaces(text));

@@ -84,7 +84,7 @@ final class RealNodesReadyRecipesTest {
         nodes.shell(SERVER, """
                 cd / && echo photo >/srv/upload && mariadb blog -e 'CREATE TABLE posts AS SELECT 7 AS id' &&
                 runuser -u postgres -- psql shop -c 'CREATE TABLE orders AS SELECT 42 AS id' &&
-                systemctl start restic-backup""");
+                redis-cli set basket full && systemctl start restic-backup""");
         follow("Change the backup password");
         nodes.reset(SERVER);
 
@@ -93,8 +93,8 @@ final class RealNodesReadyRecipesTest {
         assertThat(printed).doesNotContain("ERROR");
         assertThat(nodes.shell(SERVER, """
                         cd / && cat /srv/upload && mariadb blog -Ne 'SELECT id FROM posts' &&
-                        runuser -u postgres -- psql shop -tAc 'SELECT id FROM orders' &&
-                        systemctl is-active restic-backup.timer""").lines()).containsExactly("photo", "7", "42", "active");
+                        runuser -u postgres -- psql shop -tAc 'SELECT id FROM orders' && redis-cli get basket &&
+                        systemctl is-active restic-backup.timer""").lines()).containsExactly("photo", "7", "42", "full", "active");
         assertThat(nodes.shell(SERVER, "systemctl start restic-backup && restic-backup list keys -q")
                         .lines())
                 .hasSize(1);

@@ -26,7 +26,7 @@ END
 )
 # Arguments: UNIT PORT, for a service that does not run as root.
 suil_can_listen() (
-  read -r first </proc/sys/net/ipv4/ip_unprivileged_port_start || exit 0
+  first=$(cat /proc/sys/net/ipv4/ip_unprivileged_port_start 2>/dev/null) || exit 0
   case $2 in '' | 0 | *[!0-9]*) exit 0 ;; esac
   [ "$2" -lt "$first" ] || exit 0
   ! systemctl show -P AmbientCapabilities "$1" | grep -q cap_net_bind_service || exit 0

@@ -63,9 +63,9 @@ resources:
     validate: |-
       {% if has_names %}
       strict=$(mktemp) && trap 'rm "$strict"' EXIT
-      sed 's/^    {{ start_without_names }}$//' %s >"$strict" && haproxy -c -q -f "$strict"
+      sed 's/^    {{ start_without_names }}$//' %s >"$strict" && haproxy -c -f "$strict"
       {%- else %}
-      haproxy -c -q -f %s
+      haproxy -c -f %s
       {%- endif %}
     notify: reload haproxy
   - service: haproxy

@@ -19,7 +19,11 @@ properties:
           description: Other backends, by the host names for which they answer.
           type: object
           additionalProperties: {type: string}
-        settings: {description: Other lines of the section `frontend`., $ref: "#/$defs/settings"}
+        settings:
+          description: >-
+            Other lines of the section `frontend`. Servers get only the visitor's address in `X-Forwarded-For`, unless
+            these lines or `settings.defaults` name that header. Behind a CDN, `option: forwardfor` keeps what it sent.
+          $ref: "#/$defs/settings"
         absent: {description: Remove the frontend., type: boolean}
   backends:
     description: Groups of servers with the same application, by a name of your choice.
@@ -31,7 +35,8 @@ properties:
         servers:
           description: >-
             The servers, such as `192.0.2.1:80`, or with a name as `web-01 192.0.2.1:80`. This finds all hosts with the
-            module `nginx`: `!LOOKUP {field: nginx.ports.http, format: "{node} {node}:{value}"}`.
+            module `nginx`: `!LOOKUP {field: nginx.ports.http, format: "{node} {node}:{value}"}`. An apply refuses a
+            name that does not resolve. At a later start, haproxy goes on without that server until its name resolves.
           type: array
           items: {type: string}
         check:

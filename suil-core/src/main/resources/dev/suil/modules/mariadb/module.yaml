@@ -42,6 +42,13 @@ resources:
       {% include "local-login.sh" %}
       {% include "restore.sh" %}
     mode: "0755"
+  - when: folders.datadir is defined
+    name: copy the new MariaDB server to its folder
+    command: |
+      new={{ folders.datadir | sh }}
+      {% include "suil/service-checks.sh" %}
+      {% include "first-copy.sh" %}
+    creates: "{{ folders.datadir }}/mysql"
   - file: "{{ file }}"
     template: settings.cnf
     mode: '{{ has_secret ? "" : "0644" }}'
@@ -54,10 +61,6 @@ resources:
       {% endif %}
       {% for folder in folders %}
       suil_can_write mariadb {{ folder.value | sh }} || exit
-      {% if folder.key == "datadir" %}
-      [ -d {{ folder.value | sh }}/mysql ] ||
-        { echo "datadir has no databases: stop mariadb, and copy them there with cp -a" >&2; exit 1; }
-      {% endif %}
       {% endfor %}
       {% include "check.sh" %}
       ! errors --defaults-file=%s | grep . >&2

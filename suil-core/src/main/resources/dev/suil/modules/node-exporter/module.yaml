@@ -34,6 +34,10 @@ resources:
   - service: prometheus-node-exporter
     running: yes
     enabled: yes
+  - assert: no option of node-exporter is a secret
+    that: (settings | json) is not secret
+    message: every user of the host sees the options in the list of processes
+    optional: yes
   - assert: node-exporter listens on its port
     unit: prometheus-node-exporter
     listens: "{{ port }}"

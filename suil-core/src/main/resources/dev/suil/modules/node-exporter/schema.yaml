@@ -3,7 +3,7 @@ additionalProperties: false
 properties:
   address:
     description: >-
-      The name or address at which prometheus reaches this host. Add the port if it is not 9100. `{node}` stands for the
+      The name or address at which prometheus reaches this host. Add the port if it is not 9100, and open it in `firewall`. `{node}` stands for the
       name of the node.
     type: string
     minLength: 1

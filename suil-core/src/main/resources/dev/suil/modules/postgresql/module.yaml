@@ -74,6 +74,13 @@ resources:
       {% include "restore.sh" %}
     mode: "0755"
 
+  - when: settings.data_directory | default("") is match("/")
+    name: copy the new PostgreSQL cluster to its folder
+    command: |
+      version={{ major }} new={{ settings.data_directory | sh }}
+      {% include "first-copy.sh" %}
+    creates: "{{ settings.data_directory }}/PG_VERSION"
+
   - owner: postgres
     group: postgres
     notify: reload or restart postgresql
@@ -86,10 +93,6 @@ resources:
           {% if (settings.port | int) < 1024 %}
           {% include "suil/service-checks.sh" %}
           suil_can_listen {{ server }} {{ settings.port | default("") | sh }} || exit
-          {% endif %}
-          {% if settings.data_directory %}
-          [ -e {{ settings.data_directory | sh }}/PG_VERSION ] ||
-            { echo "data_directory has no cluster: stop postgresql, and copy it there with cp -a" >&2; exit 1; }
           {% endif %}
           /usr/lib/postgresql/{{ major }}/bin/postgres -C port -D {{ cluster }} --config-file=%s
       - file: "{{ cluster }}/pg_hba.conf"

@@ -53,6 +53,10 @@ resources:
   - service: prometheus
     running: yes
     enabled: yes
+  - assert: no option of prometheus is a secret
+    that: (options | json) is not secret
+    message: every user of the host sees the options in the list of processes
+    optional: yes
   - assert: prometheus listens on its port
     unit: prometheus
     listens: "{{ port }}"

@@ -13,7 +13,9 @@ properties:
       to this host.
     type: string
   retention:
-    description: How long to keep the metrics, such as `30d` or `1y`.
+    description: >-
+      How long to keep the metrics, such as `30d` or `1y`. A change that deletes some
+      [needs a reviewed plan](../ready-modules.md#folders-ports-and-retention).
     type: string
     pattern: "^([0-9]+(ms|[smhdwy]))+$"
   hosts:

@@ -48,20 +48,6 @@ resources:
   # Without this, the server cannot write a snapshot if it uses more than half of the memory.
   - sysctl: vm.overcommit_memory
     value: 1
-  - file: /usr/local/sbin/redis-dump-local
-    content: |
-      #!/bin/sh
-      {% include "config.sh" %}
-      {% include "client.sh" %}
-      client --rdb -
-    mode: "0755"
-  - file: /usr/local/sbin/redis-restore
-    content: |
-      #!/bin/sh
-      {% include "config.sh" %}
-      {% include "data-files.sh" %}
-      {% include "restore.sh" %}
-    mode: "0755"
   - when: data in folders
     command: [install, -d, -o, redis, -g, redis, -m, "750", "{{ data }}"]
     name: create the folder of Redis
@@ -83,6 +69,11 @@ resources:
           new=%s
           {% include "suil/wrote.sh" %}
           {% include "config.sh" %}
+          {% if paths %}
+          {% include "client.sh" %}
+          # A server without keys has nothing to lose.
+          ! is_empty || is_managed() { :; }
+          {% endif %}
           {% include "same-data.sh" %}
           {% if folders or (settings.port | int) < 1024 %}
           {% include "suil/service-checks.sh" %}
@@ -115,8 +106,8 @@ resources:
     when: persistence != "none"
     command: |
       {% include "config.sh" %}
-      {% include "data-files.sh" %}
-      ! is_read_only || { echo "the unit does not let the running server write to $data"; exit 1; }
+      {% include "client.sh" %}
+      ! is_read_only || { echo "the unit does not let the running server write to $folder"; exit 1; }
   # The handler has marked the dump if it failed after the restart.
   - assert: restic can dump Redis
     command: |
@@ -132,5 +123,4 @@ handlers:
       {% include "suil/wrote.sh" %}
       {% include "config.sh" %}
       {% include "client.sh" %}
-      {% include "data-files.sh" %}
       {% include "reload.sh" %}

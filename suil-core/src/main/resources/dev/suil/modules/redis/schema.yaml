@@ -18,7 +18,8 @@ properties:
       Other settings as in redis.conf. A list gives one line for each item. A change restarts the server; the other keys
       here change the running one. suil quotes a value unless it is in quotes already or the setting takes several
       arguments, such as `user` or `replicaof`. It reports a setting that `CONFIG SET` has changed. If a server that was set
-      up by hand has its data in another place, set `dir` or `dbfilename` to that place.
+      up by hand has its data in another place, set `dir` or `dbfilename` to that place. See also
+      [moving data](../ready-modules.md#folders-ports-and-retention).
     type: object
     propertyNames: {not: {enum: [requirepass, maxmemory, save, appendonly, bind]}}
     additionalProperties:

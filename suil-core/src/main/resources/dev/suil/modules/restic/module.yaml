@@ -69,6 +69,10 @@ resources:
         mode: "0700"
         validate: sh -n %s && sh %s --prepare
         notify: try new dumps
+      - file: /usr/local/sbin/redis-restore
+        source: redis-restore
+        mode: "0755"
+        when: dumps.redis | default("")
       - file: /etc/systemd/system/restic-backup.service
         source: restic-backup.service
         mode: "0644"

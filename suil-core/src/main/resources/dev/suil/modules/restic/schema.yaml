@@ -32,7 +32,7 @@ properties:
   paths:
     description: >-
       The files and folders to back up. If a path is a link or goes through one, its target is backed up too, under its
-      real path. A path that leads nowhere fails the backup. Links inside a folder are not followed;
+      real path. A path that leads nowhere gets a warning, and fails the backup. Links inside a folder are not followed;
       suil warns of those at its top level.
     type: array
     items: {type: string, pattern: "^/"}
@@ -43,7 +43,8 @@ properties:
   dumps:
     description: >-
       Commands that print the content of a database, by name. The output of `postgresql` is the file
-      `/var/backups/restic/postgresql` in the backup.
+      `/var/backups/restic/postgresql` in the backup. The modules `postgresql`, `mariadb` and `redis` add theirs; `""`
+      leaves one out. An apply [tries each new or changed command](../ready-modules.md#backups).
     type: object
     propertyNames: {pattern: "^[A-Za-z0-9][A-Za-z0-9._-]*$"}
     additionalProperties: {type: string}
@@ -52,7 +53,9 @@ properties:
       When to back up, as in a systemd timer: `04:00` or `Mon..Fri 22:00`. It starts up to half an hour later.
     type: string
   keep:
-    description: How many backups to keep, such as `daily` or `within`, as for `restic forget`. Older ones are removed.
+    description: >-
+      How many complete backups to keep, such as `daily` or `within`, as for `restic forget`. Older ones are removed. A
+      change that removes more [needs a reviewed plan](../ready-modules.md#folders-ports-and-retention).
     type: object
     additionalProperties: {type: [integer, string]}
   settings:

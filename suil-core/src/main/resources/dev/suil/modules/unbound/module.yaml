@@ -10,6 +10,7 @@ vars:
   others: "{{ allow | without(['127.0.0.1', '::1']) }}"
   everywhere: "{{ others and not settings.interface ? 'yes' : '' }}"
   after_resolved: "{{ facts.resolved and settings.port == 53 ? 'yes' : '' }}"
+  has_secret: "{{ (settings | json) is secret }}"
 resources:
   - package: [unbound, dns-root-data, ca-certificates, bind9-dnsutils]
   # unbound opens its ports only at startup.
@@ -19,7 +20,8 @@ resources:
     notify: restart unbound
   - file: /etc/unbound/unbound.conf.d/resolver.conf
     template: resolver.conf
-    mode: "0644"
+    group: '{{ has_secret ? "unbound" : "" }}'
+    mode: '{{ has_secret ? "0640" : "0644" }}'
     validate: unbound-checkconf %s
     notify: reload unbound
   - service: unbound

@@ -19,4 +19,8 @@ firewall:
 
 restic:
   dumps:
-    redis: /usr/local/sbin/redis-dump-local
+    # The password is only in a file that redis itself can read.
+    redis: >-
+      password=$(sed -n 's/^requirepass "\(.*\)"$/\1/p' /etc/redis/limits.conf | sed 's/\\\(.\)/\1/g');
+      [ -z "$password" ] || export REDISCLI_AUTH="$password";
+      redis-cli -s "$(sed -n 's/^unixsocket //p' /etc/redis/redis.conf | tail -n 1 | tr -d "\"'")" --rdb -

@@ -1,9 +1,15 @@
-# After data-files.sh: gives the server its new settings. Only the files count, because suil may have restored older ones.
+# After client.sh: gives the server its new settings. Only the files count, because suil may have restored older ones.
 # shellcheck shell=sh
 cd / || exit
-[ "$data" ] || exit
-# Before Redis 7, a server with snapshots always saves at its end.
-if [ "$single" ]; then set --; else set -- --shutdown-on-sigterm save force; fi
+data=$(setting dir) dump=$(setting dbfilename) log=$(setting appenddirname) appendonly=$(setting appendonly)
+dump=${data:?}/${dump:-dump.rdb} log=$data/${log:-appendonlydir}
+name=$(setting appendfilename)
+name=${name:-appendonly.aof}
+# Before Redis 7, the log is one file, and a server with snapshots always saves at its end.
+case $(redis-server --version) in
+  *' v='[56].*) single=yes log=$data/$name; set -- ;;
+  *) single=''; set -- --shutdown-on-sigterm save force ;;
+esac
 
 change_running() {
   is_managed && [ -e /run/redis/redis-server.pid ] || return 1
@@ -12,6 +18,14 @@ change_running() {
   answers=$(sed -n 's/^[a-z]/CONFIG SET &/p' /etc/redis/limits.conf |
     REDISCLI_AUTH=$(setting requirepass) redis-cli -s "$(setting unixsocket)" 2>/dev/null | sort -u)
   [ "$answers" = OK ]
+}
+
+# With AOF on, Redis loads only the AOF, so create it from the last RDB file.
+log_from_snapshot() {
+  [ ! "$single" ] || { runuser -u redis -- cp "$dump" "$log"; return; }
+  # shellcheck disable=SC2016 # for the inner shell
+  runuser -u redis -- sh -ec 'rm -rf "$1"; mkdir "$1"; cp "$2" "$1/$3.1.base.rdb"
+    echo "file $3.1.base.rdb seq 1 type b" >"$1/$3.manifest"' sh "$log" "$dump" "$name"
 }
 
 # A server without a log reads only the snapshot, which is old or missing if the last server made none.
@@ -55,23 +69,20 @@ restart() {
 if ! is_managed && [ -e /etc/redis/limits.conf ] && [ ! -e /run/redis/redis-server.sock ]; then
   ! systemctl -q is-active redis-server || exit 0
 fi
-# A server that cannot save does not stop, and has its keys only in memory. So it gets the folder while it runs.
+# A server that cannot save does not stop, and has its keys only in memory. So it gets its folder while it runs.
 if is_read_only; then
-  folder=$(realpath "$data")
   systemctl bind redis-server "$folder" 2>/dev/null ||
     nsenter -m -t "$(systemctl show -P MainPID redis-server)" mount -o bind,rw "$folder" "$folder"
-  [ "$(setting save)" = '' ] || client BGSAVE >/dev/null 2>&1
+  [ -z "$(setting save)" ] || client BGSAVE >/dev/null 2>&1
 fi
-if ! change_running; then
-  restart "$@"
-  restarted=yes
-fi
+restarted=
+change_running || { restart "$@"; restarted=yes; }
 # A later start must not find old data.
 if is_managed && [ "$appendonly" = no ]; then
   runuser -u redis -- rm -rf "$log"
   [ "$(setting save)" ] || runuser -u redis -- rm -f "$dump"
 fi
 # A new user or a renamed command can lock the backup out.
-if [ "${restarted:-}" ] && grep -qs -e --try-dumps /usr/local/sbin/restic-backup; then
+if [ "$restarted" ] && grep -qs -e --try-dumps /usr/local/sbin/restic-backup; then
   /usr/local/sbin/restic-backup --try-dumps redis >/dev/null || :
 fi

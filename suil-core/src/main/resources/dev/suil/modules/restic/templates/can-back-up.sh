@@ -10,7 +10,7 @@ if ! found=$(timeout 20 restic cat config 2>&1); then
       fail "restic cannot write to the repository: $(printf '%s\n' "$found" | head -n 1)" ;;
   esac
 fi
-ask() { restic --no-lock --compact --host "$node" "$@"; }
+ask() { restic "$@" --no-lock --compact --host "$node"; }
 if [ "$keep" ] && [ -z "$(ask snapshots --path /var/backups/restic | ids)" ]; then
   count=$(eval "ask forget --dry-run --group-by host $keep" | removed_ids | wc -l)
   [ "$count" = 0 ] || fail "the repository has older snapshots of this host, and restic.keep would remove $count of them:\

@@ -16,7 +16,11 @@ final class RemarkCases implements TypeCases {
                         Map.of("that", false, "message", "it is small"),
                         List.of(new Assertion("it is large", Assertion.Holds.FALSE, null, "it is small", ""))),
                 new Good("risk", List.of("the wiki stops"), Map.of(), List.of(new Risk("the wiki stops", null, false))),
- new Good("risk", List.of("the wiki goes"), Map.of("needs_review", true), List.of(new Risk("the wiki goes", null, true))));
+                new Good(
+                        "risk",
+                        List.of("the wiki goes"),
+                        Map.of("needs_review", true),
+                        List.of(new Risk("the wiki goes", null, true))));
     }
 
     @Override

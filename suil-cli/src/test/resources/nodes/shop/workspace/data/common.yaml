@@ -1,0 +1,3 @@
+edition: 2
+lookups: workspace
+modules: [base, node-exporter]
