@@ -107,7 +107,7 @@ resources:
     command: |
       {% include "config.sh" %}
       {% include "client.sh" %}
-      ! is_read_only || { echo "the unit does not let the running server write to $folder"; exit 1; }
+      ! is_read_only || { echo "the unit does not let the running server write to $(setting dir)"; exit 1; }
   # The handler has marked the dump if it failed after the restart.
   - assert: restic can dump Redis
     command: |

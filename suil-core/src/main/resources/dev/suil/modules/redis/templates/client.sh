@@ -9,7 +9,6 @@ client() (
 is_empty() { [ "$(client INFO keyspace 2>/dev/null | tr -d '\r')" = '# Keyspace' ]; }
 # Whether the running server has its folder on a read-only mount.
 is_read_only() {
-  folder=$(realpath "$(setting dir)" 2>/dev/null) || return 1
-  view=/proc/$(systemctl show -P MainPID redis-server)/root$folder
-  [ -d "$view" ] && [ ! -w "$view" ]
+  pid=$(systemctl show -P MainPID redis-server)
+  [ -d "/proc/$pid/cwd" ] && [ ! -w "/proc/$pid/cwd" ]
 }

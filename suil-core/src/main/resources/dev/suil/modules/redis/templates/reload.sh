@@ -69,10 +69,11 @@ restart() {
 if ! is_managed && [ -e /etc/redis/limits.conf ] && [ ! -e /run/redis/redis-server.sock ]; then
   ! systemctl -q is-active redis-server || exit 0
 fi
-# A server that cannot save does not stop, and has its keys only in memory. So it gets its folder while it runs.
+# A server that cannot save does not stop, and has its keys only in memory. It would not notice a new mount on its
+# folder, so the one that it has open is writable for it until its next start.
 if is_read_only; then
-  systemctl bind redis-server "$folder" 2>/dev/null ||
-    nsenter -m -t "$(systemctl show -P MainPID redis-server)" mount -o bind,rw "$folder" "$folder"
+  mount=$(findmnt -N "$pid" -fno TARGET -T "$(readlink "/proc/$pid/cwd")")
+  mount -N "$pid" -o remount,bind,rw "$mount"
   [ -z "$(setting save)" ] || client BGSAVE >/dev/null 2>&1
 fi
 restarted=
