@@ -2,9 +2,9 @@
 steps:
   - role:
       modules: [restic, postgresql, mariadb, prometheus]
-      postgresql: {databases: {shop: {}}, settings: {data_directory: /data/pg, port: 5433}}
-      mariadb: {databases: {shop: {}}, settings: {datadir: /data/mysql, port: 3307}}
-      prometheus: {listen: "127.0.0.1:9091", options: {storage.tsdb.path: /data/metrics}}
+      postgresql: {databases: {shop: {}}, settings: {data_directory: /data/pg/, port: 5433}}
+      mariadb: {databases: {shop: {}}, settings: {datadir: /data/mysql/, port: 3307}}
+      prometheus: {listen: "127.0.0.1:9091", options: {storage.tsdb.path: /data/metrics/}}
       restic: {repository: /var/backup, password: only for this test, paths: !replace [/opt]}
     hides: [leaves its, history]
     holds: |

@@ -23,10 +23,20 @@ steps:
     role: {modules: [postgresql, mariadb], postgresql: *postgresql, mariadb: {<<: *mariadb, settings: {tmpdir: /home/tmp}}}
     exit: 1
     says: [cannot reach /home/tmp]
+  # cp -a puts the copy below a folder that exists.
   - before: |
       systemctl stop mariadb postgresql 'postgresql@*'
-      cp -a /var/lib/mysql /srv/mysql
+      mkdir /srv/mysql /srv/pg
+      cp -a /var/lib/mysql /srv/mysql/data
       cp -a /var/lib/postgresql/*/main /srv/pg
+    role: *moved
+    exit: 1
+    plan: [PostgreSQL leaves its databases behind, MariaDB leaves its databases behind]
+    works: systemctl start mariadb postgresql
+  - before: |
+      systemctl stop mariadb postgresql 'postgresql@*'
+      cp -aT /var/lib/mysql /srv/mysql
+      cp -aT /var/lib/postgresql/*/main /srv/pg
     role: *moved
     hides: [leaves its databases]
   # The old folders still have an older copy.
@@ -36,5 +46,3 @@ steps:
     role: {modules: [postgresql, mariadb], postgresql: *postgresql, mariadb: *mariadb}
     exit: 1
     says: [they are in /srv/pg, they are in /srv/mysql]
-    plan: [leaves its databases behind]
-    works: systemctl start mariadb postgresql

@@ -40,8 +40,8 @@ final class RealNodesReadyNightsTest {
         applied(dumps.formatted("endless: 'yes'"));
         assertThat(shell("rm /root/tries; pgrep -x yes || :")).isEmpty();
 
-        assertThat(applied(dumps.formatted("slow: tail -f /dev/null")))
-                .contains("restic.dumps.slow printed nothing in 15 seconds");
+        assertThat(applied(dumps.formatted("slow: tail -f /dev/null, empty: seq 3 >/tmp/file")))
+                .contains("restic.dumps.slow printed nothing in 15 seconds", "restic.dumps.empty printed nothing, and");
         assertThat(applied(dumps.formatted("other: seq 3"))).doesNotContain("restic.dumps.slow");
         assertThat(shell("pgrep -x tail; ls /root")).isEqualTo("database");
 
@@ -96,7 +96,11 @@ final class RealNodesReadyNightsTest {
                         restic-backup 2>&1""")).contains(name.equals(BOOKWORM) ? "/opt/z: no such file" : "saved");
         assertThat(snapshots()).singleElement().asString().doesNotContain("incomplete");
 
-        applied("keep: !replace {last: 1}, dumps: {shop: seq 3}, exclude: [shop]");
+        applied("keep: !replace {last: 1}, dumps: {shop: seq 3}, exclude: [shop, /var]");
+        assertThat(shell("restic-backup >/dev/null && restic-backup dump latest /var/backups/restic/shop"))
+                .isEqualTo("1\n2\n3");
+
+        applied("keep: !replace {last: 1}, dumps: {shop: seq 9999}, settings: {exclude-larger-than: 1K}");
         assertThat(shell("! restic-backup")).contains("the backup is not complete: shop (excluded)");
         assertThat(snapshots()).hasSize(2).last().asString().endsWith("incomplete");
     }

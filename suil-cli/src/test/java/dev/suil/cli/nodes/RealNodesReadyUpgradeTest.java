@@ -66,7 +66,8 @@ final class RealNodesReadyUpgradeTest {
         assertThat(nodes.shell(host, readable + "; ls /root")).isEmpty();
         assertThat(site.apply("--all", "--detailed-exit-code").all()).doesNotContain("warning");
         RealNodes.await("a snapshot", () -> nodes.shell(host, "ls /srv/redis").equals("dump.rdb"));
-        assertThat(nodes.shell(host, "systemctl start restic-backup && redis-cli set size 7")).isEqualTo("OK");
+        assertThat(nodes.shell(host, "systemctl start restic-backup && redis-cli set size 7"))
+                .isEqualTo("OK");
         nodes.reboot(host);
         assertThat(nodes.shell(host, "redis-cli get color; redis-cli save").lines())
                 .containsExactly("green", "OK");

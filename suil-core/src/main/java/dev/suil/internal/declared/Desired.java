@@ -145,7 +145,7 @@ public record Desired(
                 break;
             } else if (!asksTheSame(open.resource(), closed.resource())) {
                 if (ready && open.resource() instanceof Risk risk) {
-                    Risk unknown = new Risk(Messages.text("Desired.unknownRisk", risk.text()), null, false);
+                    Risk unknown = new Risk(Messages.text("Desired.unknownRisk", risk.text()), null, null);
                     items.add(new Item(open.with(unknown), unknown));
                     continue;
                 }

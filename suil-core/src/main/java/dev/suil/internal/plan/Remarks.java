@@ -60,7 +60,7 @@ public final class Remarks {
     /** The risks of {@code plan} that only a saved plan may take. */
     public static List<String> needingReview(List<Desired> desired, NodePlan plan, Facts facts) {
         return ofChangedModules(desired, plan).stream()
-                .filter(Risk::needsReview)
+                .filter(risk -> Boolean.TRUE.equals(risk.needsReview()))
                 .flatMap(risk -> risk.findings(facts).stream())
                 .toList();
     }

@@ -36,10 +36,13 @@ suil_can_listen() (
 )
 # Arguments: UNIT OLD NEW. Succeeds if the file or folder NEW lacks data that OLD has, or that the running service may add.
 suil_leaves_data() (
-  newest() { find -H "$1" -type f -printf '%Ts\n' 2>/dev/null | sort -n | tail -n 1; }
   [ "$(realpath -m -- "$2")" != "$(realpath -m -- "$3")" ] || exit 1
   [ "$(stat -Lc %d:%i "$2" 2>/dev/null)" != "$(stat -Lc %d:%i "$3" 2>/dev/null || echo none)" ] || exit 1
-  ! systemctl -q is-active "$1" || exit 0
-  old=$(newest "$2") new=$(newest "$3")
-  [ "${old:-0}" -gt "${new:-0}" ]
+  case $(systemctl is-active "$1") in inactive | failed) ;; *) exit 0 ;; esac
+  files() { find -H "$2" -type f -printf "$1 %Ts %P\n" 2>/dev/null; }
+  { files new "$3"; files old "$2"; } | awk '
+    { name = substr($0, length($1 $2) + 3) }
+    $1 == "new" { copied[name] = $2; next }
+    !(name in copied) || copied[name] < $2 { lacks = 1 }
+    END { exit !lacks }'
 )

@@ -48,7 +48,7 @@ resources:
       new={{ folders.datadir | sh }}
       {% include "suil/service-checks.sh" %}
       {% include "first-copy.sh" %}
-    creates: "{{ folders.datadir }}/mysql"
+    creates: "{{ folders.datadir | regex_replace('/+(?=/|$)', '') }}/mysql"
   - file: "{{ file }}"
     template: settings.cnf
     mode: '{{ has_secret ? "" : "0644" }}'

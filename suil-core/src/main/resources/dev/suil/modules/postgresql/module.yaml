@@ -79,7 +79,7 @@ resources:
     command: |
       version={{ major }} new={{ settings.data_directory | sh }}
       {% include "first-copy.sh" %}
-    creates: "{{ settings.data_directory }}/PG_VERSION"
+    creates: "{{ settings.data_directory | regex_replace('/+(?=/|$)', '') }}/PG_VERSION"
 
   - owner: postgres
     group: postgres

@@ -24,7 +24,7 @@ resources:
   - when: data is match("/")
     command: [install, -d, -o, prometheus, -g, prometheus, -m, "750", "{{ data }}"]
     name: create the folder of Prometheus
-    creates: "{{ data }}"
+    creates: "{{ data | regex_replace('/+(?=/|$)', '') }}"
   - owner: root
     group: prometheus
     mode: "0640"

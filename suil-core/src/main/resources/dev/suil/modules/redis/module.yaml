@@ -51,7 +51,7 @@ resources:
   - when: data in folders
     command: [install, -d, -o, redis, -g, redis, -m, "750", "{{ data }}"]
     name: create the folder of Redis
-    creates: "{{ data }}"
+    creates: "{{ data | regex_replace('/+(?=/|$)', '') }}"
   - owner: redis
     group: redis
     mode: "0640"

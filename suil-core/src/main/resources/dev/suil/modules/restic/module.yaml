@@ -115,7 +115,7 @@ resources:
         [ ! -s "$mark" ] || { cat "$mark"; unknown=yes; }
       done
       [ -z "$unknown" ]
-    message: the next backup will show it
+    message: run restic-backup on the host, and look at its snapshot
     optional: yes
 
 handlers:

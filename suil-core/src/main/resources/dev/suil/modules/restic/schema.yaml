@@ -54,7 +54,8 @@ properties:
     type: string
   keep:
     description: >-
-      How many complete backups to keep, such as `daily` or `within`, as for `restic forget`. Older ones are removed. A
+      How many complete backups to keep, such as `daily` or `within`, as for `restic forget`. Older ones are removed. Your
+      rules add to the defaults, unless you write `!replace`. A
       change that removes more [needs a reviewed plan](../ready-modules.md#folders-ports-and-retention).
     type: object
     additionalProperties: {type: [integer, string]}

@@ -2,6 +2,7 @@ package dev.suil.internal.types.remark;
 
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
+import dev.suil.internal.support.data.DigestedIfSet;
 import dev.suil.internal.support.text.Message;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -13,9 +14,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the changes of a module put at risk. Its findings lead the plan if the module changes something.
  *
- * @param needsReview whether only a saved plan may make those changes if there are findings
+ * @param needsReview whether only a saved plan may make those changes if there are findings; null for no
  */
-public record Risk(String text, @Nullable Question question, boolean needsReview) implements Remark {
+public record Risk(
+        String text,
+        @Nullable Question question,
+        @DigestedIfSet @Nullable Boolean needsReview) implements Remark {
 
     @Override
     public ResourceId id() {

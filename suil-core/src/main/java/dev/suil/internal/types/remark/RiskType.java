@@ -25,7 +25,9 @@ record RiskType(
 
     @Override
     public List<Resource> resources(NodeContext node, ModuleFiles files) {
-        return List.of(
-                new Risk(text, command.map(line -> new Question(line, "")).orElse(null), needsReview.orElse(false)));
+        return List.of(new Risk(
+                text,
+                command.map(line -> new Question(line, "")).orElse(null),
+                needsReview.filter(yes -> yes).orElse(null)));
     }
 }

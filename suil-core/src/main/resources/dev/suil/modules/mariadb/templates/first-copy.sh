@@ -5,7 +5,7 @@ old=$(HOME=/nonexistent my_print_defaults --mysqld | sed -n 's/^--datadir=//p' |
 old=${old:-/var/lib/mysql}
 if [ ! -d "$old/mysql" ] || [ "$(find "$new" -mindepth 1 ! -name lost+found 2>/dev/null)" ] ||
   find "$old/" -mindepth 1 -maxdepth 1 -xtype d -printf '%f\n' | grep -qvxE 'mysql|performance_schema|sys|lost[+]found'; then
-  echo "datadir has no databases: stop mariadb, and copy them there with cp -a" >&2
+  echo "datadir has no databases: stop mariadb, and copy them with cp -aT $old $new" >&2
   exit 1
 fi
 install -d -o mysql -g mysql "$new" && suil_can_write mariadb "$new" && systemctl stop mariadb || exit

@@ -10,5 +10,5 @@ if [ -z "$new" ]; then
   new=$(printf '%s\n' "$all" | tail -n 2 | head -n 1)
 fi
 if [ -d "$old/mysql" ] && suil_leaves_data mariadb "$old" "$new"; then
-  printf '%s\n' "they are in $old; to move them, stop mariadb, copy them to $new with cp -a, and apply again"
+  printf '%s\n' "they are in $old; to move them, stop mariadb, make a new copy with cp -aT $old $new, and apply again"
 fi

@@ -8,5 +8,5 @@ if [ -z "$new" ]; then
   new=$(sed -n "s/^ *data_directory *= *'\([^']*\)'.*/\1/p" postgresql.conf | tail -n 1)
 fi
 if [ -e "$old/PG_VERSION" ] && [ "$new" ] && suil_leaves_data "postgresql@$version-main" "$old" "$new"; then
-  printf '%s\n' "they are in $old; to move them, stop postgresql, copy them to $new with cp -a, and apply again"
+  printf '%s\n' "they are in $old; to move them, stop postgresql@$version-main, make a new copy with cp -aT $old $new, and apply again"
 fi

@@ -30,7 +30,7 @@ old_data=$(option path) old_time=$(option 'retention([.]time)?') old_size=$(opti
 old_data=${old_data:-$usual}
 [ "$(ls -A "$old_data" 2>/dev/null)" ] || exit 0
 if suil_leaves_data prometheus "$old_data" "${data:-$usual}"; then
-  report now "it is in $old_data; set prometheus.options: {storage.tsdb.path: $old_data}, or stop prometheus and copy it to ${data:-$usual} with cp -a"
+  report now "it is in $old_data; set prometheus.options: {storage.tsdb.path: $old_data}, or stop prometheus and make a new copy with cp -aT $old_data ${data:-$usual}"
 fi
 
 limit=$(seconds "$retention" "$size")

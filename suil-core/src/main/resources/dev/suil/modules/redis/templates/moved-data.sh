@@ -21,5 +21,7 @@ else
   exit 0
 fi
 if suil_leaves_data redis-server "$old" "$new"; then
-  printf '%s\n' "they are in $old; to move them, stop redis-server, copy that to $new with cp -a, and apply again"
+  copy="$old $new"
+  [ "${old#"$from"}" != "${new#"$data"}" ] || copy="$from $data"
+  printf '%s\n' "they are in $old; to move them, stop redis-server, make a new copy with cp -aT $copy, and apply again"
 fi

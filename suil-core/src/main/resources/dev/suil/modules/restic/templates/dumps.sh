@@ -51,6 +51,7 @@ try_dump() {
   read -r status <"$work/$1.status"
   case $status:$size in
     124:0 | 137:0) echo "restic.dumps.$1 printed nothing in 15 seconds" >"$unproved/$1" ;;
+    0:0) echo "restic.dumps.$1 printed nothing, and the backup has only what it prints" >"$unproved/$1" ;;
     0:* | 124:* | 137:* | *:"$enough") rm -f "$unproved/$1" ;;
     *)
       reason=$(grep . "$work/$1.errors" | tail -n 3 | paste -sd ' ')

@@ -5,6 +5,7 @@
 # Backs up "$@", and adds to $failed what the new snapshot lacks.
 make_snapshot() {
   restic snapshots --host "$node" --compact >"$work/before"
+  set -- "$@" --exclude "!$dumps"
   [ -z "$failed" ] || set -- "$@" --tag incomplete
   known=$failed
   { { backup "$dumps" "$@" 2>&1 >&3 && echo 0 >"$work/status" || echo $? >"$work/status"; } | tee "$work/errors" >&2; } 3>&1
@@ -23,7 +24,7 @@ make_snapshot() {
 
   restic snapshots --host "$node" --compact >"$work/after"
   for id in $(ids <"$work/after" | grep -vxF "$(ids <"$work/before")"); do
-    # An exclusion can match a dump too.
+    # An option such as --exclude-larger-than can leave out a dump, and before restic 0.13 a pattern can too.
     saved=$(restic ls "$id" "$dumps")
     for file in "$dumps"/*; do
       case $saved$newline in *"$newline$file$newline"*) ;; *) [ ! -e "$file" ] || failed="$failed ${file##*/} (excluded)" ;; esac

@@ -15,7 +15,7 @@ final class RemarkCases implements TypeCases {
                         List.of("it is large"),
                         Map.of("that", false, "message", "it is small"),
                         List.of(new Assertion("it is large", Assertion.Holds.FALSE, null, "it is small", ""))),
-                new Good("risk", List.of("the wiki stops"), Map.of(), List.of(new Risk("the wiki stops", null, false))),
+                new Good("risk", List.of("the wiki stops"), Map.of(), List.of(new Risk("the wiki stops", null, null))),
                 new Good(
                         "risk",
                         List.of("the wiki goes"),
