@@ -22,7 +22,7 @@ resources:
     command: "{{ lost_limits }}"
   - package: prometheus
   - when: data is match("/")
-    command: [install, -d, -o, prometheus, -g, prometheus, -m, "750", "{{ data }}"]
+    command: install -d -o prometheus -g prometheus -m 750 {{ data | sh }}
     name: create the folder of Prometheus
     creates: "{{ data | regex_replace('/+(?=/|$)', '') }}"
   - owner: root

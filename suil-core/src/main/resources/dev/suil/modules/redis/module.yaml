@@ -49,7 +49,7 @@ resources:
   - sysctl: vm.overcommit_memory
     value: 1
   - when: data in folders
-    command: [install, -d, -o, redis, -g, redis, -m, "750", "{{ data }}"]
+    command: install -d -o redis -g redis -m 750 {{ data | sh }}
     name: create the folder of Redis
     creates: "{{ data | regex_replace('/+(?=/|$)', '') }}"
   - owner: redis

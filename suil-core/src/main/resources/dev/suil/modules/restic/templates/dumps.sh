@@ -19,6 +19,7 @@ run_dumps() {
     fi
   }
   each_dump
+  [ "$failed" ] || rm -f "$unproved/.saved"
 }
 
 # Marks the dumps that the installed script does not have in the same form.
