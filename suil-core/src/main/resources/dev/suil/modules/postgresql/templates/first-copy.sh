@@ -1,5 +1,5 @@
 # Copies the cluster $version/main to the folder $new if it has no databases or tables yet. The copy of any other would lack
-# the latest writes.
+# the latest writes. The handler starts it there.
 # shellcheck shell=sh
 # shellcheck disable=SC2154 # set earlier
 old=$(perl -MPgCommon -e 'print PgCommon::cluster_data_directory(@ARGV)' "$version" main)
@@ -12,4 +12,3 @@ if [ ! -d "$old/base" ] || [ "$(find "$new" -mindepth 1 ! -name lost+found 2>/de
 fi
 install -d -o postgres -g postgres -m 700 "$new" && systemctl stop "$unit" || exit
 cp -a "$old/." "$new" || { systemctl start "$unit"; exit 1; }
-systemctl start "$unit"

@@ -31,6 +31,11 @@ check() {
 }
 
 restart() {
+  # pg_ctlcluster finds no server in another folder than that of the configuration, and systemd would wait for its clients.
+  if running=$(readlink "/proc/$(systemctl show -P MainPID "$unit")/cwd") &&
+    [ "$running" != "$(realpath "$(perl -MPgCommon -e 'print PgCommon::cluster_data_directory(@ARGV)' "$version" main)")" ]; then
+    runuser -u postgres -- "/usr/lib/postgresql/$version/bin/pg_ctl" stop -s -m fast -D "$running"
+  fi
   mark
   if ! systemctl restart "$unit" 2>/dev/null; then
     reason=$(news | grep -vE ' LOG: +(received|aborting|background|shutting|checkpoint|database system|starting)' | tail -n 12)
