@@ -320,8 +320,10 @@ class RealNodesShopTest {
         }
     }
 
+    /** Only recent samples count: after a restart, Prometheus returns those of ended alerts for five minutes. */
     private static List<String> alerts() {
-        return query("count by (alertname, instance) (ALERTS{alertname!='ClockWrong', alertstate='firing'})")
+        return query(
+                        "count by (alertname, instance) (last_over_time(ALERTS{alertname!='ClockWrong', alertstate='firing'}[15s]))")
                 .lines()
                 .map(line -> line.replaceFirst(".*alertname=\"(.*?)\", instance=\"(.*?)\".*", "$1 $2"))
                 .sorted()
