@@ -6,7 +6,7 @@ steps:
       mariadb: {databases: {shop: {}}, settings: {datadir: /data/mysql/, port: 3307}}
       prometheus: {listen: "127.0.0.1:9091", options: {storage.tsdb.path: /data/metrics/}}
       restic: {repository: /var/backup, password: only for this test, paths: !replace [/opt]}
-    hides: [leaves its, history, logged errors]
+    hides: [leaves its, history, pid file is invalid]
     holds: |
       test "$(mariadb -Ne 'SELECT @@datadir, @@port')" = "$(printf '/data/mysql/\t3307')"
       test "$(runuser -u postgres -- psql -p 5433 shop -tAc 'SHOW data_directory')" = /data/pg
