@@ -24,7 +24,7 @@ steps:
     exit: 1
     says: [restic.dumps.redis ends with status 1, went back]
   - before: systemctl stop redis-server; cp -a '/srv/100% redis' /srv/other
-    role: {modules: [redis, restic], redis: {persistence: log, settings: {dir: /srv/other/}}, restic: *restic}
+    role: {modules: [redis, restic], redis: {persistence: log, settings: {dir: /srv/other/, pidfile: /var/run/redis.pid}}, restic: *restic}
     holds: |
       test "$(redis-cli GET color) $(redis-cli SAVE)" = 'green OK'
       systemctl start restic-backup

@@ -22,7 +22,7 @@ properties:
         settings:
           description: >-
             Other lines of the section `frontend`. Servers get only the visitor's address in `X-Forwarded-For`, unless
-            these lines or `settings.defaults` name that header. Behind a CDN, `option: forwardfor` keeps what it sent.
+            these lines or `settings.defaults` name that header or `set-src`. Behind a CDN, `option: forwardfor` keeps what it sent.
           $ref: "#/$defs/settings"
         absent: {description: Remove the frontend., type: boolean}
   backends:

@@ -14,7 +14,7 @@ vars:
   data: '{{ paths.dir | default("/var/lib/redis") }}'
   # Debian's unit lets the server write only to its usual folders.
   folders: >-
-    {{ ([data] + (paths | dict2items | selectattr("key", "in", ["logfile", "pidfile", "unixsocket"]) | map(attribute="value")
+    {{ ([data] + (paths | dict2items | selectattr("key", "in", ["logfile", "unixsocket"]) | map(attribute="value")
     | map("dirname") | list)) | select("match", "/") | reject("match", "(/var/(lib|log|run)|/run|/etc)/redis(/|$)|/dev(/|$)") | unique | list }}
 resources:
   - risk: Redis leaves its keys behind
@@ -79,9 +79,9 @@ resources:
           {% include "suil/service-checks.sh" %}
           suil_can_listen redis-server {{ settings.port | default("") | sh }} || exit
           {% endif %}
-          {% for folder in folders if folder != data or persistence != "none" %}
-          suil_can_write redis-server {{ folder | sh }} opened || exit
-          {% endfor %}
+          {% if data in folders and persistence != "none" %}
+          suil_can_write redis-server {{ data | sh }} opened || exit
+          {% endif %}
           {% include "check.sh" %}
   - when: folders
     resources:

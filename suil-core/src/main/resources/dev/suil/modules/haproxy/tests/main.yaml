@@ -12,6 +12,11 @@ web sites with TLS, and a database:
       shop: {servers: ["192.0.2.3:8080"], settings: {balance: leastconn}}
       database: {mode: tcp, servers: [db-01 192.0.2.3:5432, db-02 192.0.2.4:5432 backup]}
 
+a frontend that takes the visitor's address from a CDN passes that one on:
+  config:
+    frontends: {www: {backend: web, settings: {http-request: set-src hdr(CF-Connecting-IP)}}}
+    backends: {web: {servers: ["192.0.2.1:80"]}}
+
 an applied host stays as it is:
   config: *example
   state: applied
