@@ -22,7 +22,7 @@ jobs:
       options: --init --privileged --cgroupns=host --volume /dev:/dev --volume /tmp
     steps:
       # Without Git, the checkout has no history. The seed and the last release come from that.
-      - run: apt-get update -q && apt-get install -y -q --no-install-recommends ca-certificates git
+      - run: apt-get update -q && apt-get install -y -q --no-install-recommends bzip2 ca-certificates git
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0
@@ -35,6 +35,11 @@ jobs:
           java-version: |
             25
             17
+      # .ci/tools needs npm and micromamba.
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 22
+      - uses: mamba-org/setup-micromamba@v2
       - run: SUIL_CI_JDK25=$JAVA_HOME_25_X64 .ci/run ${ARGUMENT:+"$ARGUMENT"}
         env:
           ARGUMENT: ${{ inputs.argument }}

@@ -1,6 +1,7 @@
 package dev.suil;
 
 import dev.suil.internal.secret.Recipients;
+import dev.suil.internal.secret.SecretSyntax;
 import dev.suil.internal.workspace.secrets.EditedSecrets;
 import java.io.IOException;
 
@@ -10,6 +11,7 @@ public final class DecryptedFile {
     private final String name;
     private final EditedSecrets secrets;
     private final Recipients recipients;
+    private final SecretSyntax syntax;
 
     /**
      * The result of {@link #save}.
@@ -20,7 +22,8 @@ public final class DecryptedFile {
      */
     public record Saved(boolean written, int encrypted, int kept) {}
 
-    DecryptedFile(String name, EditedSecrets secrets, Recipients recipients) {
+    DecryptedFile(String name, EditedSecrets secrets, Recipients recipients, SecretSyntax syntax) {
+        this.syntax = syntax;
         this.name = name;
         this.secrets = secrets;
         this.recipients = recipients;
@@ -48,7 +51,7 @@ public final class DecryptedFile {
      * @throws IOException if the file cannot be written, or has changed since it was read
      */
     public Saved save(String edited) throws IOException {
-        EditedSecrets.Encrypted result = secrets.encrypt(edited, recipients);
+        EditedSecrets.Encrypted result = secrets.encrypt(edited, recipients, syntax);
         boolean changed = !secrets.isUnchanged(result);
         if (changed) {
             secrets.write(result);

@@ -2,6 +2,7 @@ package dev.suil;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.data.KeyPath;
+import dev.suil.internal.secret.SecretVariables;
 import dev.suil.internal.secret.SuppliedSecret;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.threads.Workers;
@@ -18,6 +19,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +38,7 @@ public final class WorkspaceOptions {
     private List<Class<? extends ResourceType>> types = List.of();
     private @Nullable Executor executor;
     private List<SuppliedSecret> secrets = List.of();
+    private SecretVariables variables = SecretVariables.NONE;
     private Map<String, Module<?>> modules = Map.of();
 
     private WorkspaceOptions() {}
@@ -55,6 +58,7 @@ public final class WorkspaceOptions {
         copy.types = types;
         copy.executor = executor;
         copy.secrets = secrets;
+        copy.variables = variables;
         copy.modules = modules;
         change.accept(copy);
         return copy;
@@ -150,6 +154,17 @@ public final class WorkspaceOptions {
     }
 
     /**
+     * Supplies the values of {@code !ENV} secrets, for example with {@code System::getenv}. By default no variable is set.
+     * Resolving never asks for a value. A run asks before it connects, possibly from other threads.
+     *
+     * @param values returns the value for a name; null if it is not set. The message of an exception is shown
+     * @since 0.6.0
+     */
+    public WorkspaceOptions withEnvironment(Function<String, @Nullable String> values) {
+        return with(copy -> copy.variables = new SecretVariables(Objects.requireNonNull(values, "values")));
+    }
+
+    /**
      * Gives the module {@code name} its code. If it also has a folder, its data, templates and files are used.
      *
      * @since 0.4.0
@@ -183,7 +198,8 @@ public final class WorkspaceOptions {
                 loader,
                 types,
                 executor != null ? new Workers(executor) : sources.isEmpty() ? Workers.COMMON : Workers.CALLER,
-                secrets);
+                secrets,
+                variables);
     }
 
     /** Names the secrets, but does not show them. */

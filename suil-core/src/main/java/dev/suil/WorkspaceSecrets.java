@@ -7,25 +7,31 @@ import dev.suil.data.Secret;
 import dev.suil.data.Written;
 import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.EncryptedValue;
+import dev.suil.internal.secret.EnvironmentSecret;
 import dev.suil.internal.secret.Identities;
 import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.secret.SecretException;
+import dev.suil.internal.secret.SecretVariables;
 import dev.suil.internal.secret.Secrets;
 import dev.suil.internal.support.data.Kinds;
 import dev.suil.internal.support.problem.Rejections;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.workspace.SecretSyntaxKey;
 import dev.suil.internal.workspace.secrets.EditedSecrets;
 import dev.suil.internal.workspace.secrets.RecipientChecks;
 import dev.suil.internal.workspace.secrets.Rekey;
 import dev.suil.internal.workspace.secrets.SecretFile;
 import dev.suil.internal.workspace.secrets.SecretFiles;
+import dev.suil.internal.yaml.SecretSpan;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +53,7 @@ public final class WorkspaceSecrets {
     private final Path workspace;
     private final Supplier<Identities> keys;
     private final @Nullable Recipients added;
+    private final SecretVariables variables;
 
     /**
      * An age key. {@code toString} and Jackson show only the public key.
@@ -62,9 +69,9 @@ public final class WorkspaceSecrets {
     }
 
     /**
-     * An encrypted value in a file.
+     * A secret in a file.
      *
-     * @param recipients how many keys can decrypt it
+     * @param recipients how many keys can decrypt it; 0 for {@code !ENV}
      * @param digest what suil shows instead of the value
      */
     public record Stored(Origin place, KeyPath path, int recipients, String digest) {}
@@ -99,7 +106,9 @@ public final class WorkspaceSecrets {
         }
     }
 
-    private WorkspaceSecrets(Path workspace, Supplier<Identities> keys, @Nullable Recipients added) {
+    private WorkspaceSecrets(
+            Path workspace, Supplier<Identities> keys, @Nullable Recipients added, SecretVariables variables) {
+        this.variables = variables;
         this.workspace = workspace;
         this.keys = keys;
         this.added = added;
@@ -111,7 +120,7 @@ public final class WorkspaceSecrets {
      * @throws SuilException if the folder does not exist
      */
     public static WorkspaceSecrets of(Path workspace) {
-        return new WorkspaceSecrets(Rejections.requireFolder(workspace), Identities::none, null);
+        return new WorkspaceSecrets(Rejections.requireFolder(workspace), Identities::none, null, SecretVariables.NONE);
     }
 
     /** Creates a key, and stores it nowhere. */
@@ -127,12 +136,12 @@ public final class WorkspaceSecrets {
      */
     public WorkspaceSecrets withAgeKeys(List<String> keys) {
         Identities identities = parse(keys);
-        return new WorkspaceSecrets(workspace, () -> identities, added);
+        return new WorkspaceSecrets(workspace, () -> identities, added, variables);
     }
 
     /** Like {@link #withAgeKeys(List)}, but asks for the keys only in calls that have something to decrypt. */
     public WorkspaceSecrets withAgeKeys(Supplier<List<String>> keys) {
-        return new WorkspaceSecrets(workspace, () -> parse(keys.get()), added);
+        return new WorkspaceSecrets(workspace, () -> parse(keys.get()), added, variables);
     }
 
     /**
@@ -143,10 +152,20 @@ public final class WorkspaceSecrets {
     public WorkspaceSecrets withRecipients(List<String> recipients) {
         try {
             return new WorkspaceSecrets(
-                    workspace, keys, Recipients.ofKeys(recipients).orElse(null));
+                    workspace, keys, Recipients.ofKeys(recipients).orElse(null), variables);
         } catch (SecretException e) {
             throw Rejections.of(ProblemCode.SECRET_BAD_RECIPIENT, String.valueOf(e.getMessage()), null);
         }
+    }
+
+    /**
+     * Returns a copy whose {@link #check} asks {@code values} for the variables of {@code !ENV}. By default none is set.
+     *
+     * @since 0.6.0
+     */
+    public WorkspaceSecrets withEnvironment(Function<String, @Nullable String> values) {
+        return new WorkspaceSecrets(
+                workspace, keys, added, new SecretVariables(Objects.requireNonNull(values, "values")));
     }
 
     /** Whether there is a private key. A key file may have only comments. */
@@ -164,16 +183,17 @@ public final class WorkspaceSecrets {
     }
 
     /**
-     * Encrypts a value to {@code !ENC[...]}, for a data file.
+     * Encrypts a value for a data file: {@code !ENC ...} if {@code data/common.yaml} has {@code secret_syntax: yaml},
+     * else {@code !ENC[...]}.
      *
      * @throws SuilException if there is no recipient
      */
     public String encrypt(byte[] plain) {
-        return EncryptedValue.write(Age.encrypt(plain, requireRecipients()));
+        return SecretSyntaxKey.of(workspace).write(Age.encrypt(plain, requireRecipients()));
     }
 
     /**
-     * Decrypts {@code !ENC[...]}.
+     * Decrypts {@code !ENC ...} or {@code !ENC[...]}.
      *
      * @throws SuilException if it is not a secret, or no key decrypts it
      */
@@ -196,7 +216,6 @@ public final class WorkspaceSecrets {
      * @throws IOException if the file cannot be read
      */
     public byte[] decrypt(Path file, KeyPath path) throws IOException {
-        Identities identities = requireKeys();
         SecretFile read = read(file);
         SuilException.throwIfAny(read.problems());
         Written value = read.find(path)
@@ -208,6 +227,12 @@ public final class WorkspaceSecrets {
                     Messages.text("WorkspaceSecrets.notSecret", value.origin(), path, Kinds.of(value)),
                     Messages.text("WorkspaceSecrets.listHint"));
         }
+        Optional<String> variable = EnvironmentSecret.name(secret);
+        if (variable.isPresent()) {
+            throw Rejections.failed(
+                    secret.origin() + ": " + Messages.text("Secret.fromEnvironment", variable.get()), null);
+        }
+        Identities identities = requireKeys();
         SuilException.throwIfAny(Secrets.checkWhole(List.of(new Secrets.Use(null, secret, path)), identities));
         return identities.decrypt(((Secret.Ciphertext) secret.parts().get(0)).bytes());
     }
@@ -223,7 +248,8 @@ public final class WorkspaceSecrets {
         Recipients recipients = requireRecipients();
         SecretFile read = read(file);
         Identities identities = read.encrypted().isEmpty() ? Identities.none() : requireKeys();
-        return new DecryptedFile(read.name(), EditedSecrets.open(read, identities), recipients);
+        return new DecryptedFile(
+                read.name(), EditedSecrets.open(read, identities), recipients, SecretSyntaxKey.of(workspace));
     }
 
     /** Finds all secrets. Needs no key, and gives no warnings. */
@@ -233,7 +259,16 @@ public final class WorkspaceSecrets {
     }
 
     /**
-     * Finds all secrets and tries to decrypt them. Warns about outdated recipients, and about values that look like
+     * The warnings of {@link #check} about values that look like secrets but are not encrypted. Needs no key.
+     *
+     * @since 0.6.0
+     */
+    public List<Problem> findPlain() {
+        return SecretFiles.read(workspace).plain();
+    }
+
+    /**
+     * Finds all secrets and tries to decrypt them, or to read their variables. Warns about outdated recipients, and about values that look like
      * secrets but are not encrypted.
      *
      * @throws SuilException if there is a secret but no key, or {@link #RECIPIENTS_FILE} is invalid
@@ -241,12 +276,13 @@ public final class WorkspaceSecrets {
     public Report check() {
         SecretFiles found = SecretFiles.read(workspace);
         List<Stored> secrets = stored(found);
-        Identities identities = secrets.isEmpty() ? Identities.none() : requireKeys();
+        boolean encrypted = secrets.stream().anyMatch(secret -> secret.recipients() > 0);
+        Identities identities = encrypted ? requireKeys() : Identities.none();
         List<Problem> problems = new ArrayList<>(found.problems());
         problems.addAll(found.check(identities));
-        List<Problem> warnings = new ArrayList<>();
-        found.files().forEach(file -> warnings.addAll(file.plain()));
-        boolean decrypted = !secrets.isEmpty() && problems.isEmpty();
+        boolean decrypted = encrypted && problems.isEmpty();
+        problems.addAll(found.checkVariables(variables));
+        List<Problem> warnings = new ArrayList<>(found.plain());
         allRecipients()
                 .flatMap(recipients -> RecipientChecks.otherRecipients(found, recipients.count())
                         .or(() -> decrypted
@@ -266,13 +302,14 @@ public final class WorkspaceSecrets {
     public Rekeyed rekey(boolean dryRun) throws IOException {
         Recipients recipients = requireRecipients();
         SecretFiles found = SecretFiles.read(workspace);
-        List<Stored> secrets = stored(found);
+        List<Stored> secrets =
+                stored(found).stream().filter(secret -> secret.recipients() > 0).toList();
         if (secrets.isEmpty() && found.problems().isEmpty()) {
             return new Rekeyed(secrets, 0, false, found.leftovers());
         }
         int shared = Recipients.ofWorkspace(workspace).orElse(recipients).count();
         Identities identities = requireKeys();
-        Rekey rekey = Rekey.of(found, identities, recipients);
+        Rekey rekey = Rekey.of(found, identities, recipients, SecretSyntaxKey.of(workspace));
         if (!dryRun) {
             rekey.write();
         }
@@ -281,13 +318,23 @@ public final class WorkspaceSecrets {
 
     private static List<Stored> stored(SecretFiles found) {
         return found.files().stream()
-                .flatMap(file -> file.encrypted().stream())
-                .map(span -> new Stored(
-                        span.place(),
-                        span.path(),
-                        RecipientChecks.recipients(span),
-                        span.secret().digest()))
+                .flatMap(file -> file.spans().stream())
+                .flatMap(span -> stored(span).stream())
                 .toList();
+    }
+
+    private static Optional<Stored> stored(SecretSpan span) {
+        if (span instanceof SecretSpan.Encrypted encrypted) {
+            return Optional.of(new Stored(
+                    span.place(),
+                    span.path(),
+                    RecipientChecks.recipients(encrypted),
+                    encrypted.secret().publicForm()));
+        }
+        return span instanceof SecretSpan.Variable variable
+                ? Optional.of(new Stored(
+                        span.place(), span.path(), 0, variable.secret().publicForm()))
+                : Optional.empty();
     }
 
     private SecretFile read(Path file) throws IOException {

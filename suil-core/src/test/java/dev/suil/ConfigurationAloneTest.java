@@ -73,6 +73,35 @@ final class ConfigurationAloneTest {
     }
 
     @Test
+    void resolvingAsksForNoVariable() {
+        layers.put(ROLE, "app: {password: !ENV DB}");
+        List<String> asked = new ArrayList<>();
+        WorkspaceOptions options = WorkspaceOptions.defaults().withEnvironment(name -> String.valueOf(asked.add(name)));
+        Secret secret = node(Suil.openLayers(LayerSource.of(layers), options)).get("app.password", Secret.class);
+
+        assertThat(secret.publicForm()).isEqualTo("env:DB");
+        assertThatThrownBy(() -> secret.decrypt(null)).hasMessageContaining("read the variable DB");
+        assertThat(asked).isEmpty();
+    }
+
+    record Pool(int maxSize, double ratio, String baseURL) {}
+
+    @Test
+    void stringsOfOverridesBindToNumbersAndWordsToCamelCase() {
+        OpenWorkspace opened = open("{pool: {max_size: 1, ratio: 1, base_url: x}, quoted: {n: '77'}}");
+        Run run = Run.all().set("pool.max_size", "77").set("pool.ratio", "0.5").set("pool.base_url", "1.10");
+        Node node = opened.resolve(run).nodes().get(0);
+
+        assertThat(node.get("pool", Pool.class)).isEqualTo(new Pool(77, 0.5, "1.10"));
+        assertThatThrownBy(() -> node.get("quoted.n", int.class)).hasMessageContaining("whole number");
+        for (Run wrong :
+                List.of(run.set("pool.maxSize", 2), run.set("pool.max_size", "7x"), run.set("pool.max_size", "0.5"))) {
+            assertThatThrownBy(() -> opened.resolve(wrong).nodes().get(0).get("pool", Pool.class))
+                    .hasMessageContaining("pool.max_size");
+        }
+    }
+
+    @Test
     void suppliedSecretSaysWhyNoKeyDecryptsIt() {
         WorkspaceOptions options = WorkspaceOptions.defaults().withSecret("app.password", "hunter22");
         Secret secret = node(Suil.openLayers(LayerSource.of(layers), options)).get("app.password", Secret.class);

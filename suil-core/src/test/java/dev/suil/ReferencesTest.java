@@ -11,10 +11,10 @@ import dev.suil.data.Secret;
 import dev.suil.data.Value;
 import dev.suil.explain.Explanation;
 import dev.suil.internal.secret.Age;
-import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.secret.Identities;
 import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.secret.Revealer;
+import dev.suil.internal.secret.SecretSyntax;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.nio.charset.StandardCharsets;
@@ -218,7 +218,7 @@ class ReferencesTest {
         Age.NewKey key = Age.newKey();
         byte[] ciphertext =
                 Age.encrypt("tr0ub4dor".getBytes(StandardCharsets.UTF_8), Recipients.parse(key.recipient()));
-        app("{password: " + EncryptedValue.write(ciphertext)
+        app("{password: " + SecretSyntax.BRACKETS.write(ciphertext)
                 + ", login: !REF '{node}:{app.password}', url: !REF 'db://{app.login}@h',"
                 + " all: !LOOKUP {field: app.url, one: yes, format: '<{value}>'}}");
         node("deployment: {sudo_password: !REF '{app.login}'}");

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.suil.internal.secret.Age;
-import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.secret.Recipients;
+import dev.suil.internal.secret.SecretSyntax;
 import dev.suil.plan.NodePlan;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -87,7 +87,7 @@ final class ShellPlanTest {
     void aSecretNeedsItsKeyAndIsNotInThePlan() throws IOException {
         Age.NewKey key = Age.newKey();
         byte[] secret = Age.encrypt("tr0ub4dor".getBytes(StandardCharsets.UTF_8), Recipients.parse(key.recipient()));
-        workspace.file("data/nodes/a.yaml", "role: web\nmotd: {text: " + EncryptedValue.write(secret) + "}\n");
+        workspace.file("data/nodes/a.yaml", "role: web\nmotd: {text: " + SecretSyntax.BRACKETS.write(secret) + "}\n");
 
         assertThatThrownBy(() -> open().plan("a", ShellPlanTest::shell))
                 .isInstanceOfSatisfying(

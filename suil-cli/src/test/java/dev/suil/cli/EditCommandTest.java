@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.process.ExitCode;
 import dev.suil.internal.secret.Age;
-import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.secret.Recipients;
+import dev.suil.internal.secret.SecretSyntax;
 import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -217,7 +217,7 @@ final class EditCommandTest {
     }
 
     private String secret(String plain) {
-        return EncryptedValue.write(
+        return SecretSyntax.BRACKETS.write(
                 Age.encrypt(plain.getBytes(StandardCharsets.UTF_8), Recipients.parse(key.recipient())));
     }
 }

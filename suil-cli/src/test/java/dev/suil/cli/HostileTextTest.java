@@ -3,8 +3,8 @@ package dev.suil.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.secret.Age;
-import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.secret.Recipients;
+import dev.suil.internal.secret.SecretSyntax;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import dev.suil.testkit.ssh.EmbeddedNode;
@@ -52,7 +52,7 @@ final class HostileTextTest {
                 .start();
         StringBuilder data = new StringBuilder("role: web\ndeployment:\n  ssh_config_file: /dev/null\n");
         host.deployment().forEach((name, value) -> data.append("  " + name + ": " + value + "\n"));
-        String secret = EncryptedValue.write(
+        String secret = SecretSyntax.BRACKETS.write(
                 Age.encrypt(PASSWORD.getBytes(StandardCharsets.UTF_8), Recipients.parse(key.recipient())));
         write("data/nodes/web-01.yaml", data + "site: {root: " + host.root() + ", password: " + secret + "}\n");
         write("data/common.yaml", "deployment: {}\n");

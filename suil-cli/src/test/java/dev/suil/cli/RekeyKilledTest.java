@@ -3,9 +3,9 @@ package dev.suil.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.secret.Age;
-import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.secret.Identities;
 import dev.suil.internal.secret.Recipients;
+import dev.suil.internal.secret.SecretSyntax;
 import dev.suil.internal.workspace.secrets.SecretFile;
 import dev.suil.internal.workspace.secrets.SecretFiles;
 import dev.suil.testing.Subject;
@@ -151,7 +151,7 @@ final class RekeyKilledTest {
                 text.append("    k")
                         .append(j)
                         .append(":   ")
-                        .append(EncryptedValue.write(Age.encrypt(plain, recipients)));
+                        .append(SecretSyntax.BRACKETS.write(Age.encrypt(plain, recipients)));
                 text.append("  # comment\r\n");
             }
             Files.writeString(file(i), text);

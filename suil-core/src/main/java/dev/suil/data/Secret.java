@@ -1,6 +1,7 @@
 package dev.suil.data;
 
 import dev.suil.SuilException;
+import dev.suil.internal.secret.EnvironmentSecret;
 import dev.suil.internal.secret.Identities;
 import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.secret.SecretException;
@@ -14,10 +15,11 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An encrypted value. A secret usually has one part, the ciphertext. It has several parts
+ * An encrypted value, or one from the environment. A secret usually has one part, the ciphertext. It has several parts
  * if a lookup's format inserts secrets into a longer string.
  */
 public record Secret(List<Part> parts, Origin origin) implements Value {
@@ -32,7 +34,8 @@ public record Secret(List<Part> parts, Origin origin) implements Value {
     }
 
     /**
-     * Returns the plain text. A value of {@code WorkspaceOptions.withSecret} is not encrypted, so no key decrypts it.
+     * Returns the plain text. A value of {@code !ENV} or {@code WorkspaceOptions.withSecret} is not encrypted, so no key
+     * decrypts it.
      *
      * @param ageKeys a private key, or the text of a key file; null is an error, as for a variable that is not set
      * @throws SuilException if no key decrypts the secret, or it is not UTF-8
@@ -42,6 +45,13 @@ public record Secret(List<Part> parts, Origin origin) implements Value {
         if (SuppliedSecret.isIn(this)) {
             throw new SuilException(
                     List.of(Problem.of(ProblemCode.SECRET_NO_KEY, origin, Messages.text("Secret.supplied"))));
+        }
+        Optional<String> variable = parts.stream()
+                .flatMap(part -> EnvironmentSecret.name(part).stream())
+                .findFirst();
+        if (variable.isPresent()) {
+            throw new SuilException(List.of(Problem.of(
+                    ProblemCode.SECRET_NO_VALUE, origin, Messages.text("Secret.fromEnvironment", variable.get()))));
         }
         try {
             return new Revealer(Identities.parse(ageKeys == null ? "" : ageKeys)).apply(this);
@@ -85,7 +95,7 @@ public record Secret(List<Part> parts, Origin origin) implements Value {
     public record Plain(String text) implements Part {}
 
     /**
-     * The digest that is shown instead of the secret: {@code sha256:} and 64 hex digits. For one ciphertext, it is the
+     * A digest that says nothing about the value: {@code sha256:} and 64 hex digits. For one ciphertext, it is the
      * digest of the encrypted bytes. For several parts, it is the digest of the string in which each ciphertext is
      * replaced by its own digest.
      */
@@ -100,6 +110,15 @@ public record Secret(List<Part> parts, Origin origin) implements Value {
         return sha256(text.toString().getBytes(StandardCharsets.UTF_8));
     }
 
+    /**
+     * What suil shows instead of the secret: {@code env:NAME} for {@code !ENV NAME}, else the {@link #digest}.
+     *
+     * @since 0.6.0
+     */
+    public String publicForm() {
+        return EnvironmentSecret.name(this).map(name -> "env:" + name).orElseGet(this::digest);
+    }
+
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof Secret that && parts.equals(that.parts);
@@ -112,7 +131,7 @@ public record Secret(List<Part> parts, Origin origin) implements Value {
 
     @Override
     public String toString() {
-        return digest();
+        return publicForm();
     }
 
     private static String sha256(byte[] bytes) {

@@ -145,10 +145,15 @@ public enum ProblemCode {
      * {@code --scope workspace} or run {@code suil facts}; to accept the loss, add {@code --scope run}.
      */
     LOOKUP_NARROWED,
-    /** An encrypted value is damaged or incomplete. Encrypt the value again with {@code suil encrypt}. */
+    /**
+     * A secret is damaged, incomplete, or encrypted by another tool. Encrypt the value again with {@code suil encrypt}, or
+     * name its variable after {@code !ENV}.
+     */
     SECRET_MALFORMED,
     /** A secret is needed, but suil has no private key. Set {@code SUIL_AGE_KEY} or {@code SUIL_AGE_KEY_FILE}. */
     SECRET_NO_KEY,
+    /** The variable of an {@code !ENV} secret is not set, or empty. Set it in the environment or in {@code .env}. */
+    SECRET_NO_VALUE,
     /**
      * Your key is not valid, or does not decrypt this secret. Check the key, or add your public key to the recipients
      * and have another recipient run {@code suil rekey}.

@@ -16,6 +16,7 @@ import dev.suil.internal.support.problem.Rejections;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.internal.nix.NixEvaluation;
+import dev.suil.ssh.internal.transport.ChildEnvironment;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
@@ -65,6 +66,7 @@ public final class EvaluatedExports {
     }
 
     private static ObjectNode evaluate(OpenWorkspace workspace, Map<String, Value> exports) {
+        ChildEnvironment.hideSecretsOf(workspace.root());
         Directory directory = ModuleSchemas.typed(
                 WorkspaceFacade.layered(workspace), workspace.resolve(Run.all().scope(Run.Scope.WORKSPACE)));
         ObjectNode results = Exports.evaluate(directory, exports);

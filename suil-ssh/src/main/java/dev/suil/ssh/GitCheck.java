@@ -5,6 +5,7 @@ import dev.suil.OpenWorkspace.Checked;
 import dev.suil.SuilException;
 import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.ssh.internal.git.CheckoutGaps;
+import dev.suil.ssh.internal.transport.ChildEnvironment;
 import java.util.stream.Stream;
 
 /** Checks a workspace as {@code suil validate} does. It runs {@code git}, which {@link OpenWorkspace#check} never does. */
@@ -18,6 +19,7 @@ public final class GitCheck {
      * @throws SuilException if a needed file is in a stale submodule, or outside a sparse checkout
      */
     public static Checked of(OpenWorkspace workspace) {
+        ChildEnvironment.hideSecretsOf(workspace.root());
         CheckoutGaps gaps =
                 new CheckoutGaps(WorkspaceFacade.layered(workspace).data().revision());
         Checked checked = gaps.after(workspace::check);

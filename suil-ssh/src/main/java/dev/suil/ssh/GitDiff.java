@@ -19,6 +19,7 @@ import dev.suil.internal.workspace.Surroundings;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.ssh.internal.git.RevisionCopies;
+import dev.suil.ssh.internal.transport.ChildEnvironment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,6 +82,7 @@ public final class GitDiff {
      * @throws SuilException if Git lacks a revision, the new one is no workspace, or neither has a node
      */
     public WorkspaceDiff between(String from, @Nullable String to, Run run, @Nullable OsFacts os) throws IOException {
+        ChildEnvironment.hideSecretsOf(workspace);
         try (RevisionCopies copies = new RevisionCopies(workspace, environment)) {
             String[] range = to == null ? from.split("\\.{2,3}", 2) : new String[] {from, to};
             String first = range[0].isEmpty() ? "HEAD" : range[0];

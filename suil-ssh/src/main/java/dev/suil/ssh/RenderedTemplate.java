@@ -10,6 +10,7 @@ import dev.suil.data.Origin;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.open.WorkspaceFacade;
+import dev.suil.internal.secret.EnvironmentSecret;
 import dev.suil.internal.support.problem.Rejections;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.HostFacts;
@@ -63,7 +64,9 @@ public record RenderedTemplate(String use, String text) {
                 .assuming(facts.named(node).getOrDefault(module, Map.of()))
                 .render(template, configuration, context)
                 .stream()
-                .map(rendering -> new RenderedTemplate(rendering.use(), rendering.text()))
+                .map(rendering -> new RenderedTemplate(
+                        rendering.use(),
+                        EnvironmentSecret.named(rendering.text(), EnvironmentSecret.byDigest(configuration))))
                 .toList();
     }
 }

@@ -103,8 +103,10 @@ public record Invocation(
 
     /** Opens the workspace. */
     public OpenWorkspace open() {
+        Settings settings = settings();
         return Suil.open(
-                workspace(), WorkspaceOptions.defaults().withCache(settings().cache()));
+                workspace(),
+                WorkspaceOptions.defaults().withCache(settings.cache()).withEnvironment(settings::secret));
     }
 
     /** Opens the workspace, to ask Nix about {@code run}. */

@@ -41,7 +41,10 @@ final class SecretsCommand implements Subcommand {
         String action = invocation.argument(0).orElseThrow();
         WorkspaceSecrets.Report found = switch (action) {
             case LIST -> WorkspaceSecrets.of(invocation.workspace()).list();
-            case CHECK -> AgeSettings.secrets(invocation).check();
+            case CHECK ->
+                AgeSettings.secrets(invocation)
+                        .withEnvironment(invocation.settings()::secret)
+                        .check();
             default ->
                 throw CommandException.usage(
                         Messages.text("SecretsCommand.unknownAction", action),
@@ -89,7 +92,9 @@ final class SecretsCommand implements Subcommand {
                 .forEach(secret -> rows.add(List.of(
                         secret.place().toString(),
                         secret.path().toString(),
-                        RunText.count(secret.recipients(), "recipient"),
+                        secret.recipients() == 0
+                                ? Messages.text("SecretsCommand.variable")
+                                : RunText.count(secret.recipients(), "recipient"),
                         secret.digest())));
         invocation.text().print(Columns.of(rows));
         return ExitCode.OK;
@@ -140,7 +145,9 @@ final class SecretsCommand implements Subcommand {
             invocation.warn(warnings);
             String open = secrets == 0
                     ? Messages.text("RekeyCommand.noSecrets")
-                    : Messages.text("SecretsCommand.allDecrypt", RunText.count(secrets, "secret"));
+                    : found.secrets().stream().allMatch(secret -> secret.recipients() > 0)
+                            ? Messages.text("SecretsCommand.allDecrypt", RunText.count(secrets, "secret"))
+                            : Messages.text("SecretsCommand.allRead", RunText.count(secrets, "secret"));
             invocation
                     .text()
                     .println(open

@@ -3,6 +3,7 @@ package dev.suil.cli.command;
 import dev.suil.OpenWorkspace.Checked;
 import dev.suil.SuilException;
 import dev.suil.WorkspaceJson;
+import dev.suil.WorkspaceSecrets;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
@@ -15,36 +16,42 @@ import dev.suil.ssh.GitCheck;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** {@code suil validate}: checks the whole workspace. */
 final class ValidateCommand implements Subcommand {
 
     private static final String CODE_QUALITY = "--code-quality";
+    private static final String STRICT = "--strict";
 
     @Override
     public Definition definition() {
         return Definition.of(Messages.text("ValidateCommand.summary"), Messages.text("ValidateCommand.details"))
                 .with(
+                        Option.flag(STRICT, Messages.text("ValidateCommand.strictOption")),
                         Option.value(CODE_QUALITY, "FILE", Messages.text("ValidateCommand.codeQualityOption")),
                         Options.AS_JSON)
-                .example("suil validate", Messages.text("ValidateCommand.example"));
+                .example("suil validate", Messages.text("ValidateCommand.example"))
+                .example("suil validate --strict", Messages.text("ValidateCommand.strictExample"));
     }
 
     @Override
     public int run(Invocation invocation) {
         Checked checked;
         try {
-            checked = GitCheck.of(invocation.open());
+            checked = check(invocation);
         } catch (SuilException e) {
             report(invocation, e.problems(), List.of());
             throw e;
         }
         report(invocation, checked.problems(), checked.warnings());
         boolean well = checked.problems().isEmpty();
+        boolean refused = invocation.has(STRICT) && !checked.warnings().isEmpty();
         if (invocation.json()) {
             invocation.print(out -> WorkspaceJson.checked(checked, out));
-            return well ? ExitCode.OK : ExitCode.DATA;
+            return well && !refused ? ExitCode.OK : ExitCode.DATA;
         }
         invocation.warn(checked.warnings());
         if (!well) {
@@ -55,7 +62,11 @@ final class ValidateCommand implements Subcommand {
                         RunText.count(checked.nodes(), "node"),
                         RunText.count(checked.modules(), "module"))
                 + " ";
-        if (!checked.warnings().isEmpty()) {
+        if (refused) {
+            found += Messages.text(
+                    "ValidateCommand.refusedWarnings",
+                    RunText.count(checked.warnings().size(), "warning"));
+        } else if (!checked.warnings().isEmpty()) {
             found += Messages.text(
                     "ValidateCommand.onlyWarnings",
                     RunText.count(checked.warnings().size(), "warning"));
@@ -64,7 +75,21 @@ final class ValidateCommand implements Subcommand {
         }
         invocation.text().println(found);
         checked.unchecked().forEach(invocation.text()::println);
-        return ExitCode.OK;
+        return refused ? ExitCode.DATA : ExitCode.OK;
+    }
+
+    private static Checked check(Invocation invocation) {
+        Checked checked = GitCheck.of(invocation.open());
+        if (!invocation.has(STRICT)) {
+            return checked;
+        }
+        List<Problem> warnings = new ArrayList<>(checked.warnings());
+        WorkspaceSecrets.of(invocation.workspace()).findPlain().stream()
+                .filter(plain -> checked.warnings().stream()
+                        .noneMatch(
+                                known -> known.code() == plain.code() && Objects.equals(known.place(), plain.place())))
+                .forEach(warnings::add);
+        return new Checked(checked.nodes(), checked.modules(), checked.unchecked(), checked.problems(), warnings);
     }
 
     private static void report(Invocation invocation, List<Problem> problems, List<Problem> warnings) {

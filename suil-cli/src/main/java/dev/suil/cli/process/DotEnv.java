@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -22,21 +23,53 @@ final class DotEnv {
     private static final Pattern LINE =
             Pattern.compile("\\s*(?:export\\s+)?([A-Za-z_][A-Za-z0-9_]*)\\s*=[ \\t]*(.*?)\\s*", Pattern.DOTALL);
     private static final Pattern SINGLE = Pattern.compile("'([^']*)'(?:\\s*|\\s+#.*)");
-    private static final Pattern DOUBLE = Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*)\"(?:\\s*|\\s+#.*)");
+    private static final Pattern DOUBLE = Pattern.compile("\"((?:[^\"\\\\]++|\\\\.)*+)\"(?:\\s*|\\s+#.*)");
+
+    /** A name, and a value in quotes or else the rest of the line. */
+    private static final Pattern ASSIGNMENT = Pattern.compile("(?md)^[ \\t]*(?:export[ \\t]+)?(\\w+)[ \\t]*=[ \\t]*"
+            + "((?:'[^']*'|\"(?:[^\"\\\\]++|\\\\.)*+\")(?=[ \\t]*$|[ \\t]+#)|.*)");
 
     private DotEnv() {}
 
     /** The suil variables in {@code file}; none if the file does not exist. */
     static Map<String, String> read(Path file) {
+        // Other programs use the file too, and may accept lines that suil cannot read.
+        List<String> lines = text(file)
+                .lines()
+                .map(line -> line.contains("SUIL_") ? line : "")
+                .toList();
+        return parse(lines, file.getFileName() + "");
+    }
+
+    /**
+     * The value of a secret's variable. In quotes, it can have several lines, as a private key does.
+     *
+     * @throws CommandException if the value is invalid, or if other programs would read it differently
+     */
+    static Optional<String> secret(Path file, String name) {
+        String text = text(file).replace("\r\n", "\n");
+        return ASSIGNMENT
+                .matcher(text)
+                .results()
+                .filter(found -> found.group(1).equals(name))
+                .reduce((first, later) -> later)
+                .map(found -> {
+                    int number = (int) text.substring(0, found.end(1)).lines().count();
+                    String value = found.group(2).strip();
+                    Matcher quoted = DOUBLE.matcher(value);
+                    if (quoted.matches()
+                            && quoted.group(1).replaceAll("\\\\[\"\\\\$`]", "").contains("\\")) {
+                        throw bad(file.getFileName() + "", number, Messages.text("DotEnv.ambiguousBackslash"));
+                    }
+                    return value(value, file.getFileName() + "", number);
+                });
+    }
+
+    private static String text(Path file) {
         try {
-            // Other programs use the file too, and may accept lines that suil cannot read.
-            List<String> lines = TextFiles.read(file)
-                    .lines()
-                    .map(line -> line.contains("SUIL_") ? line : "")
-                    .toList();
-            return parse(lines, file.getFileName() + "");
+            return TextFiles.read(file);
         } catch (NoSuchFileException e) {
-            return Map.of();
+            return "";
         } catch (TextFiles.NotUtf8Exception e) {
             throw CommandException.usage(Messages.text("DotEnv.notUtf8"), file + ": " + e.getMessage());
         } catch (IOException e) {

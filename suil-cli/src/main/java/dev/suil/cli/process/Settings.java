@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** suil's settings, from the environment and some variables in the workspace's {@code .env}. The environment wins. */
 public final class Settings {
@@ -57,6 +58,13 @@ public final class Settings {
     /** The value of {@code name}; empty if it is not set or blank. */
     public Optional<String> get(String name) {
         return Optional.ofNullable(values.get(name)).filter(value -> !value.isBlank());
+    }
+
+    /** The value of a variable that the data names after {@code !ENV}; null if it is not set. */
+    public @Nullable String secret(String name) {
+        return ofEnvironment.contains(name)
+                ? values.get(name)
+                : DotEnv.secret(workspace.resolve(".env"), name).orElse(null);
     }
 
     /** The value of {@code name}, which may be blank; empty if it is not set. */

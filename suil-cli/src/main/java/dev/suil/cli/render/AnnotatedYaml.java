@@ -97,7 +97,7 @@ final class AnnotatedYaml {
                 default -> scalar.text();
             };
         } else if (value instanceof Secret secret) {
-            return secret.digest();
+            return secret.publicForm();
         }
         return value instanceof Mapping ? "{}" : "[]";
     }

@@ -16,6 +16,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.IntSupplier;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -32,10 +33,14 @@ final class SourceLines {
     private static final String CUT = "...";
 
     /** Matches a name that is probably followed by a plain-text secret, or the start of a private key. */
-    private static final Pattern CONFIDENTIAL = Pattern.compile("(?i)(?:password|passwd|passphrase|secret|token"
-            + "|api_?key|private_?key|credential)\\w*[\"']?\\s*[:=]\\s*(?!!ENC\\[)\\S|-----BEGIN |AGE-SECRET-KEY-");
+    private static final Pattern CONFIDENTIAL = Pattern.compile(
+            "(?i)(?:password|passwd|passphrase|secret|token"
+                    + "|api_?key|private_?key|credential)\\w*[\"']?\\s*[:=]\\s*(?!!ENC\\[|!ENC YWdl|!ENV )\\S|!ENV\\b(?! +(?-i:[A-Z_][A-Z0-9_]*)(?:$|[ ,\\]}]))|-----BEGIN |AGE-SECRET-KEY-");
 
-    private static final String PAYLOAD = "!ENC[";
+    /** The start of an encrypted value, and its payload. */
+    private static final Pattern PAYLOAD = Pattern.compile("!ENC(?:\\[[^\\]]*| [A-Za-z0-9+/=]+)");
+
+    private static final int TAG_LENGTH = "!ENC[".length();
 
     private final @Nullable Path workspace;
     private final IntSupplier columns;
@@ -67,6 +72,7 @@ final class SourceLines {
             shown.append(CUT);
             padding.append(" ".repeat(CUT.length()));
         }
+        Matcher payload = PAYLOAD.matcher(line);
         int i = from;
         int points = 0;
         while (i < line.length() && points++ < width) {
@@ -76,7 +82,9 @@ final class SourceLines {
             if (i < at) {
                 padding.append(" ".repeat(Wrapping.width(Character.toString(point))));
             }
-            i = line.startsWith(PAYLOAD, i) ? payload(line, i, at, shown, padding) : next;
+            i = payload.region(i, line.length()).lookingAt()
+                    ? payload(line, i, payload.end(), at, shown, padding)
+                    : next;
         }
         return INDENT + shown.toString().stripTrailing() + (i < line.length() ? CUT : "") + "\n" + INDENT + padding
                 + colours.failed("^") + "\n";
@@ -90,13 +98,11 @@ final class SourceLines {
         return skipped <= 0 ? 0 : line.offsetByCodePoints(0, skipped);
     }
 
-    /** Shows {@code !ENC[...]} instead of the encrypted content at {@code i}. Returns the position of its end. */
-    private static int payload(String line, int i, int at, StringBuilder shown, StringBuilder padding) {
-        int close = line.indexOf(']', i);
-        int end = close < 0 ? line.length() : close;
-        shown.append(PAYLOAD, 1, PAYLOAD.length()).append(CUT);
+    /** Shows three dots instead of the payload of the encrypted value from {@code i} to {@code end}. Returns its end. */
+    private static int payload(String line, int i, int end, int at, StringBuilder shown, StringBuilder padding) {
+        shown.append(line, i + 1, i + TAG_LENGTH).append(CUT);
         if (i < at) {
-            int hidden = PAYLOAD.length() - 1 + CUT.length();
+            int hidden = TAG_LENGTH - 1 + CUT.length();
             padding.append(" ".repeat(at < end ? 0 : hidden));
         }
         return end;

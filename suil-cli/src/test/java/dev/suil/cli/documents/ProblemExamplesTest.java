@@ -72,7 +72,7 @@ final class ProblemExamplesTest {
             Path path = suil.folder().resolve(file.getKey());
             Files.createDirectories(Objects.requireNonNull(path.getParent()));
             Files.writeString(
-                    path, file.getValue().replace("!ENC[...]", secret).replace("AGE-SECRET-KEY-1...", otherKey));
+                    path, file.getValue().replace("!ENC ...", secret).replace("AGE-SECRET-KEY-1...", otherKey));
         }
         String shown = blocks.get(blocks.size() - 1).code();
         String command = shown.substring(0, shown.indexOf('\n'));

@@ -177,7 +177,8 @@ final class SnippetsTest {
     @Test
     void editedSecretsAreSavedAsThePageShows() throws IOException {
         Path edited = Files.writeString(scratch.resolve("edited"), Pages.block("reference/secrets.md", "!SECRET"));
-        SuilCommand suil = in(shop().data("shop", "shop: {}")).with("EDITOR", "cp " + edited);
+        SuilCommand suil = in(shop().common("secret_syntax: yaml").data("shop", "shop: {}"))
+                .with("EDITOR", "cp " + edited);
         FollowedPage.of(Pages.DOCS.resolve("reference/secrets.md")).follow(suil, false);
 
         printed(suil, "suil edit data/modules/shop.yaml");

@@ -39,8 +39,15 @@ final class TagExamplesTest {
         List<String> cells = examples("!ENC");
         String secret = suil().run("encrypt", "--generate").out().strip();
 
-        assertThat(config("{}", cells.get(0).replace("!ENC[...]", secret)).replace("\"", ""))
+        assertThat(config("{}", cells.get(0).replace("!ENC ...", secret)).replace("\"", ""))
                 .startsWith(cells.get(1).replace("...", ""));
+    }
+
+    @Test
+    void variableIsShownByName() throws IOException {
+        List<String> cells = examples("!ENV");
+
+        assertThat(config("{}", cells.get(0))).isEqualToIgnoringNewLines(cells.get(1));
     }
 
     @Test
@@ -59,7 +66,7 @@ final class TagExamplesTest {
         assertThat(scratch.resolve("data/roles/web.yaml"))
                 .as(result.all())
                 .content()
-                .startsWith(cells.get(1).replace("...]", ""));
+                .startsWith(cells.get(1).replace("...", ""));
     }
 
     /** The cells of the tag's row that are only code. */
@@ -77,7 +84,7 @@ final class TagExamplesTest {
     }
 
     private String config(String lower, String higher) throws IOException {
-        write("data/common.yaml", "lookups: workspace");
+        write("data/common.yaml", "lookups: workspace\nsecret_syntax: yaml");
         write("data/roles/db.yaml", "db: {address: 192.0.2.7}");
         write("data/nodes/db-01.yaml", "role: db");
         write("data/roles/web.yaml", "modules: [web]\nweb:\n  " + lower);

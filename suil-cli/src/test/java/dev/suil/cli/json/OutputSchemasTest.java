@@ -11,8 +11,8 @@ import com.networknt.schema.SpecificationVersion;
 import dev.suil.cli.SuilCommand;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.internal.secret.Age;
-import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.secret.Recipients;
+import dev.suil.internal.secret.SecretSyntax;
 import dev.suil.testing.Tier;
 import dev.suil.testkit.ssh.EmbeddedNode;
 import java.io.IOException;
@@ -54,7 +54,7 @@ final class OutputSchemasTest {
                 "role: web\nweb:\n  ports: !append [8080]\n  old: !delete\n"
                         + "  names: !LOOKUP {field: web.missing, self: exclude}\n  all: [!LOOKUP {field: web.ports}]\n"
                         + "  password: "
-                        + EncryptedValue.write(Age.encrypt(bytes("a b c"), Recipients.parse(key.recipient())))
+                        + SecretSyntax.BRACKETS.write(Age.encrypt(bytes("a b c"), Recipients.parse(key.recipient())))
                         + "\n");
         write("data/nodes/web-02.example.com.yaml", "role: web\nweb: {missing: x}\n");
         write("data/nodes/db-01.example.com.yaml", "role: db\n");

@@ -101,6 +101,18 @@ final class RealNodesCookbookTest {
     }
 
     @Test
+    void spareHostGetsTheNodeAndLeavesItsFacts() throws IOException {
+        String facts = sh("cat $(find facts -type f | sort)");
+
+        fleet.with(Map.of("192.0.2.99", nodes.host(SPARE).address())).follow("Try a change on a spare host");
+
+        assertThat(greeting(SPARE)).isEqualTo("Hello");
+        assertThat(sh("cat $(find facts -type f | sort)"))
+                .isEqualTo(facts)
+                .contains(nodes.host(ONE).address());
+    }
+
+    @Test
     void onlyTheCanaryChanges() throws IOException {
         fleet.follow("Start with a few hosts");
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
 import dev.suil.internal.secret.Age;
-import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.secret.Recipients;
+import dev.suil.internal.secret.SecretSyntax;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
@@ -61,7 +61,7 @@ final class RealNodesTriggersTest {
     }
 
     private void password(String text) {
-        String secret = EncryptedValue.write(
+        String secret = SecretSyntax.BRACKETS.write(
                 Age.encrypt(text.getBytes(StandardCharsets.UTF_8), Recipients.parse(key.recipient())));
         site.file("data/roles/shop.yaml", "modules: [shop]\nshop:\n  password: " + secret + "\n");
     }

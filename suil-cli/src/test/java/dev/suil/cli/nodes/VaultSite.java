@@ -3,8 +3,8 @@ package dev.suil.cli.nodes;
 import dev.suil.cli.leaks.Shapes;
 import dev.suil.cli.nodes.RealNodes.Host;
 import dev.suil.internal.secret.Age;
-import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.secret.Recipients;
+import dev.suil.internal.secret.SecretSyntax;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -154,7 +154,7 @@ final class VaultSite {
 
     /** Encrypts a value as {@code !ENC[...]}. */
     String secret(String plain) {
-        return EncryptedValue.write(
+        return SecretSyntax.BRACKETS.write(
                 Age.encrypt(plain.getBytes(StandardCharsets.UTF_8), Recipients.parse(key.recipient())));
     }
 

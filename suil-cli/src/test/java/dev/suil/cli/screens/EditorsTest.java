@@ -3,8 +3,8 @@ package dev.suil.cli.screens;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.secret.Age;
-import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.secret.Recipients;
+import dev.suil.internal.secret.SecretSyntax;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
@@ -97,7 +97,7 @@ final class EditorsTest {
         Path file = write(
                 "site/data/nodes/a.yaml",
                 "role: web\npassword: "
-                        + EncryptedValue.write(
+                        + SecretSyntax.BRACKETS.write(
                                 Age.encrypt(WORD.getBytes(StandardCharsets.UTF_8), Recipients.parse(key.recipient())))
                         + "\nlast: 1\n");
         String before = Files.readString(file);

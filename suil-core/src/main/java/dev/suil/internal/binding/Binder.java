@@ -92,7 +92,7 @@ public final class Binder {
 
     /** A binder for a program. Unlike a module, it never gets the plain text later, so a digest causes a warning. */
     public static Binder ofProgram(Problems problems) {
-        Binder binder = new Binder("", Secret::digest, false, problems);
+        Binder binder = new Binder("", Secret::publicForm, false, problems);
         binder.forProgram = true;
         return binder;
     }

@@ -20,10 +20,14 @@ import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Converts a mapping to a record. {@link JsonProperty} can give a component another key. */
+/**
+ * Converts a mapping to a record. {@link JsonProperty} can give a component another key. Without it, {@code maxSize}
+ * also takes {@code max_size}, if the mapping lacks {@code maxSize} and no other component has that key.
+ */
 public record RecordBinding(Binder binder, Type generic, Mapping mapping, KeyPath path) {
 
     private Class<?> type() {
@@ -44,7 +48,7 @@ public record RecordBinding(Binder binder, Type generic, Mapping mapping, KeyPat
     Object bind() {
         Map<String, RecordComponent> components = new LinkedHashMap<>();
         for (RecordComponent component : type().getRecordComponents()) {
-            components.put(key(component), component);
+            components.put(keyInMapping(component), component);
         }
         int before = binder.found();
         Entries<Value> entries = mapping.entries();
@@ -64,6 +68,22 @@ public record RecordBinding(Binder binder, Type generic, Mapping mapping, KeyPat
                     value == null ? mapping.origin() : value.origin());
         }
         return binder.found() > before ? null : construct(values);
+    }
+
+    private String keyInMapping(RecordComponent component) {
+        String key = key(component);
+        if (mapping.entries().get(key) != null
+                || key.equals(key.toLowerCase(Locale.ROOT))
+                || !key.equals(component.getName())) {
+            return key;
+        }
+        String words = key.replaceAll("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])", "_")
+                .toLowerCase(Locale.ROOT);
+        JsonIgnoreProperties ignored = type().getAnnotation(JsonIgnoreProperties.class);
+        boolean free = mapping.entries().get(words) != null
+                && !keys(type()).contains(words)
+                && (ignored == null || !List.of(ignored.value()).contains(words));
+        return free ? words : key;
     }
 
     private boolean isIgnored(String key) {

@@ -1,6 +1,7 @@
 package dev.suil.internal.binding;
 
 import dev.suil.data.Scalar;
+import dev.suil.internal.support.data.Overrides;
 import dev.suil.internal.support.data.Truth;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Bytes;
@@ -98,7 +99,7 @@ final class Scalars {
             return DurationText.parse(scalar.text());
         }
         try {
-            return number(scalar, type);
+            return number(Overrides.asNumber(scalar), type);
         } catch (ArithmeticException | NumberFormatException e) {
             return null;
         }

@@ -8,6 +8,7 @@ import dev.suil.internal.importing.ansible.Vault;
 import dev.suil.internal.importing.draft.HostDraft;
 import dev.suil.internal.importing.draft.ModuleDraft;
 import dev.suil.internal.secret.Recipients;
+import dev.suil.internal.secret.SecretSyntax;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.problem.Rejections;
 import dev.suil.internal.support.text.Messages;
@@ -19,6 +20,7 @@ import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.internal.workspace.Names;
 import dev.suil.internal.workspace.NewFiles;
 import dev.suil.internal.workspace.NewWorkspace;
+import dev.suil.internal.workspace.SecretSyntaxKey;
 import dev.suil.internal.workspace.WorkspaceFiles;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.FactException;
@@ -75,7 +77,7 @@ public final class Importer {
         Path folder = requireNewModule(module);
         try {
             ModuleDraft draft = HostDraft.of(node, module, output, recipients.orElse(null));
-            Map<String, Bytes> files = draft.files();
+            Map<String, Bytes> files = draft.files(SecretSyntaxKey.of(workspace));
             if (!dryRun) {
                 NewFiles.writeFolder(folder, files);
             }
@@ -105,7 +107,14 @@ public final class Importer {
         // Older releases imported groups into the label 'group'.
         String rest = hierarchy.contains("groups/{label.group}.yaml") ? "group" : "groups";
         AnsibleImport.Result result = AnsibleImport.read(new AnsibleImport.Source(
-                workspace, fresh, inventory, playbooks, labels, rest, new Vault(vaultPasswords, recipients)));
+                workspace,
+                fresh,
+                inventory,
+                playbooks,
+                labels,
+                rest,
+                new Vault(vaultPasswords, recipients),
+                fresh ? SecretSyntax.YAML : SecretSyntaxKey.of(workspace)));
         if (result.roles().isEmpty()) {
             throw Rejections.failed(Messages.text("Importer.noHosts", name), Messages.text("Importer.inventoryHint"));
         }

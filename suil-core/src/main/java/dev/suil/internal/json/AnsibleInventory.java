@@ -4,29 +4,37 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.OsFacts;
+import dev.suil.data.Scalar;
+import dev.suil.internal.support.data.LabelMap;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.internal.workspace.Deployment.Connector;
 import dev.suil.internal.workspace.Deployment.Sudo;
+import dev.suil.internal.workspace.DeploymentKey;
 import dev.suil.internal.workspace.DeploymentReader;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the nodes in a {@link Directory} as a dynamic inventory for Ansible, in the format of {@code --list}. There is
- * a group for each role, for each phase, and for each label with its value. Passwords are left out, even encrypted
- * ones.
+ * a group for each role, for each phase, and for each label with its value. An import turns Ansible's groups into roles
+ * and values of labels, and its variables into {@code vars}, so these come back under their own names. Secrets are
+ * left out.
  */
 public final class AnsibleInventory {
 
     /** Group names with a special meaning in Ansible. */
     private static final Set<String> RESERVED = Set.of("all", "ungrouped", "_meta");
+
+    private static final Set<String> IMPORTED_LABELS = Set.of("groups", "group", "env");
 
     private AnsibleInventory() {}
 
@@ -40,10 +48,12 @@ public final class AnsibleInventory {
             json.writeObjectFieldStart("_meta");
             json.writeObjectFieldStart("hostvars");
             for (Node node : hosts) {
-                json.writeObjectFieldStart(node.name());
-                connection(DeploymentReader.read(node.name(), node.deployment()), json);
-                described(node, json);
-                json.writeEndObject();
+                Map<String, @Nullable Object> variables = new LinkedHashMap<>();
+                connection(node, variables);
+                described(node, variables);
+                variables.putAll(AnsibleValues.of(node));
+                json.writeFieldName(node.name());
+                RecordJson.write(variables, json);
             }
             json.writeEndObject();
             json.writeEndObject();
@@ -69,7 +79,33 @@ public final class AnsibleInventory {
                     .forEach((label, values) ->
                             values.forEach(value -> join(groups, safe("label_" + label + "_" + value), node)));
         }
+        Set<String> taken = Set.copyOf(groups.keySet());
+        Map<String, List<Node>> byRole = hosts.stream().collect(Collectors.groupingBy(Node::role));
+        for (Node node : hosts) {
+            if (!taken.contains(node.role()) && !RESERVED.contains(node.role())) {
+                join(groups, node.role(), node);
+            }
+            node.labelValues()
+                    .forEach((label, values) -> values.stream()
+                            .filter(value -> !value.isEmpty() && !RESERVED.contains(value))
+                            .filter(value -> byRole.containsKey(value)
+                                    ? isSameGroup(label, value, byRole.get(value))
+                                    : !taken.contains(value))
+                            .forEach(value -> join(groups, value, node)));
+        }
         return groups;
+    }
+
+    /**
+     * Whether a role and a label's value stand for one imported group. That is so if the group became the role of those
+     * hosts that had no other. Otherwise, the role's group must not get more hosts.
+     */
+    private static boolean isSameGroup(String label, String value, List<Node> role) {
+        return role.stream()
+                .allMatch(node ->
+                        node.labelValues().getOrDefault(label, List.of()).contains(value)
+                                && (IMPORTED_LABELS.contains(label)
+                                        || node.config(AnsibleValues.MODULE).isPresent()));
     }
 
     private static void join(Map<String, Set<String>> groups, String group, Node node) {
@@ -82,23 +118,17 @@ public final class AnsibleInventory {
         return Character.isDigit(safe.charAt(0)) ? "_" + safe.substring(1) : safe;
     }
 
-    private static void described(Node node, JsonGenerator json) throws IOException {
-        json.writeStringField("suil_role", node.role());
-        json.writeStringField("suil_phase", node.phase());
-        DirectoryJson.labels("suil_labels", node, json);
+    private static void described(Node node, Map<String, @Nullable Object> variables) {
+        variables.put("suil_role", node.role());
+        variables.put("suil_phase", node.phase());
+        variables.put("suil_labels", LabelMap.written(node.labels()));
         OsFacts os = node.os();
         if (os != null) {
-            json.writeObjectFieldStart("suil_os");
-            for (Map.Entry<String, String> fact : os.asMap().entrySet()) {
-                json.writeStringField(fact.getKey(), fact.getValue());
-            }
-            json.writeEndObject();
+            variables.put("suil_os", os.asMap());
         }
-        json.writeArrayFieldStart("suil_modules");
-        for (Node.NodeModule module : node.modules()) {
-            json.writeString(module.name());
-        }
-        json.writeEndArray();
+        variables.put(
+                "suil_modules",
+                node.modules().stream().map(Node.NodeModule::name).toList());
     }
 
     private static void names(String field, Set<String> names, JsonGenerator json) throws IOException {
@@ -109,30 +139,41 @@ public final class AnsibleInventory {
         json.writeEndArray();
     }
 
-    private static void connection(Deployment deployment, JsonGenerator json) throws IOException {
+    private static void connection(Node node, Map<String, @Nullable Object> variables) {
+        Deployment deployment = DeploymentReader.read(node.name(), node.deployment());
         if (deployment.connector() == Connector.LOCAL) {
-            json.writeStringField("ansible_connection", "local");
+            variables.put("ansible_connection", "local");
         } else {
-            ssh(deployment, json);
+            ssh(deployment, variables);
+            written(node, DeploymentKey.SSH_CONNECT_TIMEOUT, "ansible_timeout", variables);
+            written(node, DeploymentKey.SSH_CONNECT_RETRIES, "ansible_ssh_retries", variables);
         }
         boolean root = "root".equals(deployment.user());
         if (deployment.sudo() != Sudo.AUTO || deployment.connector().isSsh()) {
-            json.writeBooleanField(
+            variables.put(
                     "ansible_become", deployment.sudo() == Sudo.ALWAYS || deployment.sudo() == Sudo.AUTO && !root);
         }
-        text("ansible_become_user", deployment.sudoUser(), json);
+        text("ansible_become_user", deployment.sudoUser(), variables);
     }
 
-    private static void ssh(Deployment deployment, JsonGenerator json) throws IOException {
-        json.writeStringField("ansible_host", deployment.host());
+    private static void ssh(Deployment deployment, Map<String, @Nullable Object> variables) {
+        variables.put("ansible_host", deployment.host());
         if (deployment.port() != null) {
-            json.writeNumberField("ansible_port", deployment.port());
+            variables.put("ansible_port", deployment.port());
         }
-        text("ansible_user", deployment.user(), json);
-        text("ansible_ssh_private_key_file", deployment.key(), json);
+        text("ansible_user", deployment.user(), variables);
+        text("ansible_ssh_private_key_file", deployment.key(), variables);
         List<String> options = options(deployment);
         if (!options.isEmpty()) {
-            json.writeStringField("ansible_ssh_common_args", String.join(" ", options));
+            variables.put("ansible_ssh_common_args", String.join(" ", options));
+        }
+    }
+
+    /** Adds a setting only if the data has it, so that Ansible keeps its own default. It takes whole numbers. */
+    private static void written(Node node, DeploymentKey key, String name, Map<String, @Nullable Object> variables) {
+        if (node.deployment().entries().get(key.key()) instanceof Scalar number
+                && number.text().matches("[0-9]{1,9}")) {
+            variables.put(name, Integer.parseInt(number.text()));
         }
     }
 
@@ -167,9 +208,9 @@ public final class AnsibleInventory {
         return word.matches("[A-Za-z0-9_@%+=:,./~-]+") ? word : "'" + word.replace("'", "'\"'\"'") + "'";
     }
 
-    private static void text(String name, @Nullable String text, JsonGenerator json) throws IOException {
+    private static void text(String name, @Nullable String text, Map<String, @Nullable Object> variables) {
         if (text != null) {
-            json.writeStringField(name, text);
+            variables.put(name, text);
         }
     }
 }

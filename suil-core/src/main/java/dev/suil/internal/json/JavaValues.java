@@ -39,7 +39,7 @@ public final class JavaValues {
                 case INTEGER, FLOAT -> number(scalar.text());
             };
         }
-        return ((Secret) value).digest();
+        return ((Secret) value).publicForm();
     }
 
     private static Object number(String text) {

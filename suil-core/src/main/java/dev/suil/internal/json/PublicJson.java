@@ -33,7 +33,7 @@ public final class PublicJson {
         } else if (value instanceof Scalar scalar) {
             write(scalar, json);
         } else if (value instanceof Secret secret) {
-            json.writeString(secret.digest());
+            json.writeString(secret.publicForm());
         }
     }
 

@@ -43,7 +43,7 @@ public final class PublicTree {
             }
             return array;
         } else if (value instanceof Secret secret) {
-            return NODES.textNode(secret.digest());
+            return NODES.textNode(secret.publicForm());
         }
         return of((Scalar) value);
     }

@@ -13,7 +13,6 @@ import dev.suil.internal.module.ModuleSchemas;
 import dev.suil.internal.plan.node.ShellPlanner;
 import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.resolve.ResolvedRun;
-import dev.suil.internal.secret.Identities;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.ModuleHomes;
@@ -113,10 +112,7 @@ public final class WorkspaceFacade implements OpenWorkspace {
     @Override
     public NodePlan plan(Run run, String node, Shell shell, List<String> ageKeys) throws IOException {
         return new ShellPlanner(layered, shell, LikelyMistakes::new)
-                .plan(
-                        run,
-                        node,
-                        Identities.of(ageKeys).with(layered.surroundings().secrets()));
+                .plan(run, node, layered.surroundings().identities(ageKeys));
     }
 
     @Override

@@ -26,6 +26,7 @@ import dev.suil.internal.resolve.merge.References;
 import dev.suil.internal.resolve.phase.AssignedPhases;
 import dev.suil.internal.resolve.phase.Phases;
 import dev.suil.internal.secret.SuppliedSecret;
+import dev.suil.internal.support.data.Overrides;
 import dev.suil.internal.support.problem.ProblemCollector;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
@@ -57,9 +58,8 @@ import org.jspecify.annotations.Nullable;
 public final class LayeredWorkspace {
 
     /** The file name shown in messages for values from {@code --set}. */
-    private static final String SET = "--set";
-
     private final WorkspaceData data;
+
     private final @Nullable AssignedPhases assigned;
     private final Search search;
 
@@ -374,10 +374,10 @@ public final class LayeredWorkspace {
             }
             String key = path.get().segments().get(0);
             if (LayerFiles.OWN.contains(key)) {
-                problems.add(LayerFiles.notOwn(key, Origin.file(SET + " " + path.get())));
+                problems.add(LayerFiles.notOwn(key, Origin.file(Overrides.SOURCE + path.get())));
                 continue;
             }
-            String source = SET + " " + path.get();
+            String source = Overrides.SOURCE + path.get();
             ReadFile read = YamlReader.readValue(assignment.substring(equals + 1), source);
             read.problems()
                     .forEach(problem -> problems.add(problem.withPath(path.get().join(problem.path()))));

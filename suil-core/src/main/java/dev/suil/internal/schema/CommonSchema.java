@@ -49,6 +49,10 @@ final class CommonSchema {
                                     Json.of("{'type': ['string', 'null'], 'pattern': '?'}", SchemaParts.namePattern()));
                         case "edition" ->
                             described(Messages.text("CommonSchema.edition"), Json.of("{'enum': [1, 2, null]}"));
+                        case "secret_syntax" ->
+                            described(
+                                    Messages.text("CommonSchema.secretSyntax"),
+                                    Json.of("{'enum': ['yaml', 'brackets', null]}"));
                         default -> throw new IllegalStateException(key);
                     });
         }
@@ -80,7 +84,7 @@ final class CommonSchema {
                         default -> throw new IllegalStateException(key);
                     });
         }
-        ObjectNode phase = SchemaParts.closed(keys);
+        ObjectNode phase = SchemaParts.closed(KeyDescriptions.of("phase", keys));
         phase.set("required", Json.array("name"));
         return described(Messages.text("CommonSchema.phases"), SchemaParts.optionalList(phase));
     }
@@ -114,7 +118,8 @@ final class CommonSchema {
         }
         return described(
                 Messages.text("CommonSchema.when"),
-                Json.of("""
+                Json.of(
+                        """
                         {
                           'type': ['string', 'number', 'boolean', 'object'],
                           'minProperties': 1,
@@ -122,7 +127,11 @@ final class CommonSchema {
                           'patternProperties': '?',
                           'additionalProperties': false,
                           'dependentRequired': {'equals': ['field']}
-                        }""", parts, Json.object("^" + LABEL.replace(".NAME", "\\..+"), SchemaParts.scalars())));
+                        }""",
+                        KeyDescriptions.of("condition", parts),
+                        Json.object(
+                                "^" + LABEL.replace(".NAME", "\\..+"),
+                                described(Messages.text("CommonSchema.label"), SchemaParts.scalars()))));
     }
 
     private static ObjectNode described(String description, ObjectNode schema) {

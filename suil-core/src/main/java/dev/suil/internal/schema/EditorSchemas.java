@@ -80,7 +80,7 @@ public final class EditorSchemas {
                             SchemaParts.scalar(),
                             SchemaParts.scalar()));
         }
-        ObjectNode entry = SchemaParts.closed(keys);
+        ObjectNode entry = SchemaParts.closed(KeyDescriptions.of("source", keys));
         entry.set(
                 "dependentRequired",
                 Json.of("{'git': ['version'], 'version': ['git'], 'path': ['git'], 'commit': ['git']}"));
@@ -94,17 +94,20 @@ public final class EditorSchemas {
                 }""",
                 Messages.text("EditorSchemas.modules"),
                 Json.object(SchemaParts.modulePattern(), unlessNull(entry)));
-        ObjectNode repo = SchemaParts.closed(Json.object(
-                "repo",
-                SchemaParts.scalar(),
-                "version",
-                SchemaParts.scalar(),
-                "commit",
-                SchemaParts.scalar(),
-                "modules",
-                SchemaParts.moduleNames(List.of())));
+        ObjectNode repo = SchemaParts.closed(KeyDescriptions.of(
+                "source",
+                Json.object(
+                        "repo",
+                        SchemaParts.scalar(),
+                        "version",
+                        SchemaParts.scalar(),
+                        "commit",
+                        SchemaParts.scalar(),
+                        "modules",
+                        SchemaParts.moduleNames(List.of()))));
         repo.set("required", Json.array("repo", "modules"));
-        return SchemaParts.closed(Json.object("modules", modules, "repos", SchemaParts.optionalList(repo)));
+        return SchemaParts.closed(
+                KeyDescriptions.of("source", Json.object("modules", modules, "repos", SchemaParts.optionalList(repo))));
     }
 
     private static ObjectNode requires(KnownNames known) {

@@ -30,16 +30,20 @@ final class LayerSchema {
                 keys.set(key, own(key, known));
             }
         }
+        KeyDescriptions.of("layer", keys);
         ObjectNode definitions = definitions();
         for (String module : known.modules()) {
             JsonNode schema = known.schemas().get(module);
-            if (schema == null) {
-                keys.set(module, configuration());
-            } else {
+            ObjectNode configuration = configuration();
+            if (schema != null) {
                 String name = "module." + module;
                 definitions.set(name, new PartialSchema(schema, "#/$defs/" + name).schema());
-                keys.set(module, Json.object("$ref", "#/$defs/" + name));
+                configuration = Json.object("$ref", "#/$defs/" + name);
             }
+            if (schema == null || !schema.has("description")) {
+                configuration.put("description", Messages.text("LayerSchema.module", module));
+            }
+            keys.set(module, configuration);
         }
         ObjectNode schema = Json.object("type", List.of("object", "null"), "properties", keys);
         if (!required.isEmpty()) {
@@ -56,27 +60,11 @@ final class LayerSchema {
 
     /** The definitions for data. An editor does not see the tag of a reference, only a string with a path in braces. */
     static ObjectNode definitions() {
-        ObjectNode definitions = SchemaParts.definitions();
-        definitions.set(
-                "reference",
-                Json.object(
-                        "description",
-                        Messages.text("LayerSchema.reference"),
-                        "type",
-                        "string",
-                        "pattern",
-                        "\\{.+\\}"));
-        definitions
-                .withObjectProperty("unresolved")
-                .withArrayProperty("anyOf")
-                .add(Json.object("$ref", "#/$defs/reference"));
-        return definitions;
+        return SchemaParts.definitions("\\{.+\\}");
     }
 
     private static ObjectNode configuration() {
-        ObjectNode schema = SchemaParts.value(Json.object("type", "object"));
-        schema.put("description", Messages.text("LayerSchema.module"));
-        return schema;
+        return SchemaParts.value(Json.object("type", "object"));
     }
 
     private static ObjectNode own(String key, KnownNames known) {
@@ -159,6 +147,15 @@ final class LayerSchema {
                 }
             }
             ObjectNode tolerant = SchemaParts.value(body);
+            if (object.path("type").isMissingNode()
+                    || object.path("type").toString().contains("string")) {
+                // An editor sees !ENV NAME as the string NAME.
+                tolerant.set(
+                        "if",
+                        Json.of(
+                                "{'if': {'type': 'string', 'pattern': '^[A-Z_][A-Z0-9_]*$'}, 'else': '?'}",
+                                tolerant.get("if")));
+            }
             described.properties().forEach(entry -> tolerant.set(entry.getKey(), entry.getValue()));
             return tolerant;
         }

@@ -56,7 +56,7 @@ final class ModuleYamlSchema {
                         default -> throw new IllegalStateException(key);
                     });
         }
-        ObjectNode schema = SchemaParts.closed(keys);
+        ObjectNode schema = SchemaParts.closed(KeyDescriptions.of("module", keys));
         ObjectNode definitions = SchemaParts.definitions();
         definitions.set("item", item(types));
         schema.set("$defs", definitions);
@@ -68,7 +68,7 @@ final class ModuleYamlSchema {
         for (String key : ModuleKeys.SUPPORTS) {
             keys.set(key, key.equals("others") ? Json.object("enum", ModuleKeys.OTHERS) : SchemaParts.scalars());
         }
-        ObjectNode mapping = SchemaParts.closed(keys);
+        ObjectNode mapping = SchemaParts.closed(KeyDescriptions.of("supports", keys));
         mapping.set("required", Json.array("systems"));
         return Json.of(
                 "{'description': '?', 'anyOf': ['?', '?']}",
@@ -83,7 +83,9 @@ final class ModuleYamlSchema {
         ArrayNode one = Json.array();
         ArrayNode each = Json.array();
         for (TypeRecord type : types) {
-            names.set(type.name(), Json.object("description", type.description()));
+            // An editor shows the first description that it finds, and 'group' is also a field of other types.
+            names.set(
+                    type.name(), isField(type, types) ? Json.object() : Json.object("description", type.description()));
             one.add(Json.object("required", List.of(type.name())));
             each.add(Json.object("if", isOf(type, types), "then", ofType(type)));
         }
@@ -106,14 +108,20 @@ final class ModuleYamlSchema {
         ObjectNode is = Json.object("required", List.of(type.name()));
         ArrayNode others = Json.array();
         for (TypeRecord other : types) {
-            if (other != type
-                    && other.fields().stream().anyMatch(field -> field.name().equals(type.name()))) {
+            if (isField(type, List.of(other))) {
                 others.add(Json.object("required", List.of(other.name())));
             }
         }
         others.add(Json.object("required", List.of(ModuleKeys.ITEMS)));
         is.set("not", Json.object("anyOf", others));
         return is;
+    }
+
+    private static boolean isField(TypeRecord type, List<TypeRecord> others) {
+        return others.stream()
+                .anyMatch(other -> other != type
+                        && other.fields().stream()
+                                .anyMatch(field -> field.name().equals(type.name())));
     }
 
     private static ObjectNode group() {
@@ -126,7 +134,7 @@ final class ModuleYamlSchema {
     private static ObjectNode ofType(TypeRecord type) {
         ObjectNode fields = Json.object();
         ArrayNode required = Json.array(type.name());
-        fields.set(type.name(), SchemaParts.scalars());
+        fields.set(type.name(), SchemaParts.scalars().put("description", type.description()));
         for (RecordField field : type.fields()) {
             fields.set(
                     field.name(),
@@ -222,7 +230,7 @@ final class ModuleYamlSchema {
                 keys.set("secret", Json.object("type", List.of("boolean", "string")));
             }
             keys.set("required", Json.object("type", List.of("boolean", "string")));
-            ObjectNode fact = SchemaParts.closed(keys);
+            ObjectNode fact = SchemaParts.closed(KeyDescriptions.of("fact", keys));
             fact.set("required", Json.array(kind.getKey()));
             one.add(fact);
         }
@@ -242,7 +250,7 @@ final class ModuleYamlSchema {
                         default -> SchemaParts.value(SchemaParts.scalar());
                     });
         }
-        ObjectNode schema = SchemaParts.closed(keys);
+        ObjectNode schema = SchemaParts.closed(KeyDescriptions.of("handler", keys));
         schema.set("required", Json.array("command"));
         return schema;
     }

@@ -12,6 +12,8 @@ import dev.suil.internal.workspace.Names;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Parts that more than one schema uses. */
 final class SchemaParts {
@@ -24,17 +26,27 @@ final class SchemaParts {
 
     private SchemaParts() {}
 
-    /** The definitions that {@link #value} refers to. */
-    static ObjectNode definitions() {
-        return Json.of("""
+    /**
+     * The definition that {@link #value} refers to. An editor does not see tags, only what follows them: a payload, the
+     * keys of a lookup, or another string. It has no description and no {@code anyOf}, because yaml-language-server would
+     * show those in place of each key's own text.
+     *
+     * @param others patterns for other strings that follow a tag
+     */
+    static ObjectNode definitions(String... others) {
+        ObjectNode unresolved = Json.of(
+                """
                 {
-                  'lookup': '?',
-                  'secret': {
-                    'description': '?',
-                    'type': 'array', 'minItems': 1, 'maxItems': 1, 'items': {'type': 'string', 'pattern': '?'}
-                  },
-                  'unresolved': {'anyOf': [{'type': 'null'}, {'$ref': '#/$defs/lookup'}, {'$ref': '#/$defs/secret'}]}
-                }""", lookup(), Messages.text("SchemaParts.secret"), AGE);
+                  'type': ['null', 'string', 'array', 'object'],
+                  'pattern': '?',
+                  'minItems': 1, 'maxItems': 1, 'items': {'type': 'string', 'pattern': '?'},
+                  'properties': '?', 'additionalProperties': false,
+                  'if': {'required': ['fact']}, 'then': {'properties': {'field': false}}, 'else': {'required': ['field']}
+                }""",
+                Stream.concat(Stream.of(AGE), Stream.of(others)).collect(Collectors.joining("|")),
+                AGE,
+                lookupKeys());
+        return Json.object("unresolved", unresolved);
     }
 
     /** Applies {@code schema} to a value in a layer, unless the value is null, a lookup or a secret. */
@@ -42,7 +54,7 @@ final class SchemaParts {
         return Json.of("{'if': {'$ref': '#/$defs/unresolved'}, 'else': '?'}", schema);
     }
 
-    private static ObjectNode lookup() {
+    private static ObjectNode lookupKeys() {
         ObjectNode keys = Json.object();
         for (String key : LookupMarker.KEYS) {
             keys.set(
@@ -55,14 +67,7 @@ final class SchemaParts {
                         default -> scalar();
                     });
         }
-        return Json.of("""
-                {
-                  'description': '?',
-                  'type': 'object',
-                  'oneOf': [{'required': ['field']}, {'required': ['fact']}],
-                  'properties': '?',
-                  'additionalProperties': false
-                }""", Messages.text("SchemaParts.lookup"), keys);
+        return KeyDescriptions.of("lookup", keys);
     }
 
     private static ObjectNode words(Enum<?>[] constants) {
@@ -160,13 +165,9 @@ final class SchemaParts {
     private static ObjectNode settings(List<DeploymentKey> known) {
         ObjectNode keys = Json.object();
         for (DeploymentKey key : known) {
-            ObjectNode schema = value(deployment(key.takes()));
-            schema.put(
-                    "description",
-                    Messages.text("SchemaParts.takes", key.takes().words()));
-            keys.set(key.key(), schema);
+            keys.set(key.key(), value(deployment(key.takes())));
         }
-        return closed(keys);
+        return closed(KeyDescriptions.of("deployment", keys));
     }
 
     private static ObjectNode seconds() {

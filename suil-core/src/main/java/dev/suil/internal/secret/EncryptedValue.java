@@ -3,26 +3,22 @@ package dev.suil.internal.secret;
 import dev.suil.internal.support.text.TextFiles;
 import java.util.Base64;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** The form of a secret in YAML: {@code !ENC[...]} around the base64 of a binary age file, on one line. */
+/** The form of a secret in YAML: {@code !ENC} and the base64 of a binary age file, in either {@link SecretSyntax}. */
 public final class EncryptedValue {
 
-    private static final String START = "!ENC[";
-    private static final String END = "]";
+    private static final Pattern TAGGED = Pattern.compile("(?s)!ENC(?:\\s*\\[(.*)]|\\s(.*))");
 
     private EncryptedValue() {}
 
-    /** Formats {@code ciphertext} as {@code !ENC[...]}. */
-    public static String write(byte[] ciphertext) {
-        return START + Base64.getEncoder().encodeToString(ciphertext) + END;
-    }
-
-    /** Reads {@code !ENC[payload]}, which may be folded, or a bare payload; empty if it is not base64. */
+    /** Reads a tag and its payload, which may be folded, or a bare payload; empty if it is not base64. */
     public static Optional<byte[]> read(String text) {
         String payload = TextFiles.withoutMark(text).strip();
-        if (payload.startsWith(START) && payload.endsWith(END)) {
-            payload = payload.substring(START.length(), payload.length() - END.length())
-                    .replaceAll("\\s+", "");
+        Matcher tagged = TAGGED.matcher(payload);
+        if (tagged.matches()) {
+            payload = tagged.replaceFirst("$1$2").replaceAll("\\s+", "");
         }
         if (payload.isEmpty()) {
             return Optional.empty();

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.ReadableByteChannel;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,6 +25,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The keys that decrypt secrets: any number of age identities ({@code AGE-SECRET-KEY-1...}). Thread-safe. Create it
@@ -46,7 +49,17 @@ public final class Identities {
 
     private final Map<Secret.Ciphertext, SuppliedSecret> supplied = new HashMap<>();
 
+    private final SecretVariables variables;
+
+    /** Each variable is read once, so that all nodes of a run get the same value. */
+    private final Map<String, String> values = new ConcurrentHashMap<>();
+
     private Identities(List<RecipientStanzaReader> readers, int unsupported) {
+        this(readers, unsupported, SecretVariables.NONE);
+    }
+
+    private Identities(List<RecipientStanzaReader> readers, int unsupported, SecretVariables variables) {
+        this.variables = variables;
         this.unsupported = unsupported;
         this.readers = List.copyOf(readers);
     }
@@ -116,9 +129,9 @@ public final class Identities {
         return new Identities(both, unsupported + others.unsupported);
     }
 
-    /** Returns these keys together with the secrets that the program holds. */
-    public Identities with(List<SuppliedSecret> secrets) {
-        Identities more = new Identities(readers, unsupported);
+    /** Returns these keys together with the secrets that the program holds, and those of the environment. */
+    public Identities with(List<SuppliedSecret> secrets, SecretVariables environment) {
+        Identities more = new Identities(readers, unsupported, environment);
         secrets.forEach(secret -> more.supplied.put(secret.handle(), secret));
         return more;
     }
@@ -132,14 +145,18 @@ public final class Identities {
     }
 
     /**
-     * Decrypts a binary age file, completely or not at all.
+     * Decrypts a binary age file, completely or not at all. For the handle of another secret, it returns that value.
      *
-     * @throws SecretException {@link Kind#NO_KEY}, {@link Kind#WRONG_KEY} or {@link Kind#MALFORMED}
+     * @throws SecretException {@link Kind#NO_KEY}, {@link Kind#NO_VALUE}, {@link Kind#WRONG_KEY} or {@link Kind#MALFORMED}
      */
     public byte[] decrypt(byte[] ciphertext) {
-        SuppliedSecret held = supplied.get(new Secret.Ciphertext(ciphertext));
+        Secret.Ciphertext handle = new Secret.Ciphertext(ciphertext);
+        SuppliedSecret held = supplied.get(handle);
+        Optional<String> variable = EnvironmentSecret.name(handle);
         if (held != null) {
             return held.plain();
+        } else if (variable.isPresent()) {
+            return values.computeIfAbsent(variable.get(), variables::get).getBytes(StandardCharsets.UTF_8);
         }
         return opening(() -> {
             ByteArrayOutputStream plain = new ByteArrayOutputStream(ciphertext.length);

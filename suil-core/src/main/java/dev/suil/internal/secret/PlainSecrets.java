@@ -32,6 +32,8 @@ public final class PlainSecrets {
             + "|\\bAKIA[0-9A-Z]{16}\\b"
             + "|\\beyJ[A-Za-z0-9_-]{8,}\\.eyJ[A-Za-z0-9_-]{8,}\\.");
 
+    private static final Pattern MISTYPED = Pattern.compile("!?ENC(\\[| YWdl)|!ENV \\w+\\s*$");
+
     private final List<Problem> found = new ArrayList<>();
     private final Set<Written> seen = java.util.Collections.newSetFromMap(new java.util.IdentityHashMap<>());
 
@@ -56,7 +58,8 @@ public final class PlainSecrets {
 
     /** Whether {@code text} was meant to be a secret, but has no '!', is in quotes, or comes from eyaml or SOPS. */
     public static boolean looksEncrypted(String text) {
-        return text.startsWith("ENC[") || text.startsWith("!ENC[");
+        return (text.startsWith("ENC") || text.startsWith("!EN"))
+                && MISTYPED.matcher(text).lookingAt();
     }
 
     /** The warning for a string that {@link #looksEncrypted}. */

@@ -19,6 +19,8 @@ public final class SecretException extends RuntimeException {
         BAD_KEY,
         /** There is no key. */
         NO_KEY,
+        /** A variable has no value. */
+        NO_VALUE,
         /** There are keys, but none of them can decrypt the secret. */
         WRONG_KEY,
         /** The bytes are not an age file, or the file is damaged. */
@@ -42,6 +44,7 @@ public final class SecretException extends RuntimeException {
     public Optional<ProblemCode> code() {
         return switch (kind) {
             case NO_KEY -> Optional.of(ProblemCode.SECRET_NO_KEY);
+            case NO_VALUE -> Optional.of(ProblemCode.SECRET_NO_VALUE);
             case WRONG_KEY -> Optional.of(ProblemCode.SECRET_WRONG_KEY);
             case MALFORMED, NOT_TEXT -> Optional.of(ProblemCode.SECRET_MALFORMED);
             case BAD_RECIPIENT, BAD_KEY -> Optional.empty();

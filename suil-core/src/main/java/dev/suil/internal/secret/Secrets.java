@@ -59,11 +59,11 @@ public final class Secrets {
     }
 
     /**
-     * Checks that secrets can be decrypted, reading only their headers. Each location is reported once, with its first
-     * use.
+     * Checks that secrets can be decrypted, reading only their headers. Each location and each variable is reported
+     * once, with its first use.
      *
-     * @return problems with the codes {@link ProblemCode#SECRET_NO_KEY}, {@link ProblemCode#SECRET_WRONG_KEY} and
-     *     {@link ProblemCode#SECRET_MALFORMED}
+     * @return problems with the codes {@link ProblemCode#SECRET_NO_KEY}, {@link ProblemCode#SECRET_NO_VALUE},
+     *     {@link ProblemCode#SECRET_WRONG_KEY} and {@link ProblemCode#SECRET_MALFORMED}
      */
     public static List<Problem> check(Collection<Use> uses, Identities identities, Workers workers) {
         return check(uses, identities, false, workers);
@@ -79,13 +79,19 @@ public final class Secrets {
         workers.map(
                 uses.stream()
                         .flatMap(use -> ciphertexts(use.secret()))
-                        .filter(part -> !identities.holds(part))
+                        .filter(part -> !identities.holds(part)
+                                && EnvironmentSecret.name(part).isEmpty())
                         .distinct()
                         .toList(),
                 part -> flaws.computeIfAbsent(part, c -> flaw(c.bytes(), identities, whole)));
         Set<Origin> seen = new HashSet<>();
+        Set<String> variables = new HashSet<>();
         List<Problem> problems = new ArrayList<>();
         for (Use use : uses) {
+            ciphertexts(use.secret())
+                    .filter(part ->
+                            EnvironmentSecret.name(part).filter(variables::add).isPresent())
+                    .forEach(part -> withoutValue(use, part, identities).ifPresent(problems::add));
             if (seen.add(use.secret().origin())) {
                 ciphertexts(use.secret())
                         .flatMap(part -> flaws.getOrDefault(part, Optional.empty()).stream())
@@ -94,6 +100,16 @@ public final class Secrets {
             }
         }
         return List.copyOf(problems);
+    }
+
+    private static Optional<Problem> withoutValue(Use use, Secret.Ciphertext variable, Identities identities) {
+        try {
+            identities.decrypt(variable.bytes());
+            return Optional.empty();
+        } catch (SecretException e) {
+            return Optional.of(problem(use, ProblemCode.SECRET_NO_VALUE, String.valueOf(e.getMessage()))
+                    .withHint(Messages.text("Secrets.noValueHint")));
+        }
     }
 
     private static Stream<Secret.Ciphertext> ciphertexts(Secret secret) {

@@ -62,7 +62,8 @@ public record CommonFile(
             "lookups",
             Edition.KEY,
             "nix_plan",
-            "environment_label");
+            "environment_label",
+            SecretSyntaxKey.NAME);
 
     /**
      * Reads the file. Reports problems and returns null if it is missing or cannot be used to locate nodes and roles.
@@ -113,6 +114,7 @@ public record CommonFile(
         Run.Scope lookups = lookups(entries.get("lookups"), problems);
         Scalar environmentLabel = environmentLabel(entries.get("environment_label"), problems);
         Edition.read(entries.get(Edition.KEY), problems);
+        SecretSyntaxKey.read(entries.get(SecretSyntaxKey.NAME), problems);
         // If there are no problems, deployment is checked for each node, after it was merged with other layers.
         if (!problems.isEmpty() && entries.get("deployment") instanceof Mapping deployment) {
             problems.addAll(DeploymentReader.check(deployment));

@@ -1,6 +1,8 @@
 package dev.suil.internal.workspace;
 
 import dev.suil.LayerSource;
+import dev.suil.internal.secret.Identities;
+import dev.suil.internal.secret.SecretVariables;
 import dev.suil.internal.secret.SuppliedSecret;
 import dev.suil.internal.support.threads.Workers;
 import dev.suil.resource.ResourceType;
@@ -19,11 +21,24 @@ public record Surroundings(
         ClassLoader loader,
         List<Class<? extends ResourceType>> types,
         Workers workers,
-        List<SuppliedSecret> secrets) {
+        List<SuppliedSecret> secrets,
+        SecretVariables variables) {
 
     /** The defaults, with this cache. */
     public static Surroundings of(Path workspace, Path cache) {
         return new Surroundings(
-                cache, workspace, List.of(), Surroundings.class.getClassLoader(), List.of(), Workers.COMMON, List.of());
+                cache,
+                workspace,
+                List.of(),
+                Surroundings.class.getClassLoader(),
+                List.of(),
+                Workers.COMMON,
+                List.of(),
+                SecretVariables.NONE);
+    }
+
+    /** The keys, together with the secrets that are not in the data. */
+    public Identities identities(List<String> ageKeys) {
+        return Identities.of(ageKeys).with(secrets, variables);
     }
 }

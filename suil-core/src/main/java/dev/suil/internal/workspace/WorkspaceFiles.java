@@ -105,7 +105,7 @@ public final class WorkspaceFiles {
 
     /** Reads a layer from all places that have it: first the YAML file, then the JSON file, then the sources. */
     public List<ReadFile> versions(String path) {
-        Inputs.Noting noting = new Inputs.Noting(this::asLayer);
+        Inputs.Noting noting = new Inputs.Noting(layerReader(path));
         ReadFile file = noting.found(read(path, noting));
         List<ReadFile> others = others(path, noting);
         if (file == null && others.isEmpty()) {
@@ -161,7 +161,7 @@ public final class WorkspaceFiles {
 
     /** Reads a file that can contain tags, lookups and secrets; null if there is no such file. */
     public @Nullable ReadFile file(String path) {
-        return alone(path, new Inputs.Noting(this::asLayer));
+        return alone(path, new Inputs.Noting(layerReader(path)));
     }
 
     /** Reads a file without merge tags or lookups; null if there is no such file. */
@@ -323,6 +323,10 @@ public final class WorkspaceFiles {
     /** @throws SuilException if there is a {@link #missingSubmodule} */
     public void requireCheckedOut(String folder) {
         SuilException.throwIfAny(missingSubmodule(folder).stream().toList());
+    }
+
+    private BiFunction<byte[], String, ReadFile> layerReader(String path) {
+        return home(path) == null ? this::asLayer : (bytes, name) -> YamlReader.readExternalLayer(bytes, name, texts);
     }
 
     private ReadFile asLayer(byte[] bytes, String name) {

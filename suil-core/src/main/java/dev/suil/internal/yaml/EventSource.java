@@ -141,6 +141,22 @@ final class EventSource {
         return new int[] {places.offset(from), places.offset(to)};
     }
 
+    /** The text between the tag that was read last and the scalar that {@code event} is; empty for a collection. */
+    String afterTag(Event event) {
+        Optional<Mark> from = scanner.tagEnd();
+        Optional<Mark> to = event instanceof ScalarEvent ? scanner.scalarMark() : Optional.empty();
+        return from.isEmpty() || to.isEmpty()
+                ? ""
+                : text(
+                        places.offset(from.get().getIndex()),
+                        places.offset(to.get().getIndex()));
+    }
+
+    /** The index after the last event, in chars. */
+    int lastEnd() {
+        return places.offset(lastEnd.map(Mark::getIndex).orElse(0));
+    }
+
     /** The range of a scalar without a tag, after its anchor, as two indexes in chars. */
     int[] range(ScalarEvent event) {
         Optional<Mark> start = event.getAnchor().isEmpty() ? event.getStartMark() : scanner.scalarMark();
@@ -195,6 +211,7 @@ final class EventSource {
         private final TagForms forms;
         private final BitSet formsSeen = new BitSet();
         private Optional<Mark> tag = Optional.empty();
+        private Optional<Mark> tagEnd = Optional.empty();
         private @Nullable Token scalar;
 
         RecordingScanner(Scanner scanner, TagForms forms) {
@@ -205,6 +222,10 @@ final class EventSource {
         /** The start of the last tag. */
         Optional<Mark> tagMark() {
             return tag;
+        }
+
+        Optional<Mark> tagEnd() {
+            return tagEnd;
         }
 
         /** The start of the scalar after the last tag or anchor; empty if there is none. */
@@ -229,6 +250,7 @@ final class EventSource {
             switch (token.getTokenId()) {
                 case Tag -> {
                     tag = token.getStartMark();
+                    tagEnd = token.getEndMark();
                     scalar = null;
                     recordForm((TagToken) token);
                 }

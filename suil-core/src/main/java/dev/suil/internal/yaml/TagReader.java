@@ -1,20 +1,16 @@
 package dev.suil.internal.yaml;
 
-import dev.suil.data.KeyPath;
 import dev.suil.data.LookupMarker;
 import dev.suil.data.Origin;
 import dev.suil.data.Reference;
 import dev.suil.data.Scalar;
-import dev.suil.data.Secret;
 import dev.suil.data.Tag;
 import dev.suil.data.Tagged;
 import dev.suil.data.Written;
-import dev.suil.internal.secret.AgeHeader;
 import dev.suil.internal.support.data.Kinds;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.ProblemCode;
-import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -28,35 +24,37 @@ import org.snakeyaml.engine.v2.events.SequenceStartEvent;
 /** Reads a node according to its tag. */
 final class TagReader {
 
-    private static final String HINT = Messages.text("SyntaxProblems.encryptHint");
-
     private static final String PREFIX = "tag:yaml.org,2002:";
 
     private static final String NON_SPECIFIC = "!";
-    private static final String ENC = "!ENC";
+    /** YAML 1.1 has this tag for the key {@code <<}, and yq writes it. */
+    static final String MERGE_KEY = PREFIX + "merge";
+
     private static final String LOOKUP = "!LOOKUP";
 
     private final TreeBuilder tree;
     private final EventSource events;
     private final FileProblems findings;
     private final TagSet known;
-    private final List<SecretSpan> spans;
+    private final SecretReader secrets;
 
     TagReader(TreeBuilder tree, EventSource events, FileProblems findings, TagSet known, List<SecretSpan> spans) {
         this.tree = tree;
         this.events = events;
         this.findings = findings;
         this.known = known;
-        this.spans = spans;
+        this.secrets = new SecretReader(tree, events, findings, spans);
     }
 
     /** Whether {@code tag} is a suil tag that is allowed in this file. */
     boolean isOwn(@Nullable String tag) {
         return tag != null
-                && (tag.equals(ENC)
+                && (tag.equals(TagSet.ENC)
                         || (known.holdsPlainSecrets() && tag.equals(TagSet.SECRET))
                         || (known.merges()
                                 && (tag.equals(LOOKUP)
+                                        || tag.equals(TagSet.ENV)
+                                        || tag.equals(TagSet.REPLACING_REFERENCE)
                                         || tag.equals(ReferenceReader.TAG)
                                         || Tag.of(tag).isPresent())));
     }
@@ -68,7 +66,7 @@ final class TagReader {
             Origin start = events.contentPlace(event);
             Written content = tree.content(event, start, depth);
             return event instanceof ScalarEvent scalar && !scalar.isPlain() && known != TagSet.ANSIBLE
-                    ? Objects.requireNonNullElse(foldedSecret(scalar, start), content)
+                    ? Objects.requireNonNullElse(secrets.folded(scalar, start), content)
                     : content;
         }
         Origin place = events.tagPlace();
@@ -76,10 +74,12 @@ final class TagReader {
             return event instanceof ScalarEvent scalar
                     ? tree.scalar(scalar, Scalar.Type.TEXT, place)
                     : tree.content(event, place, depth);
-        } else if (tag.equals(ENC)) {
-            return secret(event, place, depth);
+        } else if (tag.equals(TagSet.ENC)) {
+            return secrets.encrypted(event, place, depth);
+        } else if (tag.equals(TagSet.ENV) && known.readsEnvironment()) {
+            return secrets.variable(event, place, depth);
         } else if (tag.equals(TagSet.SECRET) && known.holdsPlainSecrets()) {
-            return plainSecret(event, place, depth);
+            return secrets.plain(event, place, depth);
         } else if (isCore(tag)) {
             return core(tag, event, place, depth);
         } else if (known.merges()) {
@@ -87,7 +87,13 @@ final class TagReader {
             if (merge.isPresent()) {
                 Written value =
                         events.hidesReference() ? reference(event, place, depth) : tree.content(event, place, depth);
-                return new Tagged(merge.get(), value, place);
+                // yq writes the missing value of '{a: !delete }' as an empty string.
+                boolean none = merge.get() == Tag.DELETE
+                        && value instanceof Scalar scalar
+                        && scalar.text().isEmpty();
+                return new Tagged(merge.get(), none ? tree.placeholder(place) : value, place);
+            } else if (tag.equals(TagSet.REPLACING_REFERENCE)) {
+                return new Tagged(Tag.REPLACE, reference(event, place, depth), place);
             } else if (tag.equals(ReferenceReader.TAG)) {
                 return reference(event, place, depth);
             } else if (tag.equals(LOOKUP)) {
@@ -121,71 +127,16 @@ final class TagReader {
                 : tree.content(event, place, depth);
     }
 
-    private Written secret(NodeEvent event, Origin place, int depth) {
-        int form = events.form();
-        boolean alone = event instanceof ScalarEvent scalar
-                && scalar.isPlain()
-                && scalar.getValue().isEmpty();
-        if (form < 0) {
-            report(Messages.text("TagReader.encSyntaxHint"), place, findings);
-        } else if (!alone) {
-            report(Messages.text("TagReader.unexpectedTextAfterEnc"), place, findings);
-        } else {
-            Secret secret = read(events.payload(form), place, findings);
-            if (secret != null) {
-                spans.add(new SecretSpan.Encrypted(
-                        place, path(), events.start(form), events.end(form), events.inFlow(), secret));
-            }
-            return secret == null ? tree.placeholder(place) : secret;
-        }
-        tree.content(event, place, depth);
-        return tree.placeholder(place);
-    }
-
-    /**
-     * Reads a string of several lines that contains only {@code !ENC[...]}; null for any other string. On one line, the
-     * quotes mean that the text itself is wanted.
-     */
-    private @Nullable Secret foldedSecret(ScalarEvent event, Origin place) {
-        String text = event.getValue().strip();
-        if (!text.startsWith(ENC + "[") || !text.endsWith("]")) {
-            return null;
-        }
-        int[] range = events.range(event);
-        String source = events.text(range[0], range[1]).stripTrailing();
-        Secret secret = source.lines().count() == 1
-                ? null
-                : read(text.substring(ENC.length() + 1, text.length() - 1), place, new FileProblems());
-        if (secret != null) {
-            spans.add(new SecretSpan.Encrypted(
-                    place, path(), range[0], range[0] + source.length(), events.inFlow(), secret));
-        }
-        return secret;
-    }
-
-    private Written plainSecret(NodeEvent event, Origin place, int depth) {
-        if (!(event instanceof ScalarEvent scalar)
-                || (scalar.isPlain() && scalar.getValue().isEmpty())) {
-            reportPlain(Messages.text("TagReader.secretNeedsString"), place, findings);
-            return tree.content(event, place, depth);
-        }
-        int[] range = events.tagged(event);
-        String source = events.text(range[0], range[1]).stripTrailing();
-        if (source.substring(TagSet.SECRET.length()).stripLeading().startsWith("&")) {
-            reportPlain(Messages.text("TagReader.writeAnchorBeforeSecret"), place, findings);
-        }
-        spans.add(new SecretSpan.Plain(place, path(), range[0], range[0] + source.length(), scalar.getValue()));
-        return tree.scalar(scalar, Scalar.Type.TEXT, place);
-    }
-
-    private KeyPath path() {
-        @Nullable KeyPath path = findings.path();
-        return path == null ? KeyPath.ROOT : path;
-    }
-
     private void reportUnknown(String tag, Origin place) {
         if (tag.equals(TagSet.SECRET)) {
-            reportPlain(Messages.text("TagReader.unencryptedSecret"), place, findings);
+            SecretReader.reportPlain(Messages.text("TagReader.unencryptedSecret"), place, findings);
+            return;
+        } else if (tag.equals(TagSet.ENV) && known != TagSet.ANSIBLE) {
+            findings.add(
+                    ProblemCode.YAML_UNKNOWN_TAG,
+                    place,
+                    Messages.text("TagReader.envNotHere"),
+                    Messages.text("TagReader.envNotHereHint"));
             return;
         }
         List<String> tags = known.known();
@@ -251,41 +202,5 @@ final class TagReader {
     private static boolean fits(Scalar.@Nullable Type type, String text) {
         Scalar.Type plain = ScalarTypes.of(text);
         return type == Scalar.Type.TEXT || type == plain || (type == Scalar.Type.FLOAT && plain == Scalar.Type.INTEGER);
-    }
-
-    /** Reads a secret. If it is not valid, reports that and returns null. */
-    static @Nullable Secret read(String payload, Origin place, FileProblems findings) {
-        byte[] ciphertext;
-        try {
-            ciphertext = Base64.getDecoder().decode(withoutSpace(payload));
-        } catch (IllegalArgumentException e) {
-            report(Messages.text("TagReader.notBase64"), place, findings);
-            return null;
-        }
-        Optional<String> flaw = AgeHeader.flaw(ciphertext);
-        if (flaw.isPresent()) {
-            report(Messages.text("TagReader.notAgeFile", flaw.get()), place, findings);
-            return null;
-        }
-        return Secret.of(ciphertext, place);
-    }
-
-    static void report(String message, Origin place, FileProblems findings) {
-        findings.add(ProblemCode.SECRET_MALFORMED, place, message, HINT);
-    }
-
-    static void reportPlain(String message, Origin place, FileProblems findings) {
-        findings.add(ProblemCode.SECRET_MALFORMED, place, message, Messages.text("TagReader.encryptHint"));
-    }
-
-    private static String withoutSpace(String payload) {
-        StringBuilder dense = new StringBuilder(payload.length());
-        for (int i = 0; i < payload.length(); i++) {
-            char c = payload.charAt(i);
-            if (c != ' ' && c != '\t' && c != '\r' && c != '\n') {
-                dense.append(c);
-            }
-        }
-        return dense.toString();
     }
 }

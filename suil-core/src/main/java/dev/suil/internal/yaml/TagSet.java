@@ -7,6 +7,8 @@ import java.util.List;
 enum TagSet {
     /** Files that are merged: all suil tags except {@code !SECRET}. */
     LAYER,
+    /** The data of a module from outside the workspace: the tags of {@link #LAYER}, except {@code !ENV}. */
+    EXTERNAL_LAYER,
     /** Files that are edited, with secrets in plain text: the tags of {@link #LAYER} and {@code !SECRET}. */
     EDITED,
     /** Files that are not merged: only encrypted secrets. */
@@ -17,13 +19,25 @@ enum TagSet {
     /** Marks a string that must be encrypted. */
     static final String SECRET = "!SECRET";
 
-    private static final List<String> MERGING = List.of("!replace", "!append", "!merge", "!delete", "!LOOKUP", "!REF");
+    static final String ENC = "!ENC";
+    static final String ENV = "!ENV";
+
+    /** The same as {@code !replace !REF}. In valid YAML, a value has only one tag. */
+    static final String REPLACING_REFERENCE = "!replace+REF";
+
+    private static final List<String> MERGING =
+            List.of("!replace", "!append", "!merge", "!delete", "!LOOKUP", "!REF", REPLACING_REFERENCE);
     private static final List<String> OF_ANSIBLE = List.of("!vault", "!vault-encrypted", "!unsafe");
     private static final List<String> ANYWHERE =
-            List.of("!ENC[...]", "!!str", "!!int", "!!float", "!!bool", "!!null", "!!map", "!!seq");
+            List.of(ENC, "!!str", "!!int", "!!float", "!!bool", "!!null", "!!map", "!!seq");
 
     /** Whether merge tags, lookups and references are allowed. */
     boolean merges() {
+        return readsEnvironment() || this == EXTERNAL_LAYER;
+    }
+
+    /** Whether {@link #ENV} is allowed. */
+    boolean readsEnvironment() {
         return this == LAYER || this == EDITED;
     }
 
@@ -40,6 +54,9 @@ enum TagSet {
     /** All allowed tags, as written. */
     List<String> known() {
         List<String> known = new ArrayList<>(merges() ? MERGING : this == ANSIBLE ? OF_ANSIBLE : List.of());
+        if (readsEnvironment()) {
+            known.add(ENV);
+        }
         known.addAll(ANYWHERE);
         return known;
     }

@@ -300,7 +300,7 @@ final class TreeBuilder {
         static boolean isMerge(Event event) {
             return event instanceof ScalarEvent scalar
                     && scalar.isPlain()
-                    && scalar.getTag().isEmpty()
+                    && scalar.getTag().orElse(TagReader.MERGE_KEY).equals(TagReader.MERGE_KEY)
                     && scalar.getValue().equals(MappingBuilder.MERGE_KEY);
         }
 
@@ -308,7 +308,7 @@ final class TreeBuilder {
         @Nullable
         Key read(Event event, int depth) {
             if (event instanceof ScalarEvent scalar
-                    && scalar.getTag().isEmpty()
+                    && (scalar.getTag().isEmpty() || isMerge(scalar))
                     && scalar.getAnchor().isEmpty()) {
                 Origin place = events.start(scalar);
                 if (scalar.isPlain()) {

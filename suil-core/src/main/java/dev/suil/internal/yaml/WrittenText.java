@@ -38,7 +38,7 @@ public final class WrittenText {
                         default -> scalar.text();
                     });
         } else if (value instanceof Secret secret) {
-            text.append(secret.digest());
+            text.append(secret.publicForm());
         } else if (value instanceof Tagged tagged) {
             text.append(tagged.tag());
             if (!(tagged.value() instanceof Scalar scalar && scalar.isNull())) {

@@ -7,12 +7,14 @@ import dev.suil.data.Scalar;
 import dev.suil.data.Tagged;
 import dev.suil.data.Written;
 import dev.suil.data.WrittenMapping;
+import dev.suil.internal.secret.SopsFiles;
 import dev.suil.internal.support.data.Kinds;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Reads YAML files. Never throws because of the content of a file: the result contains its problems. */
@@ -34,8 +36,20 @@ public final class YamlReader {
      * @param texts the strings that these files share
      */
     public static ReadFile readLayer(byte[] bytes, String file, SharedTexts texts) {
-        ReadFile read = read(bytes, file, TagSet.LAYER, texts);
+        return layer(read(bytes, file, TagSet.LAYER, texts));
+    }
+
+    /** Reads the data of a module from outside the workspace. Other people write it, so it cannot use {@code !ENV}. */
+    public static ReadFile readExternalLayer(byte[] bytes, String file, SharedTexts texts) {
+        return layer(read(bytes, file, TagSet.EXTERNAL_LAYER, texts));
+    }
+
+    private static ReadFile layer(ReadFile read) {
         Written root = read.root();
+        Optional<Origin> sops = SopsFiles.metadata(root);
+        if (sops.isPresent()) {
+            return new ReadFile(null, List.of(SopsFiles.notLayer(sops.get())));
+        }
         if (root == null || root instanceof Mapping || root instanceof WrittenMapping) {
             return read;
         }

@@ -40,7 +40,7 @@ public final class YamlWriter {
         if (value instanceof Scalar scalar) {
             return (scalar.isNull() ? "" : scalar.text()) + "\n";
         }
-        return value instanceof Secret secret ? secret.digest() + "\n" : write(value);
+        return value instanceof Secret secret ? secret.publicForm() + "\n" : write(value);
     }
 
     /** Writes {@code key: value}, indented by {@code indent} spaces. */
@@ -114,7 +114,7 @@ public final class YamlWriter {
         } else if (value instanceof Number || value instanceof Boolean) {
             return value.toString();
         } else if (value instanceof Secret secret) {
-            return secret.digest();
+            return secret.publicForm();
         } else if (value instanceof Reference reference) {
             String text = blocks ? YamlScalars.of(reference.text(), indent) : YamlScalars.text(reference.text());
             return ReferenceReader.TAG + " " + (text.equals(reference.text()) ? YamlScalars.quoted(text) : text);

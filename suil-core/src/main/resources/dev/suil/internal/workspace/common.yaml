@@ -10,6 +10,9 @@ lookups: workspace
 # The ready modules need no modules.yaml, and an unquoted no is false in every template.
 edition: 2
 
+# Encrypted values are written as valid YAML, which editors and formatters can read.
+secret_syntax: yaml
+
 # Which files below data/ make up the data of a node, lowest first. A missing file adds nothing.
 hierarchy:
   - os/{family}/{release}.yaml

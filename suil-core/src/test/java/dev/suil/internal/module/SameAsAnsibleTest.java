@@ -12,11 +12,11 @@ import dev.suil.data.Secret;
 import dev.suil.internal.host.Machine;
 import dev.suil.internal.host.Sections;
 import dev.suil.internal.secret.Age;
-import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.secret.Identities;
 import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.secret.Redactor;
 import dev.suil.internal.secret.Revealer;
+import dev.suil.internal.secret.SecretSyntax;
 import dev.suil.internal.template.RandomTemplates;
 import dev.suil.resource.NodeContext;
 import dev.suil.testing.Needs;
@@ -141,7 +141,7 @@ class SameAsAnsibleTest {
         RandomTemplates random = new RandomTemplates(FORMS);
         List<String> sources = Stream.generate(random::next).limit(400).toList();
         String yaml = yaml(text -> TextNode.valueOf(text).toString());
-        String encrypted = yaml(text -> EncryptedValue.write(
+        String encrypted = yaml(text -> SecretSyntax.BRACKETS.write(
                 Age.encrypt(text.getBytes(StandardCharsets.UTF_8), Recipients.parse(key.recipient()))));
         JsonNode expected = ansible(yaml, sources);
         for (int i = 0; i < sources.size(); i++) {

@@ -1,8 +1,8 @@
 package dev.suil.internal.module;
 
 import dev.suil.internal.secret.Age;
-import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.secret.Recipients;
+import dev.suil.internal.secret.SecretSyntax;
 import java.nio.charset.StandardCharsets;
 
 /** Real ciphertexts. Their key was discarded. */
@@ -13,7 +13,7 @@ final class SampleSecrets {
     /** A secret as it appears in a data file. */
     static String payload() {
         Recipients recipients = Recipients.parse(Age.newKey().recipient());
-        return EncryptedValue.write(Age.encrypt("irrelevant".getBytes(StandardCharsets.UTF_8), recipients));
+        return SecretSyntax.BRACKETS.write(Age.encrypt("irrelevant".getBytes(StandardCharsets.UTF_8), recipients));
     }
 
     /** A configuration with one secret. */

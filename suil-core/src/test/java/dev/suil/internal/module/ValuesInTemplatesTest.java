@@ -6,11 +6,11 @@ import dev.suil.data.Mapping;
 import dev.suil.data.Secret;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.secret.Age;
-import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.secret.Identities;
 import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.secret.Redactor;
 import dev.suil.internal.secret.Revealer;
+import dev.suil.internal.secret.SecretSyntax;
 import dev.suil.problem.Problem;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
@@ -77,7 +77,7 @@ class ValuesInTemplatesTest {
 
     private String secret(String name, String text) {
         return name + ": "
-                + EncryptedValue.write(
+                + SecretSyntax.BRACKETS.write(
                         Age.encrypt(text.getBytes(StandardCharsets.UTF_8), Recipients.parse(key.recipient())))
                 + "\n";
     }

@@ -198,7 +198,7 @@ class EditorSchemasTest {
         assertThat(keys(common)).isEqualTo(CommonFile.KEYS);
         assertThat(keys(common.at("/properties/deployment/else"))).isEqualTo(DeploymentKey.keys());
         assertThat(keys(common.at("/properties/phases/items"))).isEqualTo(PhaseReader.KEYS);
-        assertThat(keys(common.at("/$defs/lookup"))).isEqualTo(LookupMarker.KEYS);
+        assertThat(keys(common.at("/$defs/unresolved"))).isEqualTo(LookupMarker.KEYS);
         JsonNode module = EditorSchemas.of("module", KnownNames.NONE, types());
         assertThat(keys(module)).isEqualTo(ModuleKeys.FILE);
         assertThat(keys(module.at("/properties/handlers/additionalProperties"))).isEqualTo(ModuleKeys.HANDLER);

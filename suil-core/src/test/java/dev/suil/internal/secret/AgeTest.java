@@ -43,7 +43,7 @@ class AgeTest {
     @Test
     void serializedFormIsOneLineAndSurvivesARoundTrip() {
         byte[] file = Age.encrypt(new byte[5_000], Recipients.parse(key.recipient()));
-        String written = EncryptedValue.write(file);
+        String written = SecretSyntax.BRACKETS.write(file);
         assertThat(written).startsWith("!ENC[").endsWith("]").doesNotContain("\n");
         assertThat(EncryptedValue.read(written)).contains(file);
         assertThat(EncryptedValue.read(" " + written + "\n")).contains(file);

@@ -83,7 +83,7 @@ class TagsTest {
         assertThat(problems.get(0).hint())
                 .contains("did you mean '!replace'?")
                 .contains("!append")
-                .contains("!ENC[...]");
+                .contains("!ENC", "!ENV");
         assertThat(problems.get(1).hint()).contains("did you mean '!LOOKUP'?");
         assertThat(problems.get(2).message()).contains("'!!binary'");
     }

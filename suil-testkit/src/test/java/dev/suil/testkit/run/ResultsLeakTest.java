@@ -62,6 +62,7 @@ class ResultsLeakTest {
 
     private static final String ENCRYPTED = "hunter2-encrypted";
     private static final String SUPPLIED = "hunter2-from-vault";
+    private static final String VARIABLE = "hunter2-from-environment";
     private static final String SUDO = "hunter2-for-sudo";
 
     /** These return what the program has given, or what it must send to the host. */
@@ -93,13 +94,13 @@ class ResultsLeakTest {
                     .encrypt(ENCRYPTED.getBytes(StandardCharsets.UTF_8));
             Files.writeString(host.root().resolve("near"), "password=" + SUPPLIED + "\n");
             SimulatedSite.of(host, "ssh_key")
-                    .data("m", "m:", "  a: " + encrypted)
+                    .data("m", "m:", "  a: " + encrypted, "  c: !ENV C")
                     .module("m", "module.yaml", """
                     resources:
-                      - {file: '{{ root }}/a', content: 'a={{ a }} b={{ b }}', notify: tell}
+                      - {file: '{{ root }}/a', content: 'a={{ a }} b={{ b }} c={{ c }}', notify: tell}
                       - {file: '{{ root }}/open', content: plain}
                       - {line: '{{ root }}/near', text: next}
-                      - {command: 'echo "$B"; test -e {{ root }}/fine', name: show, environment: {B: '{{ b }}'}, unless: 'test -e {{ root }}/fine'}
+                      - {command: 'echo "$B"; test -e {{ root }}/fine', name: show, environment: {B: '{{ b }} {{ c }}'}, unless: 'test -e {{ root }}/fine'}
                     handlers:
                       tell: {command: 'echo "$A"', environment: {A: '{{ a }}'}}
                     """)
@@ -108,12 +109,14 @@ class ResultsLeakTest {
             Stream.of(
                             ENCRYPTED,
                             SUPPLIED,
+                            VARIABLE,
                             SUDO,
                             age.identity(),
                             key.lines().skip(3).findFirst().orElseThrow())
                     .forEach(this::forbid);
             WorkspaceOptions options = WorkspaceOptions.defaults()
                     .withCache(folder.resolve("cache"))
+                    .withEnvironment(Map.of("C", VARIABLE)::get)
                     .withSecret("m.b", SUPPLIED);
             OpenWorkspace opened = Suil.open(folder, options);
             RunSettings settings = RunSettings.defaults()
@@ -161,7 +164,7 @@ class ResultsLeakTest {
             assertThat(types)
                     .contains(RunEvent.class.getPermittedSubclasses())
                     .contains(PlannedChange.class, Operation.class, Secret.class, SuilException.class);
-            assertThat(host.root().resolve("a")).hasContent("a=" + ENCRYPTED + " b=" + SUPPLIED);
+            assertThat(host.root().resolve("a")).hasContent("a=" + ENCRYPTED + " b=" + SUPPLIED + " c=" + VARIABLE);
             assertThat(failed.failures().toString()).contains("show");
             assertThat(jackson.valueToTree(plan)
                             .at("/modules/0/resources/1/changes")

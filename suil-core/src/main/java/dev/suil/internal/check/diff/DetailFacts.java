@@ -101,9 +101,8 @@ final class DetailFacts {
                 .anyMatch(text -> text.contains(PlainSecretMask.MARK));
     }
 
-    /** Masks the passwords of the data, also where no name gives them away. */
-    static DiffStep without(Set<String> passwords, DiffStep step) {
-        UnaryOperator<String> masked = text -> PlainSecretMask.without(passwords, text);
+    /** Changes all texts of a step, for example to mask a password where no name gives it away. */
+    static DiffStep mapped(DiffStep step, UnaryOperator<String> masked) {
         List<Difference.Detail> details = step.difference().details().stream()
                 .map(one -> new Difference.Detail(
                         one.what(),

@@ -8,6 +8,7 @@ import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.declare.Handlers;
 import dev.suil.internal.plan.StepDescriptions;
 import dev.suil.internal.resolve.Lazy;
+import dev.suil.internal.secret.EnvironmentSecret;
 import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.StepFacts;
@@ -25,6 +26,7 @@ import dev.suil.plan.StepInfo.Kind;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Resource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -78,10 +80,19 @@ final class NodeForecast {
                     values.filter(step -> !step.facts().risks().isEmpty()).isPresent();
             Scope scope = scope(name);
             Set<String> passwords = new HashSet<>();
+            Map<String, String> variables = new HashMap<>();
             Stream.concat(node.oldInput(name).stream(), node.input(name).stream())
-                    .forEach(input -> passwords.addAll(PlainSecretMask.valuesIn(input.configuration())));
+                    .forEach(input -> {
+                        passwords.addAll(PlainSecretMask.valuesIn(input.configuration()));
+                        variables.putAll(EnvironmentSecret.byDigest(input.configuration()));
+                    });
             withoutNeedlessHandlers(result.module(), steps).stream()
-                    .map(step -> passwords.isEmpty() ? step : DetailFacts.without(passwords, step))
+                    .map(step -> passwords.isEmpty()
+                            ? step
+                            : DetailFacts.mapped(step, text -> PlainSecretMask.without(passwords, text)))
+                    .map(step -> variables.isEmpty()
+                            ? step
+                            : DetailFacts.mapped(step, text -> EnvironmentSecret.named(text, variables)))
                     .forEach(step -> all.add((named ? step : withPassword(step)).in(scope)));
             values.ifPresent(step -> all.add(step.in(scope)));
         }

@@ -173,7 +173,7 @@ record ValueEdit(
             return PlainSecretMask.MARK;
         }
         if (value instanceof Secret secret) {
-            return Messages.text("ValueEdit.secret", secret.digest().substring(0, "sha256:".length() + 8));
+            return Messages.text("ValueEdit.secret", secret.publicForm().replaceFirst("^(sha256:.{8}).*", "$1"));
         }
         if (value == null || value instanceof Scalar) {
             return value instanceof Scalar scalar ? scalar.text() : null;

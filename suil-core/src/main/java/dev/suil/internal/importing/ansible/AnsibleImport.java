@@ -8,6 +8,7 @@ import dev.suil.data.Value;
 import dev.suil.data.Written;
 import dev.suil.internal.importing.ansible.Inventory.Group;
 import dev.suil.internal.importing.ansible.Inventory.Host;
+import dev.suil.internal.secret.SecretSyntax;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.DeploymentKey;
@@ -51,6 +52,7 @@ public final class AnsibleImport {
      * @param labels the group names that the user chose for each label or for {@code role}
      * @param rest the label for all other groups
      * @param vault decrypts the values that Ansible Vault encrypted
+     * @param syntax how secrets are written
      */
     public record Source(
             Path workspace,
@@ -59,7 +61,8 @@ public final class AnsibleImport {
             Optional<Path> playbooks,
             Map<String, List<String>> labels,
             String rest,
-            Vault vault) {}
+            Vault vault,
+            SecretSyntax syntax) {}
 
     /**
      * The imported data.
@@ -112,7 +115,7 @@ public final class AnsibleImport {
         }
         this.groups = new RolesAndLabels(inventory, project.played(), labels, source.rest());
         String file = "data/modules/" + MODULE + ".yaml";
-        this.all = new LayerDraft(file, source.fresh() ? CommonFile.FILE : file);
+        this.all = new LayerDraft(file, source.fresh() ? CommonFile.FILE : file, source.syntax());
     }
 
     /**
@@ -145,7 +148,7 @@ public final class AnsibleImport {
             for (Group group : groups.groups(kind)) {
                 LayerDraft layer = kind.equals(RolesAndLabels.ROLE)
                         ? role(name(group))
-                        : new LayerDraft("data/groups/" + name(group) + ".yaml");
+                        : new LayerDraft("data/groups/" + name(group) + ".yaml", source.syntax());
                 layer.values().putAll(data.ofGroup(variables.own(group), values(groups.members(group)), layer));
                 byGroup.put(group, layer);
             }
@@ -185,7 +188,7 @@ public final class AnsibleImport {
     }
 
     private LayerDraft role(String name) {
-        return byRole.computeIfAbsent(name, key -> new LayerDraft("data/roles/" + key + ".yaml"));
+        return byRole.computeIfAbsent(name, key -> new LayerDraft("data/roles/" + key + ".yaml", source.syntax()));
     }
 
     /** Returns the layers below the host's own layer, lowest first. */
@@ -199,7 +202,7 @@ public final class AnsibleImport {
 
     /** Builds a host's node file: its role, and the values that differ from those of its groups. */
     private LayerDraft node(Host host, String name, Map<String, Value> defaults) {
-        LayerDraft layer = new LayerDraft("data/nodes/" + name + ".yaml");
+        LayerDraft layer = new LayerDraft("data/nodes/" + name + ".yaml", source.syntax());
         Map<KeyPath, Optional<Written>> inherited = new HashMap<>();
         layers(host).forEach(lower -> inherited.putAll(lower.values()));
         Map<KeyPath, Optional<Written>> wanted = data.of(values(host), defaults, layer);

@@ -60,6 +60,8 @@ record ConnectionSettings(Map<DeploymentKey, Value> keys, boolean complete) {
     private static final Map<String, String> LETTERS =
             Map.of("-J", "proxyjump", "-F", "configfile", "-i", "identityfile", "-p", "port", "-l", "user");
 
+    private static final Pattern CREDENTIAL = Pattern.compile("pass|secret|token|_key$|_key_id$");
+
     private static final Pattern JUMP = Pattern.compile("ssh (?:-p ([0-9]+) )?([\\w.@-]+) ");
 
     /** Whether {@code name} is a variable with which Ansible connects. */
@@ -94,6 +96,11 @@ record ConnectionSettings(Map<DeploymentKey, Value> keys, boolean complete) {
     /** Whether suil works without the variable. */
     boolean isNeedless() {
         return complete && keys.isEmpty();
+    }
+
+    /** Whether Ansible needs the variable itself to run on suil's inventory. A password is never kept in plain text. */
+    boolean isOnlyAnsibles(String name) {
+        return (keys.isEmpty() || !complete) && !CREDENTIAL.matcher(name).find();
     }
 
     /** Converts {@code ssh} arguments to settings. */

@@ -3,13 +3,14 @@ package dev.suil.internal.importing.ansible;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
+import dev.suil.data.Reference;
 import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Tag;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
-import dev.suil.internal.secret.EncryptedValue;
+import dev.suil.internal.secret.SecretSyntax;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.yaml.YamlScalars;
@@ -46,16 +47,18 @@ final class LayerDraft {
 
     private final String file;
     private final String connectionFile;
+    private final SecretSyntax syntax;
     private final List<String> head = new ArrayList<>();
     private final Map<KeyPath, Optional<Written>> values = new LinkedHashMap<>();
     private final Map<KeyPath, Tag> tags = new HashMap<>();
 
-    LayerDraft(String file) {
-        this(file, file);
+    LayerDraft(String file, SecretSyntax syntax) {
+        this(file, file, syntax);
     }
 
     /** @param connectionFile the file that contains {@code deployment} */
-    LayerDraft(String file, String connectionFile) {
+    LayerDraft(String file, String connectionFile, SecretSyntax syntax) {
+        this.syntax = syntax;
         this.file = file;
         this.connectionFile = connectionFile;
     }
@@ -161,13 +164,18 @@ final class LayerDraft {
         return entries.isEmpty() ? "" : fits ? line : key + ":\n" + String.join("", entries);
     }
 
-    private static String entry(String name, Optional<Written> value, Optional<Tag> tag) {
+    private String entry(String name, Optional<Written> value, Optional<Tag> tag) {
         String start = "  " + YamlScalars.text(name) + ":";
         if (value.isEmpty()) {
             return start + " " + Tag.DELETE + "\n";
         }
         String entry = YamlWriter.entry(name, plain(value.get(), true), 2);
-        return tag.isEmpty() ? entry : start + " " + tag.get() + entry.substring(start.length());
+        if (tag.isEmpty()) {
+            return entry;
+        }
+        String rest = entry.substring(start.length());
+        // In valid YAML, a value has only one tag.
+        return start + " " + tag.get() + (value.get() instanceof Reference ? rest.replaceFirst("^ !", "+") : rest);
     }
 
     /**
@@ -175,7 +183,7 @@ final class LayerDraft {
      *
      * @param inline whether a short list or mapping may be on one line
      */
-    private static Object plain(Written value, boolean inline) {
+    private Object plain(Written value, boolean inline) {
         Optional<String> line = inline ? line(value) : Optional.empty();
         Entries<? extends Written> mapping = Contents.entries(value);
         if (line.isPresent()) {
@@ -192,7 +200,7 @@ final class LayerDraft {
             boolean all = items.stream().allMatch(item -> line(item).isPresent());
             return items.stream().map(item -> plain(item, all)).toList();
         } else if (value instanceof Secret secret && secret.parts().get(0) instanceof Secret.Ciphertext ciphertext) {
-            return new YamlWriter.AsWritten(EncryptedValue.write(ciphertext.bytes()));
+            return new YamlWriter.AsWritten(syntax.write(ciphertext.bytes()));
         }
         return value;
     }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 
 /**
  * Converts variables to data. Connection variables go into {@code deployment}, and all others into the module
- * {@link #MODULE}. Adds a note for anything that is changed or omitted.
+ * {@link #MODULE}, as do those that {@code deployment} cannot give back to Ansible. Adds a note for anything that is changed or omitted.
  */
 final class VariableData {
 
@@ -136,6 +136,10 @@ final class VariableData {
             }
             data.put(path, kept);
         });
+        if (settings.isOnlyAnsibles(name)) {
+            KeyPath path = KeyPath.of(MODULE, name);
+            data.put(path, value(value, host, path, layer.file(path)));
+        }
         if (!settings.complete()) {
             note(Note.Kind.CONNECTION, value.origin(), KeyPath.of(name), layer.file());
         }

@@ -1,8 +1,8 @@
 package dev.suil.internal.importing.draft;
 
 import dev.suil.internal.secret.Age;
-import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.secret.Recipients;
+import dev.suil.internal.secret.SecretSyntax;
 import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.yaml.YamlScalars;
@@ -158,16 +158,16 @@ public final class ModuleDraft {
     }
 
     /** The files of the module, by their path in its folder. */
-    public Map<String, Bytes> files() {
+    public Map<String, Bytes> files(SecretSyntax syntax) {
         Map<String, Bytes> all = new TreeMap<>(files);
         all.put("module.yaml", Bytes.of(module()));
         if (!used.isEmpty()) {
-            all.put("data/main.yaml", Bytes.of(data()));
+            all.put("data/main.yaml", Bytes.of(data(syntax)));
         }
         return all;
     }
 
-    private String data() {
+    private String data(SecretSyntax syntax) {
         StringBuilder text = new StringBuilder(Messages.text("ModuleDraft.secretsHeader", Recipients.FILE, name))
                 .append("\n")
                 .append(YamlScalars.text(name))
@@ -175,7 +175,7 @@ public final class ModuleDraft {
         secrets.forEach((value, key) -> {
             if (used.contains(key)) {
                 byte[] plain = value.getBytes(StandardCharsets.UTF_8);
-                String encrypted = EncryptedValue.write(Age.encrypt(plain, Objects.requireNonNull(recipients)));
+                String encrypted = syntax.write(Age.encrypt(plain, Objects.requireNonNull(recipients)));
                 text.append("    ").append(key).append(": ").append(encrypted).append('\n');
             }
         });

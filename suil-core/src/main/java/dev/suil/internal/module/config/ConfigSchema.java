@@ -17,6 +17,7 @@ import dev.suil.data.Value;
 import dev.suil.internal.json.PublicTree;
 import dev.suil.internal.support.data.Kinds;
 import dev.suil.internal.support.data.NothingFound;
+import dev.suil.internal.support.data.Overrides;
 import dev.suil.internal.support.data.Truth;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
@@ -118,9 +119,9 @@ public final class ConfigSchema {
         return tree;
     }
 
-    /** {@code configuration}, with words such as {@code no} converted to booleans if the schema requires a boolean. */
+    /** {@code configuration}, with words such as {@code no} converted to the type that the schema requires. */
     public Mapping typed(Mapping configuration) {
-        return new SchemaBooleans(new Subschemas(tree)).typed(configuration) instanceof Mapping typed
+        return new SchemaTypes(new Subschemas(tree)).typed(configuration) instanceof Mapping typed
                 ? typed
                 : configuration;
     }
@@ -167,12 +168,12 @@ public final class ConfigSchema {
     }
 
     /**
-     * Converts the words yes, no, on and off to booleans if a schema requires a boolean, for validation and for JSON
-     * output. If the schema also allows a string, the word is left unchanged.
+     * Converts the words yes, no, on and off to booleans if a schema requires a boolean, and the strings of
+     * {@link Overrides} to numbers, for validation and for JSON output. If the schema also allows a string, it stays one.
      *
      * @param parts the schema
      */
-    private record SchemaBooleans(Subschemas parts) {
+    private record SchemaTypes(Subschemas parts) {
 
         Value typed(Value value) {
             return typed(value, List.of(parts.root()));
@@ -199,15 +200,20 @@ public final class ConfigSchema {
                 }
                 return new Sequence(typed, sequence.origin());
             }
-            Boolean word = value instanceof Scalar scalar && scalar.type() == Scalar.Type.TEXT
-                    ? Truth.ofWord(scalar.text())
-                    : null;
-            return word == null || !wantsBoolean(all)
-                    ? value
-                    : new Scalar(Scalar.Type.BOOLEAN, word.toString(), value.origin());
+            if (!(value instanceof Scalar scalar) || scalar.type() != Scalar.Type.TEXT) {
+                return value;
+            }
+            Boolean word = Truth.ofWord(scalar.text());
+            if (word != null) {
+                return wants("boolean", all) ? new Scalar(Scalar.Type.BOOLEAN, word.toString(), value.origin()) : value;
+            }
+            Scalar number = Overrides.asNumber(scalar);
+            return number.type() != Scalar.Type.TEXT && (wants("integer", all) || wants("number", all))
+                    ? number
+                    : value;
         }
 
-        private static boolean wantsBoolean(List<JsonNode> schemas) {
+        private static boolean wants(String wanted, List<JsonNode> schemas) {
             List<String> types = new ArrayList<>();
             for (JsonNode schema : schemas) {
                 JsonNode type = schema.path("type");
@@ -217,7 +223,7 @@ public final class ConfigSchema {
                     types.add(type.asText());
                 }
             }
-            return types.contains("boolean") && !types.contains("string");
+            return types.contains(wanted) && !types.contains("string");
         }
     }
 

@@ -112,7 +112,9 @@ public final class Merge {
                                 ? lookup.one()
                                         ? Messages.text("Merge.replaceWithOneHint")
                                         : Messages.text("Merge.replaceWithLookupHint")
-                                : Messages.text("Merge.replaceKindHint", Kinds.of(below))));
+                                : above instanceof Reference
+                                        ? Messages.text("Merge.replaceWithReferenceHint", Kinds.of(below))
+                                        : Messages.text("Merge.replaceKindHint", Kinds.of(below))));
         return below;
     }
 

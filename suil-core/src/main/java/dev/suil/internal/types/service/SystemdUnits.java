@@ -1,9 +1,11 @@
 package dev.suil.internal.types.service;
 
 import dev.suil.internal.support.text.Bundled;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AnswerReader;
 import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.resource.Fact;
+import dev.suil.resource.FactException;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
@@ -55,7 +57,9 @@ public final class SystemdUnits extends BuiltInSource<String, SystemdUnit> {
             for (String line = answer.next(); !line.isEmpty(); line = answer.next()) {
                 int equals = line.indexOf('=');
                 String[] judged = line.split("\\|", -1);
-                if (judged.length == 8 && judged[0].equals("unit")) {
+                if (line.equals("not-running")) {
+                    throw new FactException(Messages.text("SystemdUnits.notRunning", String.join(", ", keys)));
+                } else if (judged.length == 8 && judged[0].equals("unit")) {
                     health.computeIfAbsent(judged[1], any -> new ArrayList<>())
                             .add(new UnitHealth(judged[2], judged[3], judged[4]));
                 } else if (equals < 0) {

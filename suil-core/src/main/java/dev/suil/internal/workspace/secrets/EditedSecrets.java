@@ -3,11 +3,11 @@ package dev.suil.internal.workspace.secrets;
 import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
 import dev.suil.internal.secret.Age;
-import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.secret.Identities;
 import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.secret.Redactor;
 import dev.suil.internal.secret.SecretException;
+import dev.suil.internal.secret.SecretSyntax;
 import dev.suil.internal.yaml.ReadSecrets;
 import dev.suil.internal.yaml.SecretSpan;
 import dev.suil.internal.yaml.YamlReader;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A file decrypted for editing. Each secret is written as {@code !SECRET} and a YAML string. After editing, changed
  * secrets are encrypted again. A secret with the same text keeps its ciphertext, even if it was moved. A secret that no
- * key can decrypt, or that is not text, stays {@code !ENC[...]} in the editor too. This object contains plaintext
+ * key can decrypt, or that is not text, stays encrypted in the editor too. This object contains plaintext
  * values, so discard it soon.
  */
 public final class EditedSecrets {
@@ -80,7 +80,7 @@ public final class EditedSecrets {
         List<Opened> opened = new ArrayList<>();
         for (SecretSpan.Encrypted span : file.encrypted()) {
             // An anchor after the tag cannot follow '!SECRET' and a string, so this secret stays encrypted.
-            boolean anchored = file.text().substring(span.to()).stripLeading().startsWith("&");
+            boolean anchored = !span.afterTag().isEmpty();
             opened.add(new Opened(span, file.text(span), anchored ? null : text(span, identities)));
         }
         String plain = plain(file, opened, true);
@@ -169,9 +169,12 @@ public final class EditedSecrets {
     /**
      * Encrypts the values that are marked as secrets in {@code edited}.
      *
+     * @param preferred the syntax of new secrets, unless the file has one in valid YAML already
      * @throws SuilException if the edited text is invalid; locations refer to {@code edited}
      */
-    public Encrypted encrypt(String edited, Recipients recipients) {
+    public Encrypted encrypt(String edited, Recipients recipients, SecretSyntax preferred) {
+        boolean valid = opened.stream().anyMatch(secret -> secret.span.syntax() == SecretSyntax.YAML);
+        SecretSyntax syntax = valid ? SecretSyntax.YAML : preferred;
         ReadSecrets read = YamlReader.readSecrets(edited.getBytes(StandardCharsets.UTF_8), file.name());
         if (!read.problems().isEmpty()) {
             throw new SuilException(redacted(read.problems()));
@@ -189,11 +192,11 @@ public final class EditedSecrets {
                 kept++;
             } else if (span instanceof SecretSpan.Plain plainSpan) {
                 byte[] bytes = plainSpan.text().getBytes(StandardCharsets.UTF_8);
-                text.append(EncryptedValue.write(Age.encrypt(bytes, recipients)));
+                text.append(syntax.write(Age.encrypt(bytes, recipients)));
                 encrypted++;
             } else {
                 text.append(read.text(), span.from(), span.to());
-                kept++;
+                kept += span instanceof SecretSpan.Encrypted ? 1 : 0;
             }
             at = span.to();
         }

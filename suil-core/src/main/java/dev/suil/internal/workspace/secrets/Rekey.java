@@ -3,9 +3,9 @@ package dev.suil.internal.workspace.secrets;
 import dev.suil.SuilException;
 import dev.suil.data.Secret;
 import dev.suil.internal.secret.Age;
-import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.secret.Identities;
 import dev.suil.internal.secret.Recipients;
+import dev.suil.internal.secret.SecretSyntax;
 import dev.suil.internal.yaml.SecretSpan;
 import dev.suil.problem.Problem;
 import java.io.IOException;
@@ -13,19 +13,22 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
  * Re-encrypts every secret in a workspace for new recipients. Secrets with the same ciphertext get the same new one.
- * Each secret is written on one line; nothing else in a file changes. Nothing is written before {@link #write}.
+ * Each secret is written on one line, and stays valid YAML if it was; nothing else in a file changes. Nothing is written before {@link #write}.
  */
 public final class Rekey {
 
     private final List<SecretFile> files;
     private final Map<Secret, byte[]> renewed;
+    private final SecretSyntax syntax;
 
-    private Rekey(List<SecretFile> files, Map<Secret, byte[]> renewed) {
+    private Rekey(List<SecretFile> files, Map<Secret, byte[]> renewed, SecretSyntax syntax) {
+        this.syntax = syntax;
         this.files = files;
         this.renewed = renewed;
     }
@@ -35,7 +38,7 @@ public final class Rekey {
      *
      * @throws SuilException if a file is invalid or a secret cannot be decrypted, with all problems
      */
-    public static Rekey of(SecretFiles found, Identities identities, Recipients recipients) {
+    public static Rekey of(SecretFiles found, Identities identities, Recipients recipients, SecretSyntax syntax) {
         List<SecretFile> files = found.files().stream()
                 .filter(file -> !file.encrypted().isEmpty())
                 .toList();
@@ -47,7 +50,7 @@ public final class Rekey {
         Map<Secret, byte[]> renewed = secrets.parallelStream()
                 .collect(Collectors.toMap(
                         secret -> secret, secret -> Age.encrypt(identities.decrypt(ciphertext(secret)), recipients)));
-        return new Rekey(files, renewed);
+        return new Rekey(files, renewed, syntax);
     }
 
     /** The files that have secrets, sorted by name. */
@@ -74,8 +77,11 @@ public final class Rekey {
     }
 
     private String renewed(SecretFile file, SecretSpan span) {
-        byte[] ciphertext = span instanceof SecretSpan.Encrypted encrypted ? renewed.get(encrypted.secret()) : null;
-        return ciphertext == null ? file.text(span) : EncryptedValue.write(ciphertext);
+        if (!(span instanceof SecretSpan.Encrypted old)) {
+            return file.text(span);
+        }
+        return (old.syntax() == SecretSyntax.YAML ? old.syntax() : syntax)
+                .write(Objects.requireNonNull(renewed.get(old.secret())), old.afterTag());
     }
 
     static byte[] ciphertext(Secret secret) {

@@ -8,6 +8,7 @@ import dev.suil.data.Written;
 import dev.suil.data.WrittenMapping;
 import dev.suil.data.WrittenSequence;
 import dev.suil.internal.secret.PlainSecrets;
+import dev.suil.internal.secret.SopsFiles;
 import dev.suil.internal.support.text.TextFiles;
 import dev.suil.internal.yaml.ReadSecrets;
 import dev.suil.internal.yaml.SecretSpan;
@@ -19,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class SecretFile {
 
     private static final String BYTE_ORDER_MARK = TextFiles.BYTE_ORDER_MARK;
+    private static final String NOT_A_SECRET = "# not a secret";
 
     private final String name;
     private final Path path;
@@ -74,15 +77,31 @@ public final class SecretFile {
                 .toList();
     }
 
+    /** The secrets that come from the environment. */
+    public List<SecretSpan.Variable> variables() {
+        return spans().stream()
+                .filter(SecretSpan.Variable.class::isInstance)
+                .map(SecretSpan.Variable.class::cast)
+                .toList();
+    }
+
     /** The file's problems. If there are any, {@link #spans} may be incomplete. */
     public List<Problem> problems() {
         return read.problems();
     }
 
-    /** Warnings for strings that look like secrets and are not encrypted. */
+    /** Warnings for strings that look like secrets and are not encrypted, unless a comment on their line denies it. */
     public List<Problem> plain() {
         @Nullable Written root = read.root();
-        return root == null ? List.of() : PlainSecrets.find(root);
+        if (root == null || SopsFiles.metadata(root).isPresent()) {
+            return List.of();
+        }
+        List<String> lines = read.text().lines().toList();
+        return PlainSecrets.find(root).stream()
+                .filter(warning -> !lines.get(
+                                Objects.requireNonNull(warning.place()).line() - 1)
+                        .contains(NOT_A_SECRET))
+                .toList();
     }
 
     /** The value at {@code path}, without merge tags; a number is a position in a list. */

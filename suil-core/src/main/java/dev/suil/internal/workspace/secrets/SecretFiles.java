@@ -4,6 +4,7 @@ import dev.suil.data.Origin;
 import dev.suil.internal.revision.DiskFolder;
 import dev.suil.internal.secret.Identities;
 import dev.suil.internal.secret.Recipients;
+import dev.suil.internal.secret.SecretVariables;
 import dev.suil.internal.secret.Secrets;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.TemporaryFiles;
@@ -11,6 +12,7 @@ import dev.suil.internal.workspace.FileTrees;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -35,6 +37,9 @@ import java.util.TreeMap;
  */
 public record SecretFiles(List<SecretFile> files, List<Problem> problems, List<String> leftovers) {
 
+    /** A larger file is no layer. */
+    private static final int LARGEST = 16 << 20;
+
     public SecretFiles {
         files = List.copyOf(files);
         problems = List.copyOf(problems);
@@ -43,9 +48,7 @@ public record SecretFiles(List<SecretFile> files, List<Problem> problems, List<S
 
     /** Reads all of these files in {@code workspace}. If several links lead to a file, it is read once. */
     public static SecretFiles read(Path workspace) {
-        Walk walk = new Walk(workspace);
-        walk.below("data");
-        walk.below("modules");
+        Walk walk = Walk.of(workspace);
         List<SecretFile> files = new ArrayList<>();
         List<Problem> problems = new ArrayList<>(walk.problems);
         Set<Path> seen = new HashSet<>();
@@ -61,6 +64,40 @@ public record SecretFiles(List<SecretFile> files, List<Problem> problems, List<S
             }
         });
         return new SecretFiles(files, problems, walk.leftovers);
+    }
+
+    /** The names after {@code !ENV} in the files of {@code workspace}. Only files with that tag are parsed. */
+    public static Set<String> variables(Path workspace) {
+        Set<String> names = new HashSet<>();
+        Walk.of(workspace).found.forEach((name, path) -> {
+            try {
+                if (Files.size(path) <= LARGEST
+                        && new String(Files.readAllBytes(path), StandardCharsets.ISO_8859_1).contains("!ENV")) {
+                    SecretFile.read(path, name).variables().forEach(variable -> names.add(variable.name()));
+                }
+            } catch (IOException e) {
+                // A run that needs the file reports it.
+            }
+        });
+        return names;
+    }
+
+    /** Warnings for strings that look like secrets and are not encrypted. The tests of modules have only examples. */
+    public List<Problem> plain() {
+        return files.stream()
+                .filter(file -> !file.name().matches("modules/[^/]+/tests/.*"))
+                .flatMap(file -> file.plain().stream())
+                .toList();
+    }
+
+    /** A problem for each variable that has no value. */
+    public List<Problem> checkVariables(SecretVariables values) {
+        return Secrets.checkWhole(
+                files.stream()
+                        .flatMap(file -> file.variables().stream())
+                        .map(span -> new Secrets.Use(null, span.secret(), span.path()))
+                        .toList(),
+                Identities.none().with(List.of(), values));
     }
 
     /** Fully decrypts the secrets, and returns a problem for each location where that fails. */
@@ -85,11 +122,18 @@ public record SecretFiles(List<SecretFile> files, List<Problem> problems, List<S
         private final List<Problem> problems = new ArrayList<>();
         private final List<String> leftovers = new ArrayList<>();
 
-        Walk(Path workspace) {
+        private Walk(Path workspace) {
             this.workspace = workspace;
         }
 
-        void below(String folder) {
+        static Walk of(Path workspace) {
+            Walk walk = new Walk(workspace);
+            walk.below("data");
+            walk.below("modules");
+            return walk;
+        }
+
+        private void below(String folder) {
             Path start = workspace.resolve(folder);
             if (!Files.isDirectory(start)) {
                 return;

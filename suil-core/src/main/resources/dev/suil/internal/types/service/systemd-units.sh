@@ -45,7 +45,9 @@ suil_lacks_link() {
   systemctl cat -- "$1" 2>/dev/null | grep '^WantedBy=' | tail -n 1 | grep -q '=[[:space:]]*[[:alnum:]]'
 }
 suil_units() {
-  units=$(suil_show "$@") || return 1
+  # In a chroot, systemctl succeeds without an answer.
+  units=$(suil_show "$@") || [ ! -d /run/systemd/system ] || return 1
+  case $units in *LoadState=*) ;; *) echo not-running; return 0 ;; esac
   suil_judge_shown "$@" <<END
 $units
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.Recipients;
+import dev.suil.internal.secret.SecretSyntax;
 import dev.suil.internal.workspace.NewFiles;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.FactException;
@@ -38,7 +39,7 @@ final class HostDraftTest {
     }
 
     private static String file(ModuleDraft draft, String name) {
-        Bytes content = draft.files().get(name);
+        Bytes content = draft.files(SecretSyntax.BRACKETS).get(name);
         return content == null ? "" : new String(content.toArray(), StandardCharsets.UTF_8);
     }
 
@@ -60,7 +61,7 @@ final class HostDraftTest {
     void aHostThatWasConfiguredByHandBecomesAModule(String release) throws IOException {
         ModuleDraft draft = draft(Files.readString(RECORDED.resolve(release + ".txt")), RECIPIENTS);
         Path expected = RECORDED.resolve(release + ".yaml");
-        String files = draft.files().keySet().stream()
+        String files = draft.files(SecretSyntax.BRACKETS).keySet().stream()
                 .filter(name -> !name.equals("module.yaml"))
                 .map(name -> "# " + name + "\n")
                 .collect(Collectors.joining());
@@ -70,7 +71,7 @@ final class HostDraftTest {
             Files.writeString(expected, drafted);
         }
         assertThat(drafted).isEqualTo(Files.readString(expected));
-        assertThat(draft.files().values())
+        assertThat(draft.files(SecretSyntax.BRACKETS).values())
                 .allSatisfy(file -> assertThat(new String(file.toArray(), StandardCharsets.ISO_8859_1))
                         .doesNotContain("plain-", "plain Shop", "PRIVATE KEY"));
     }
@@ -100,7 +101,7 @@ final class HostDraftTest {
                         + "end\n",
                 null);
 
-        assertThat(draft.files()).containsOnlyKeys("module.yaml");
+        assertThat(draft.files(SecretSyntax.BRACKETS)).containsOnlyKeys("module.yaml");
         assertThat(draft.leftOut()).containsEntry(ModuleDraft.SECRETS, "/etc/notes, /etc/shop.conf");
     }
 
@@ -120,7 +121,7 @@ final class HostDraftTest {
                         + "end\n",
                 RECIPIENTS);
 
-        assertThat(draft.files()).containsOnlyKeys("module.yaml");
+        assertThat(draft.files(SecretSyntax.BRACKETS)).containsOnlyKeys("module.yaml");
         assertThat(draft.groups()).isEmpty();
     }
 
@@ -162,11 +163,11 @@ final class HostDraftTest {
         ModuleDraft draft = draft(DEBIAN + entry("/etc/x", "644", "root", "x") + "end\n", null);
         Path folder = scratch.resolve("modules/web-01");
 
-        NewFiles.writeFolder(folder, draft.files());
+        NewFiles.writeFolder(folder, draft.files(SecretSyntax.BRACKETS));
 
         assertThat(folder.resolve("files/etc/x")).hasContent("x");
         assertThatExceptionOfType(FileAlreadyExistsException.class)
-                .isThrownBy(() -> NewFiles.writeFolder(folder, draft.files()));
+                .isThrownBy(() -> NewFiles.writeFolder(folder, draft.files(SecretSyntax.BRACKETS)));
         try (Stream<Path> all = Files.list(scratch.resolve("modules"))) {
             assertThat(all).containsExactly(folder);
         }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.suil.data.Mapping;
 import dev.suil.internal.secret.Age;
-import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.secret.Recipients;
+import dev.suil.internal.secret.SecretSyntax;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.yaml.YamlReader;
 import dev.suil.problem.Problem;
@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -151,7 +152,7 @@ class ConfigSchemaTest {
 
     @Test
     void secretIsValidatedAsAnOpaqueString() {
-        String payload = EncryptedValue.write(Age.encrypt(
+        String payload = SecretSyntax.BRACKETS.write(Age.encrypt(
                 "x".getBytes(StandardCharsets.UTF_8),
                 Recipients.parse(Age.newKey().recipient())));
 
@@ -198,5 +199,22 @@ class ConfigSchemaTest {
         assertThat(problems.list())
                 .extracting(Problem::code, p -> String.valueOf(p.place()), Problem::message)
                 .containsExactly(tuple(ProblemCode.MODULE_CONFIG, "modules/m/schema.yaml:3:" + column, message));
+    }
+
+    @Test
+    void stringOfAnOverrideCountsAsANumber() {
+        byte[] text = "properties: {port: {type: integer, maximum: 99}, name: {type: string}}"
+                .getBytes(StandardCharsets.UTF_8);
+        ConfigSchema schema =
+                ConfigSchema.read("m", text, "schema.yaml", new Problems()).orElseThrow();
+        BiFunction<String, String, List<Problem>> problems = (yaml, source) ->
+                schema.problems((Mapping) YamlReader.readValue(yaml, source).root());
+
+        assertThat(problems.apply("{port: '77', name: '1'}", "--set m")).isEmpty();
+        assertThat(problems.apply("{port: '100'}", "--set m"))
+                .singleElement()
+                .asString()
+                .contains("99");
+        assertThat(problems.apply("{port: '77'}", "data/m.yaml")).hasSize(1);
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.suil.SuilException;
 import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.Identities;
+import dev.suil.internal.secret.SecretSyntax;
 import dev.suil.internal.yaml.SecretSpan;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -68,7 +69,7 @@ final class EditedSecretsTest {
         }) {
             SecretFile file = site.file("f.yaml", template.replace("S", site.secret(plain)));
             EditedSecrets edited = EditedSecrets.open(file, site.identities());
-            EditedSecrets.Encrypted result = edited.encrypt(edited.text(), site.recipients());
+            EditedSecrets.Encrypted result = edited.encrypt(edited.text(), site.recipients(), SecretSyntax.BRACKETS);
 
             assertThat(edited.isUnchanged(result))
                     .as("%s with '%s':%n%s", template, plain, edited.text())
@@ -96,7 +97,8 @@ final class EditedSecretsTest {
         String kept = site.secret("kept");
         SecretFile file = site.file("f.yaml", "a: " + kept + " # c\nb: " + site.secret("old") + "\n");
         EditedSecrets edited = EditedSecrets.open(file, site.identities());
-        EditedSecrets.Encrypted result = edited.encrypt(edited.text().replace("old", "new"), site.recipients());
+        EditedSecrets.Encrypted result =
+                edited.encrypt(edited.text().replace("old", "new"), site.recipients(), SecretSyntax.BRACKETS);
 
         SecretFile now = site.file("g.yaml", result.bytes());
         assertThat(result.encrypted()).isEqualTo(1);
@@ -110,7 +112,8 @@ final class EditedSecretsTest {
         String two = site.secret("two");
         EditedSecrets edited =
                 EditedSecrets.open(site.file("f.yaml", "a: " + one + "\nb: " + two + "\n"), site.identities());
-        EditedSecrets.Encrypted result = edited.encrypt("x: !SECRET two\n\n\nb: !SECRET 'one'\n", site.recipients());
+        EditedSecrets.Encrypted result =
+                edited.encrypt("x: !SECRET two\n\n\nb: !SECRET 'one'\n", site.recipients(), SecretSyntax.BRACKETS);
 
         assertThat(new String(result.bytes(), StandardCharsets.UTF_8))
                 .isEqualTo("x: " + two + "\n\n\nb: " + one + "\n");
@@ -120,7 +123,8 @@ final class EditedSecretsTest {
     void twoEqualSecretsKeepTheirOwnCiphertexts() {
         String text = "a: " + site.secret("same") + "\nb: " + site.secret("same") + "\n";
         EditedSecrets edited = EditedSecrets.open(site.file("f.yaml", text), site.identities());
-        EditedSecrets.Encrypted result = edited.encrypt("b: !SECRET same\na: !SECRET same\n", site.recipients());
+        EditedSecrets.Encrypted result =
+                edited.encrypt("b: !SECRET same\na: !SECRET same\n", site.recipients(), SecretSyntax.BRACKETS);
 
         String[] lines = text.split("\n");
         assertThat(new String(result.bytes(), StandardCharsets.UTF_8)).isEqualTo(lines[1] + "\n" + lines[0] + "\n");
@@ -137,7 +141,7 @@ final class EditedSecretsTest {
             })
     void markedTextIsEncrypted(String text) {
         EditedSecrets edited = EditedSecrets.open(site.file("f.yaml", ""), site.identities());
-        EditedSecrets.Encrypted result = edited.encrypt(text, site.recipients());
+        EditedSecrets.Encrypted result = edited.encrypt(text, site.recipients(), SecretSyntax.BRACKETS);
         SecretFile now = site.file("g.yaml", result.bytes());
 
         assertThat(now.problems()).isEmpty();
@@ -152,7 +156,8 @@ final class EditedSecretsTest {
     @Test
     void blockKeepsItsNewline() {
         EditedSecrets edited = EditedSecrets.open(site.file("f.yaml", ""), site.identities());
-        EditedSecrets.Encrypted result = edited.encrypt("a: !SECRET |\n  one\n   two\n\nb: 1\n", site.recipients());
+        EditedSecrets.Encrypted result =
+                edited.encrypt("a: !SECRET |\n  one\n   two\n\nb: 1\n", site.recipients(), SecretSyntax.BRACKETS);
         SecretFile now = site.file("g.yaml", result.bytes());
 
         assertThat(plain(now, 0)).isEqualTo("one\n two\n");
@@ -171,14 +176,16 @@ final class EditedSecretsTest {
             })
     void invalidTextIsRefused(String text) {
         EditedSecrets edited = EditedSecrets.open(site.file("f.yaml", ""), site.identities());
-        assertThatThrownBy(() -> edited.encrypt(text, site.recipients())).isInstanceOf(SuilException.class);
+        assertThatThrownBy(() -> edited.encrypt(text, site.recipients(), SecretSyntax.BRACKETS))
+                .isInstanceOf(SuilException.class);
     }
 
     @Test
     void brokenTextIsRefusedWithoutShowingASecret() {
         SecretFile file = site.file("f.yaml", "a: " + site.secret("correct-horse") + "\n");
         EditedSecrets edited = EditedSecrets.open(file, site.identities());
-        assertThatThrownBy(() -> edited.encrypt("a: !correct-horse x\nb: *correct-horse\n", site.recipients()))
+        assertThatThrownBy(() -> edited.encrypt(
+                        "a: !correct-horse x\nb: *correct-horse\n", site.recipients(), SecretSyntax.BRACKETS))
                 .isInstanceOf(SuilException.class)
                 .hasMessageNotContaining("correct-horse")
                 .hasMessageContaining("***");
@@ -189,7 +196,7 @@ final class EditedSecretsTest {
         String text = "a: " + site.secret("foreign") + "\n";
         EditedSecrets edited = EditedSecrets.open(
                 site.file("f.yaml", text), Identities.parse(Age.newKey().identity()));
-        EditedSecrets.Encrypted result = edited.encrypt(edited.text(), site.recipients());
+        EditedSecrets.Encrypted result = edited.encrypt(edited.text(), site.recipients(), SecretSyntax.BRACKETS);
 
         assertThat(edited.text()).isEqualTo(text);
         assertThat(edited.hidden()).isEqualTo(1);

@@ -7,6 +7,7 @@ import dev.suil.SuilException;
 import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.Identities;
 import dev.suil.internal.secret.Recipients;
+import dev.suil.internal.secret.SecretSyntax;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.io.IOException;
@@ -146,7 +147,8 @@ final class RekeyTest {
     }
 
     private Rekey rekey() {
-        return Rekey.of(SecretFiles.read(folder), site.identities(), Recipients.parse(next.recipient()));
+        return Rekey.of(
+                SecretFiles.read(folder), site.identities(), Recipients.parse(next.recipient()), SecretSyntax.BRACKETS);
     }
 
     private List<String> names() throws IOException {

@@ -1,9 +1,9 @@
 package dev.suil.internal.workspace.secrets;
 
 import dev.suil.internal.secret.Age;
-import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.secret.Identities;
 import dev.suil.internal.secret.Recipients;
+import dev.suil.internal.secret.SecretSyntax;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -28,7 +28,7 @@ record SecretsSite(Path root, Age.NewKey key) {
 
     /** Encrypts {@code plain} as an {@code !ENC[...]} value. */
     String secret(String plain) {
-        return EncryptedValue.write(Age.encrypt(plain.getBytes(StandardCharsets.UTF_8), recipients()));
+        return SecretSyntax.BRACKETS.write(Age.encrypt(plain.getBytes(StandardCharsets.UTF_8), recipients()));
     }
 
     SecretFile file(String name, String text) {

@@ -44,16 +44,26 @@ public final class FactsFolder {
 
     private final Path folder;
     private final boolean renews;
+    private final Set<String> unsaved;
     private final Map<String, Set<KeyPath>> changed = new ConcurrentHashMap<>();
 
     public FactsFolder(Path workspace) {
-        this(workspace, false);
+        this(workspace, false, Set.of());
     }
 
-    /** @param renews whether facts that have not changed get a new time too */
-    public FactsFolder(Path workspace, boolean renews) {
+    /**
+     * @param renews whether facts that have not changed get a new time too
+     * @param unsaved the nodes whose facts stay as they are
+     */
+    public FactsFolder(Path workspace, boolean renews, Set<String> unsaved) {
+        this.unsaved = Set.copyOf(unsaved);
         this.folder = workspace.resolve("facts");
         this.renews = renews;
+    }
+
+    /** Whether what a run reads from {@code node} is saved. */
+    public boolean saves(String node) {
+        return !unsaved.contains(node);
     }
 
     /** The facts whose values this object has added, replaced or removed, by node. */

@@ -24,6 +24,7 @@ import dev.suil.resource.NodeContext;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.internal.record.FactsFolder;
 import dev.suil.ssh.internal.record.LastLookups;
+import dev.suil.ssh.internal.transport.ChildEnvironment;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -218,6 +219,7 @@ final class CheckedData {
                 uses.addAll(declarer.secrets(node));
             }
         }
+        ChildEnvironment.hide(uses);
         problems.addAll(Secrets.check(uses, identities, workers));
         if (!factsOnly) {
             workers.map(directory.nodes(), node -> problems(node, facts, hosts)).forEach(problems::addAll);

@@ -33,6 +33,7 @@ import dev.suil.ssh.internal.remote.ApplyChannel;
 import dev.suil.ssh.internal.remote.ApplyRefusedException;
 import dev.suil.ssh.internal.remote.Reading;
 import dev.suil.ssh.internal.remote.StateFiles;
+import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.Transport;
 import java.io.InputStream;
 import java.time.Duration;
@@ -187,13 +188,12 @@ public final class EachHost {
     private RunResult visit(Visit visit) {
         SuilException.throwIfAny(inputs.problems(settings, directory));
         Identities identities = inputs.identities(settings);
-        List<Problem> problems = Secrets.check(
-                directory.nodes().stream()
-                        .flatMap(node -> ConnectionSecrets.of(inputs.deployment(node)).stream())
-                        .toList(),
-                identities,
-                inputs.surroundings().workers());
-        SuilException.throwIfAny(problems);
+        List<Secrets.Use> uses = directory.nodes().stream()
+                .flatMap(node -> ConnectionSecrets.of(inputs.deployment(node)).stream())
+                .toList();
+        ChildEnvironment.hide(uses);
+        SuilException.throwIfAny(
+                Secrets.check(uses, identities, inputs.surroundings().workers()));
         long start = System.nanoTime();
         listener.on(new RunEvent.RunStarted(directory, settings.dryRun()));
         directory.nodes().forEach(node -> results.put(node.name(), NodeResult.NOT_REACHED));

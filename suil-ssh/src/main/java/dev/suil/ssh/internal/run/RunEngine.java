@@ -121,9 +121,20 @@ public final class RunEngine {
                 .map(node -> Messages.text("RunEngine.notInPlan", node.name(), node.message()))
                 .forEach(text -> listener.on(new RunEvent.Notice(null, text, NoticeCode.NOT_IN_PLAN)));
         try (transport) {
+            Set<String> elsewhere = OverriddenAddresses.of(directory, inputs);
+            if (!elsewhere.isEmpty()) {
+                listener.on(new RunEvent.Notice(
+                        null,
+                        Messages.text("RunEngine.factsNotSaved", String.join(", ", elsewhere)),
+                        NoticeCode.OTHER));
+            }
             RunContext context = new RunContext(
                     new RunSource(
-                            state, data.touching(directory), operator, checkout, new FactsFolder(state, factsOnly)),
+                            state,
+                            data.touching(directory),
+                            operator,
+                            checkout,
+                            new FactsFolder(state, factsOnly, elsewhere)),
                     settings,
                     factsOnly,
                     directory,

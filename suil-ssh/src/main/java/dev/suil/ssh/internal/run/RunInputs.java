@@ -54,9 +54,9 @@ public interface RunInputs {
     /** Reads all that the run may need later, so that an edit cannot stop it halfway. */
     void secure();
 
-    /** The age keys of {@code settings}, and the secrets that the program holds. */
+    /** The age keys of {@code settings}, and the secrets that are not in the data. */
     default Identities identities(RunSettings settings) {
-        return Identities.of(settings.ageKeys()).with(surroundings().secrets());
+        return surroundings().identities(settings.ageKeys());
     }
 
     /**

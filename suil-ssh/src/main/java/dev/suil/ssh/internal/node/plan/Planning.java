@@ -45,8 +45,10 @@ public final class Planning {
     public CheckedPlan plan(Inspection found) throws NodeFailure, TransportException {
         NodePlanner planner = new NodePlanner(found.scope(), found.declared());
         NodePlanner.Result planned = session.timeline().step(Step.QUEUE, () -> ask(planner, found));
-        new LeftoverCache(context.source().state(), session.name())
-                .write(new LeftoverCache.Expected(planned.leftovers().expected(), planned.dependencies()));
+        if (context.facts().saves(session.name())) {
+            new LeftoverCache(context.source().state(), session.name())
+                    .write(new LeftoverCache.Expected(planned.leftovers().expected(), planned.dependencies()));
+        }
         NodePlan work = !context.settings().handlersLater()
                 ? planned.plan()
                 : (planned.due().resources().isEmpty() ? planned.due() : planned.plan()).withoutHandlers();

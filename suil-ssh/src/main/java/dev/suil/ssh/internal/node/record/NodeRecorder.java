@@ -146,7 +146,9 @@ public final class NodeRecorder {
         }
         Facts facts = session.reader().known();
         for (Desired module : desired()) {
-            if (module.touched() && !RemovalOrder.isOwn(module.module())) {
+            if (module.touched()
+                    && !RemovalOrder.isOwn(module.module())
+                    && context.facts().saves(session.name())) {
                 context.facts().writeModule(session.name(), module.module(), safe.withoutSecrets(shown(module, facts)));
             }
         }

@@ -1,0 +1,56 @@
+package dev.suil.ssh.internal.run;
+
+import dev.suil.Directory;
+import dev.suil.Node;
+import dev.suil.Run;
+import dev.suil.SuilException;
+import dev.suil.internal.workspace.Deployment;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Finds the nodes whose address comes from {@code --set}. Such a run may reach a spare host instead of the node's own. */
+final class OverriddenAddresses {
+
+    private OverriddenAddresses() {}
+
+    /** An override can also reach the address through a reference, so this compares the nodes with and without them. */
+    static Set<String> of(Directory directory, RunInputs inputs) {
+        Run run = directory.run();
+        if (run.overrides().isEmpty()) {
+            return Set.of();
+        }
+        Map<String, List<Object>> usual = new HashMap<>();
+        try {
+            inputs.reachable(new Run(
+                            run.kind(),
+                            run.name(),
+                            run.limits(),
+                            run.only(),
+                            null,
+                            null,
+                            run.scope(),
+                            List.of(),
+                            null,
+                            run.phases(),
+                            run.job(),
+                            run.skipped()))
+                    .nodes()
+                    .forEach(node -> usual.put(node.name(), address(inputs.deployment(node))));
+        } catch (SuilException e) {
+            // Without the overrides, no node has an address.
+        }
+        return directory.nodes().stream()
+                .filter(node -> !address(inputs.deployment(node)).equals(usual.get(node.name())))
+                .map(Node::name)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static List<Object> address(Deployment to) {
+        return Arrays.asList(to.connector().isSsh(), to.host(), to.port(), to.proxyJump(), to.configFile());
+    }
+}
