@@ -26,26 +26,27 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class RealNodesWithoutSystemdTest {
 
     private static final String HOST = "web-01.example.com";
+    private static final String CHROOT = """
+            mount -t tmpfs none /mnt && cd / && for d in *; do
+              if [ -L $d ]; then cp -P $d /mnt; elif [ -d $d ] && [ $d != mnt ]; then mkdir /mnt/$d && mount --rbind $d /mnt/$d; fi
+            done && chroot /mnt""";
 
     private final RealNodes nodes = RealNodes.of(HOST);
 
     @TempDir
     Path folder;
 
-    /** A container has its own processes. In a chroot, systemctl sees that the first process has another root. */
+    /** Without its files in /run, systemctl fails, as in a container. In a chroot, it succeeds and does nothing. */
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "",
-                "mount -t tmpfs none /mnt && for d in /*; do [ $d = /mnt ] || if [ -L $d ]; then cp -P $d /mnt; elif [ -d $d ]; then mkdir /mnt$d && mount --rbind $d /mnt$d; fi; done && chroot /mnt"
-            })
+    @ValueSource(strings = {"", CHROOT})
     void serviceGetsAClearErrorUnlessItIsLeftOut(String chroot) throws IOException {
         Shell shell = script -> {
             nodes.copy(HOST, Files.writeString(folder.resolve("script"), script), "/root/script");
             return Base64.getMimeDecoder()
                     .decode(nodes.shell(
                             HOST,
-                            "unshare -m sh -c 'mount -t tmpfs none /run && " + chroot + " sh </root/script' | base64"));
+                            "unshare -m sh -c 'mount -t tmpfs none /run && " + chroot
+                                    + " sh /root/script' 2>/dev/null | base64"));
         };
 
         assertThatThrownBy(() -> plan("{service: ssh, enabled: yes}", shell))
