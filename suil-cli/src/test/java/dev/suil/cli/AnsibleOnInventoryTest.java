@@ -38,7 +38,7 @@ final class AnsibleOnInventoryTest {
                 web-01 http_port=81 ansible_host=192.0.2.1 ansible_port=2222
                 web-02 ansible_python_interpreter=/usr/bin/python3
                 [db]
-                db-01 ansible_user=ops ansible_timeout=30 ansible_ssh_common_args='-o Ciphers=aes256-ctr'
+                db-01 ansible_become=True ansible_user=ops ansible_timeout=30 ansible_ssh_common_args='-o Ciphers=aes256-ctr'
                 [backup]
                 web-01
                 db-01
@@ -61,6 +61,7 @@ final class AnsibleOnInventoryTest {
         sh("suil import ansible ../ansible/hosts");
         JsonNode after = exported();
 
+        assertThat(sh("suil nodes --ansible 2>&1 >/dev/null")).isEmpty();
         Map<String, Set<String>> groups = groups(before);
         // Every host is in the group of its phase, and so in a group.
         assertThat(groups(after))
@@ -72,7 +73,7 @@ final class AnsibleOnInventoryTest {
             ObjectNode now = after.at("/_meta/hostvars/" + host.getKey()).deepCopy();
             now.properties()
                     .removeIf(variable -> !host.getValue().has(variable.getKey())
-                            && variable.getKey().matches("suil_.*|ansible_(host|become)"));
+                            && variable.getKey().matches("suil_.*|ansible_host"));
             assertThat(now).as(host.getKey()).isEqualTo(host.getValue());
         });
     }

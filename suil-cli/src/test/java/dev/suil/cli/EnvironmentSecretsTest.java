@@ -96,6 +96,8 @@ final class EnvironmentSecretsTest extends PruningHost {
                 .contains("SHOP_PASSWORD is empty", "SUDO is not set", "DB_USER is not set", "DB_PASSWORD is not set")
                 .doesNotContain("variable UNUSED", "refused");
         assertThat(with("SHOP_PASSWORD", "\uFFFD", 3, "secrets check")).contains("not valid UTF-8", "UNUSED");
+        assertThat(with("SHOP_PASSWORD", "ENC[AES256_GCM,data:x]", 3, "apply --all --dry-run"))
+                .contains("sops exec-env");
     }
 
     @Test
@@ -136,7 +138,7 @@ final class EnvironmentSecretsTest extends PruningHost {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"\"tr0ub\\n4dor\"", "'tr0ub4dor"})
+    @ValueSource(strings = {"\"tr0ub\\n4dor\"", "'tr0ub4dor", "${A}tr0ub", "\"$(echo tr0ub)\""})
     void unclearValueInDotEnvIsAnError(String value) throws IOException {
         write(".env", "A=1\nSHOP_PASSWORD=" + value);
 

@@ -9,7 +9,9 @@ import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.render.Columns;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.problem.ProblemCode;
 import java.util.List;
+import java.util.Map;
 
 /** {@code suil nodes}: lists the nodes of the workspace and their roles. */
 final class NodesCommand implements Subcommand {
@@ -27,7 +29,11 @@ final class NodesCommand implements Subcommand {
     @Override
     public int run(Invocation invocation) {
         if (invocation.has(ANSIBLE)) {
-            Directory directory = invocation.resolve(Run.all());
+            Directory directory = invocation.open().resolve(Run.all(), Map.of());
+            // Ansible evaluates the templates in its variables, and prints every warning as an error.
+            invocation.warn(directory.warnings().stream()
+                    .filter(warning -> warning.code() != ProblemCode.WORKSPACE_TEMPLATE)
+                    .toList());
             invocation.print(out -> WorkspaceJson.ansibleInventory(directory, out));
             return ExitCode.OK;
         }

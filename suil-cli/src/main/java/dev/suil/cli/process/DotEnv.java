@@ -25,6 +25,8 @@ final class DotEnv {
     private static final Pattern SINGLE = Pattern.compile("'([^']*)'(?:\\s*|\\s+#.*)");
     private static final Pattern DOUBLE = Pattern.compile("\"((?:[^\"\\\\]++|\\\\.)*+)\"(?:\\s*|\\s+#.*)");
 
+    private static final Pattern EXPANSION = Pattern.compile("\\$[({]|`");
+
     /** A name, and a value in quotes or else the rest of the line. */
     private static final Pattern ASSIGNMENT = Pattern.compile("(?md)^[ \\t]*(?:export[ \\t]+)?(\\w+)[ \\t]*=[ \\t]*"
             + "((?:'[^']*'|\"(?:[^\"\\\\]++|\\\\.)*+\")(?=[ \\t]*$|[ \\t]+#)|.*)");
@@ -56,13 +58,22 @@ final class DotEnv {
                 .map(found -> {
                     int number = (int) text.substring(0, found.end(1)).lines().count();
                     String value = found.group(2).strip();
-                    Matcher quoted = DOUBLE.matcher(value);
-                    if (quoted.matches()
-                            && quoted.group(1).replaceAll("\\\\[\"\\\\$`]", "").contains("\\")) {
-                        throw bad(file.getFileName() + "", number, Messages.text("DotEnv.ambiguousBackslash"));
+                    String parsed = value(value, file.getFileName() + "", number);
+                    if (isAmbiguous(value, parsed)) {
+                        throw bad(file.getFileName() + "", number, Messages.text("DotEnv.ambiguous"));
                     }
-                    return value(value, file.getFileName() + "", number);
+                    return parsed;
                 });
+    }
+
+    /** Whether a shell or a dotenv library would expand a part of the value, or take a backslash for something else. */
+    private static boolean isAmbiguous(String written, String parsed) {
+        Matcher quoted = DOUBLE.matcher(written);
+        if (!quoted.matches()) {
+            return !written.startsWith("'") && EXPANSION.matcher(parsed).find();
+        }
+        String unescaped = quoted.group(1).replaceAll("\\\\[\"\\\\$`]", "");
+        return unescaped.contains("\\") || EXPANSION.matcher(unescaped).find();
     }
 
     private static String text(Path file) {

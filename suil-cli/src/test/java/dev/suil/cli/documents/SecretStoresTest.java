@@ -86,7 +86,7 @@ final class SecretStoresTest {
         try {
             sh("""
                     gpg --quiet --batch --passphrase '' --quick-generate-key ann@example.com future-default
-                    pass init ann@example.com && echo "$VALUE" | pass insert --echo shop/password""");
+                    pass init ann@example.com && printf '%s\\nlogin: shop\\n' "$VALUE" | pass insert --multiline shop/password""");
 
             follow("pass");
         } finally {

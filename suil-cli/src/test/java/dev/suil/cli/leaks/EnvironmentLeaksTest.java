@@ -4,23 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
 import dev.suil.internal.secret.Age;
+import dev.suil.testing.Sample;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import net.jqwik.api.EdgeCasesMode;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.ShrinkingMode;
-import net.jqwik.api.Tag;
-import net.jqwik.api.constraints.AlphaChars;
-import net.jqwik.api.constraints.Chars;
-import net.jqwik.api.constraints.StringLength;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The value of {@code !ENV} reaches only its file: no output, record, plan, argument or child process. suil runs in its
@@ -52,35 +49,37 @@ final class EnvironmentLeaksTest {
             git init -q && git add . && git -c user.name=a -c user.email=a@example.com commit -qm one
             """;
 
-    @Property(tries = 3, edgeCases = EdgeCasesMode.NONE, shrinking = ShrinkingMode.OFF)
-    void valueReachesOnlyItsFile(
-            @ForAll @AlphaChars @StringLength(20) String core,
-            @ForAll @Chars({'\'', '"', '\\', '$', ' ', '\n', '%', '{', '#', 'x'}) @StringLength(max = 6) String around)
-            throws IOException {
-        Path root = Files.createTempDirectory("suil-leaks");
+    @TempDir
+    Path root;
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void valueReachesOnlyItsFile(int round) throws IOException {
+        Random random = new Random(Sample.seed() + round);
+        String core = text(random, "ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz", 20);
+        String around = text(random, "'\"\\$ \n%{#", 3 * round);
         SuilCommand plain = SuilCommand.in(root, Files.createDirectory(root.resolve("home")))
                 .with("ROOT", root.toString());
-        try {
-            assertThat(plain.shell(SCRIPT).err()).isEmpty();
-            String value = around + core + around;
-            SuilCommand suil = new SuilCommand(root.resolve("site"), plain.env())
-                    .with(Map.of(
-                            "USED",
-                            value,
-                            "OF_ANOTHER_NODE",
-                            core,
-                            "PUBLIC",
-                            "is passed on",
-                            "EDITOR",
-                            "any-editor",
-                            "SUIL_AGE_RECIPIENT",
-                            Age.newKey().recipient(),
-                            "SUIL_NODE_STATE",
-                            root.resolve("state").toString(),
-                            "PATH",
-                            root.resolve("wrappers") + ":" + plain.env().get("PATH")));
+        assertThat(plain.shell(SCRIPT).err()).isEmpty();
+        String value = around + core + around;
+        SuilCommand suil = new SuilCommand(root.resolve("site"), plain.env())
+                .with(Map.of(
+                        "USED",
+                        value,
+                        "OF_ANOTHER_NODE",
+                        core,
+                        "PUBLIC",
+                        "is passed on",
+                        "EDITOR",
+                        "any-editor",
+                        "SUIL_AGE_RECIPIENT",
+                        Age.newKey().recipient(),
+                        "SUIL_NODE_STATE",
+                        root.resolve("state").toString(),
+                        "PATH",
+                        root.resolve("wrappers") + ":" + plain.env().get("PATH")));
 
-            SuilCommand.Result result = suil.shell("""
+        SuilCommand.Result result = suil.shell("""
                     suil apply --node a --dry-run --out plan.json -v
                     suil apply --plan plan.json --confirm -v
                     MORE=$USED suil apply --node a --confirm --json --set m.fail=true --set 'm.more=!ENV MORE' >../failed || :
@@ -89,21 +88,22 @@ final class EnvironmentLeaksTest {
                     suil edit data/nodes/a.yaml
                     """);
 
-            assertThat(result.exit()).as(result.all()).isZero();
-            assertThat(root.resolve("host/conf")).content().isEqualTo(value);
-            assertThat(root.resolve("failed")).content().contains("***");
-            assertThat(root.resolve("started")).content().contains("git -c", "ssh -", "editor ", "PUBLIC=is passed on");
-            Needles needles = Needles.of(Map.of("value", core));
-            Files.writeString(root.resolve("printed"), result.all());
-            try (Stream<Path> files = Files.walk(root)) {
-                for (Path file : files.filter(Files::isRegularFile).toList()) {
-                    assertThat(needles.in(file)).as("%s", file).hasSize(file.endsWith("host/conf") ? 1 : 0);
-                }
-            }
-        } finally {
-            try (Stream<Path> files = Files.walk(root)) {
-                files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
+        assertThat(result.exit()).as(result.all()).isZero();
+        assertThat(root.resolve("host/conf")).content().isEqualTo(value);
+        assertThat(root.resolve("failed")).content().contains("***");
+        assertThat(root.resolve("started")).content().contains("git -c", "ssh -", "editor ", "PUBLIC=is passed on");
+        Needles needles = Needles.of(Map.of("value", core));
+        Files.writeString(root.resolve("printed"), result.all());
+        try (Stream<Path> files = Files.walk(root)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                assertThat(needles.in(file)).as("%s", file).hasSize(file.endsWith("host/conf") ? 1 : 0);
             }
         }
+    }
+
+    private static String text(Random random, String characters, int length) {
+        return random.ints(length, 0, characters.length())
+                .mapToObj(at -> characters.substring(at, at + 1))
+                .collect(Collectors.joining());
     }
 }

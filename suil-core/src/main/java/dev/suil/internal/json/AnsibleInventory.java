@@ -149,7 +149,9 @@ public final class AnsibleInventory {
             written(node, DeploymentKey.SSH_CONNECT_RETRIES, "ansible_ssh_retries", variables);
         }
         boolean root = "root".equals(deployment.user());
-        if (deployment.sudo() != Sudo.AUTO || deployment.connector().isSsh()) {
+        // The variable wins over 'become' in a play, so an imported node gets it only if its inventory had a setting.
+        boolean imported = node.config(AnsibleValues.MODULE).isPresent();
+        if (deployment.sudo() != Sudo.AUTO || (deployment.connector().isSsh() && !imported)) {
             variables.put(
                     "ansible_become", deployment.sudo() == Sudo.ALWAYS || deployment.sudo() == Sudo.AUTO && !root);
         }

@@ -171,6 +171,7 @@ public record ResourceList(
                 ? Messages.text("ResourceList.hiddenReason", type.name())
                 : (path == null ? type.name() + ": " : "") + e.getMessage();
         problems.add(Problem.of(ProblemCode.MODULE_RESOURCE, place, message)
-                .withPath(path == null ? null : path.child(type.name())));
+                .withPath(path == null ? null : path.child(type.name()))
+                .withHint(confidential ? Messages.text("ResourceList.hiddenReasonHint") : null));
     }
 }

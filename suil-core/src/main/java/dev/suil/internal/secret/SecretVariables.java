@@ -30,6 +30,8 @@ public final class SecretVariables {
             throw missing(Messages.text("SecretVariables.empty", name));
         } else if (value.indexOf('\uFFFD') >= 0) { // Java's replacement for bytes that it cannot decode
             throw missing(Messages.text("SecretVariables.notUtf8", name));
+        } else if (SopsFiles.isEncrypted(value)) {
+            throw missing(Messages.text("SecretVariables.encrypted", name));
         }
         return value;
     }

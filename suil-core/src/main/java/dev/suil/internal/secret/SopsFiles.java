@@ -23,9 +23,13 @@ public final class SopsFiles {
         return entries != null
                         && entries.get("sops") instanceof Mapping sops
                         && sops.entries().get("mac") instanceof Scalar mac
-                        && mac.text().startsWith("ENC[")
+                        && isEncrypted(mac.text())
                 ? Optional.of(entries.keyOrigin(entries.indexOf("sops")))
                 : Optional.empty();
+    }
+
+    static boolean isEncrypted(String value) {
+        return value.startsWith("ENC[AES256_GCM,");
     }
 
     public static Problem notLayer(Origin place) {

@@ -19,6 +19,7 @@ final class SyntaxProblems {
 
     private static final int MAX_WORDS = 200;
 
+    private static final Pattern TWO_TAGS = Pattern.compile("[:-] +![a-z]+ +!(ENC|ENV|LOOKUP)\\b");
     private static final String ALIAS = "while scanning an alias";
     private static final String MISPLACED = "expected <block end>";
 
@@ -123,6 +124,8 @@ final class SyntaxProblems {
             return message.contains("'['")
                     ? Messages.text("SyntaxProblems.tagHint")
                     : Messages.text("SyntaxProblems.tagNeedsSpace");
+        } else if (TWO_TAGS.matcher(line).find()) {
+            return Messages.text("SyntaxProblems.twoTagsHint");
         } else if (message.contains("mapping values are not allowed here")) {
             return Messages.text("SyntaxProblems.colonHint");
         } else if (message.contains("could not find expected ':'")) {

@@ -15,8 +15,8 @@ properties:
     enum: [snapshots, log, none]
   settings:
     description: >-
-      Other settings as in redis.conf. A list gives one line for each item. A change restarts the server; the other keys
-      here change the running one. suil quotes a value unless it is in quotes already or the setting takes several
+      Other settings as in redis.conf. A list gives one line for each item. A change restarts the server, as a new
+      `password` does; the other keys here change the running one. suil quotes a value unless it is in quotes already or the setting takes several
       arguments, such as `user` or `replicaof`. It reports a setting that `CONFIG SET` has changed. If a server that was set
       up by hand has its data in another place, set `dir` or `dbfilename` to that place. See also
       [moving data](../ready-modules.md#folders-ports-and-retention).

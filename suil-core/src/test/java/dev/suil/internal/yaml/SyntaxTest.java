@@ -22,6 +22,7 @@ class SyntaxTest {
                 "a:\\n  b: 1\\n c: 2 | 3:2 | equally",
                 "a: \"x\" y | 1:8 | quotes around all of it",
                 "a: !replace] | 1:12 | a tag needs a space after it",
+                "a: !replace !ENV B | 1:13 | only one tag",
                 "a: !enc[x] | 1:8 | a tag needs a space after it",
                 "port:\u00A080\\nb: 1 | 2:2 | special space",
                 "a: \"x\"# c | 1:7 | ",

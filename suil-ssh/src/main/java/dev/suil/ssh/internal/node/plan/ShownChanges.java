@@ -127,13 +127,16 @@ final class ShownChanges {
     /** The stored form of the step. The lines that leave a file with a secret are not named. */
     StepFacts facts(String module, PlannedResource resource, Both changes) {
         StepFacts facts = StepDescriptions.of(module, Step.of(resource));
-        boolean hidden = changes.reported().stream().anyMatch(ShownChange::secret)
-                && Step.of(resource).changes(StepChange.Aspect.CONTENT);
+        boolean ofLines = Step.of(resource).changes(StepChange.Aspect.CONTENT);
+        boolean hidden = ofLines && changes.reported().stream().anyMatch(ShownChange::secret);
         return facts.withDangers(
                 facts.access().stream()
                         .map(one -> hidden && one.effect() == StepInfo.Effect.ENDS
                                 ? AccessChange.of(one.effect(), Access.Way.RIGHT, "", facts.subject())
-                                : one.withWhat(PlainSecretMask.of(one.what())))
+                                // The change of an account's password has no value to hide.
+                                : !ofLines && one.what().startsWith("password: ")
+                                        ? one
+                                        : one.withWhat(PlainSecretMask.of(one.what())))
                         .distinct()
                         .toList(),
                 facts.risks());
