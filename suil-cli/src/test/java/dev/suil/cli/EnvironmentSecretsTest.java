@@ -44,7 +44,9 @@ final class EnvironmentSecretsTest extends PruningHost {
         write("modules/m/templates/t", "is {{ password }}");
 
         assertThat(suil(0, "validate --strict")).doesNotContain("warning");
-        assertThat(suil(0, "diff HEAD")).contains("env:SHOP_PASSWORD", "env:NEW_PASSWORD", "HOST/conf");
+        assertThat(suil(0, "diff HEAD"))
+                .contains("-password=env:SHOP_PASSWORD", "+password=env:NEW_PASSWORD")
+                .doesNotContain("unencrypted", "sha256");
         assertThat(suil(0, "config --all --json")).contains("\"env:NEW_PASSWORD\"");
         assertThat(suil(0, "explain --node a m.password")).contains("env:NEW_PASSWORD");
         assertThat(suil(0, "render --node a m t")).contains("is env:NEW_PASSWORD");
@@ -56,6 +58,7 @@ final class EnvironmentSecretsTest extends PruningHost {
         with("NEW_PASSWORD", "tr0ub4dor", 0, "-C ../job apply --plan ../plan.json --confirm");
 
         assertThat(host.resolve("conf")).hasContent("password=tr0ub4dor");
+        assertThat(suil(0, "-C ../job runs show --json")).doesNotContain("unencrypted", "tr0ub4dor");
         assertThat(folder.resolve("plan.json")).content().doesNotContain("tr0ub4dor");
     }
 

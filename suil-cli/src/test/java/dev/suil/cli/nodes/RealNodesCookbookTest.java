@@ -227,7 +227,11 @@ final class RealNodesCookbookTest {
         fleet.follow("Set a new password");
         String old = nodes.shell(ONE, "cat /etc/shop-db.env");
 
-        fleet.follow("Set a new password");
+        assertThat(fleet.with(Map.of(
+                                "$ suil apply --role db --confirm",
+                                "$ suil apply --role db --dry-run\n$ suil apply --role db --confirm"))
+                        .follow("Set a new password"))
+                .contains("shop: password: another -> as declared");
 
         String login = " psql -h 127.0.0.1 -U shop -tAc 'SELECT current_user' postgres || true";
         assertThat(nodes.shell(SPARE, old + login)).contains("password authentication failed");

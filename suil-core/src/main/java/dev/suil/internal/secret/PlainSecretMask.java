@@ -59,12 +59,12 @@ public final class PlainSecretMask {
     private static final Pattern WORD = Pattern.compile("\"[^\"\n]*+\"|'[^'\n]*+'|\\S++");
     private static final Pattern REST = Pattern.compile(".++");
     private static final Pattern IN_URL =
-            Pattern.compile("(://[^\\s/:@]*+:)(?!sha256:|<|\\*\\*\\*@|\\$[({A-Z])[^\\s/@]++(?=@)");
+            Pattern.compile("(://[^\\s/:@]*+:)(?!sha256:|env:|<|\\*\\*\\*@|\\$[({A-Z])[^\\s/@]++(?=@)");
     private static final Pattern KEY_LINE = Pattern.compile("(?m)^([-+ ]\\h*+)[A-Za-z0-9+/]{16,}+=*+$");
 
-    /** Digests of secrets, unknown values without a string, shell code, and settings such as those of nsswitch.conf. */
+    /** Public forms of secrets, unknown values without a string, shell code, and settings such as those of nsswitch.conf. */
     private static final Pattern PUBLIC = Pattern.compile(
-            "sha256:\\p{XDigit}+.*|<[^']*>|<[(']*sha256:.*>|\\$[({].*|\\$[A-Z_]+|true|false|(files|compat)( .*)?"
+            "sha256:\\p{XDigit}+.*|env:[A-Za-z_]\\w*.*|<[^']*>|<[(']*sha256:.*>|\\$[({].*|\\$[A-Z_]+|true|false|(files|compat)( .*)?"
                     + "|\\*\\*\\*.*|\\[unencrypted].*|\\d|null|[|>][-+]?");
 
     private PlainSecretMask() {}
