@@ -132,7 +132,7 @@ final class EnvironmentSecretsTest extends PruningHost {
             SHOP_PASSWORD=old<LF>OTHER=it's<LF>SHOP_PASSWORD='new'      | new
             """)
     void dotEnvSuppliesWhatTheEnvironmentLacks(String text, String value) throws IOException {
-        write(".env", text.replace("<LF>", "\n").replace("<CR>", "\r"));
+        write(".env", "\uFEFF" + text.replace("<LF>", "\n").replace("<CR>", "\r"));
 
         apply();
         assertThat(host.resolve("conf")).content().isEqualTo("password=" + value.replace("<LF>", "\n"));

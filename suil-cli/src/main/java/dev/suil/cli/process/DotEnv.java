@@ -49,7 +49,7 @@ final class DotEnv {
      * @throws CommandException if the value is invalid, or if other programs would read it differently
      */
     static Optional<String> secret(Path file, String name) {
-        String text = text(file).replace("\r\n", "\n");
+        String text = text(file);
         return ASSIGNMENT
                 .matcher(text)
                 .results()
