@@ -202,6 +202,18 @@ final class ImportAnsibleTest {
     }
 
     @Test
+    void replacingReferenceIsValidYaml() throws IOException {
+        write("ansible/hosts", "[web]\na\nb\n");
+        write("ansible/group_vars/web.yml", "{ports: [1], others: [2]}");
+        write("ansible/host_vars/a.yml", "ports: '{{ others }}'");
+
+        assertThat(suil("import", "ansible", "ansible/hosts").exit()).isZero();
+
+        assertThat(workspace.resolve("data/nodes/a.yaml")).content().contains("ports: !replace+REF \"{vars.others}\"");
+        assertThat(suil("config", "--node", "a", "vars.ports").out()).isEqualTo("- 2\n");
+    }
+
+    @Test
     void editedHierarchyStays() throws IOException {
         suil("init");
         String edited = Files.readString(workspace.resolve("data/common.yaml")) + "  - last.yaml\n";

@@ -132,6 +132,14 @@ final class ProblemTextTest {
     }
 
     @Test
+    void payloadInValidYamlIsLeftOut() throws IOException {
+        file("a: {password: !ENC YWdlcmV0Y, b: x}\n");
+
+        assertThat(text(problem(1, 31)).lines().toList().subList(1, 3))
+                .containsExactly("    a: {password: !ENC ..., b: x}", "    " + " ".repeat(24) + "^");
+    }
+
+    @Test
     void controlCharactersInNamesAndMessagesDoNotReachTheTerminal() {
         Problem problem = Problem.of(
                         ProblemCode.WORKSPACE_NAME, Origin.file("data/\u001B[2J.yaml"), "'\u001B]0;x\u0007' is no name")

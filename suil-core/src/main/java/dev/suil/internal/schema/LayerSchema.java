@@ -111,6 +111,9 @@ final class LayerSchema {
         /** The keywords with exact values. They are left out for booleans, because a word can be written instead. */
         private static final Set<String> EXACT = Set.of("enum", "const");
 
+        /** The keywords about the content of a string, which the name of a secret's variable need not fulfil. */
+        private static final Set<String> OF_CONTENT = Set.of("pattern", "minLength", "maxLength", "format");
+
         /** The new schema. */
         JsonNode schema() {
             return subschema(whole);
@@ -147,8 +150,7 @@ final class LayerSchema {
                 }
             }
             ObjectNode tolerant = SchemaParts.value(body);
-            if (object.path("type").isMissingNode()
-                    || object.path("type").toString().contains("string")) {
+            if (OF_CONTENT.stream().anyMatch(object::has)) {
                 // An editor sees !ENV NAME as the string NAME.
                 tolerant.set(
                         "if",

@@ -260,7 +260,15 @@ class EditorSchemasTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"{itms: []}", "{kind: c}", "{deep: {kind: c}}", "{deep: {knd: a}}", "{flag: so}", "{one: [a]}"})
+            strings = {
+                "{itms: []}",
+                "{kind: c}",
+                "{kind: A}",
+                "{deep: {kind: c}}",
+                "{deep: {knd: a}}",
+                "{flag: so}",
+                "{one: [a]}"
+            })
     void valueThatAModuleSchemaCanNeverAcceptIsRefused(String configuration) {
         assertThat(flaws("role", strict(), "app: " + configuration)).isNotEmpty();
     }
