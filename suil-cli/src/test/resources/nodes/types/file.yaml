@@ -9,7 +9,14 @@ steps:
       echo old >target
       chmod 4755 target
       ln -s target link
+      mkdir -p ../any/tree/below ../any/stays
+      touch ../any/tree/below/a ../any/stays/a
+      echo a >../any/file
+      ln -s stays ../any/link
     resources:
+      - file: [/srv/types/any/tree, /srv/types/any/file, /srv/types/any/link, /srv/types/any/missing]
+        absent: yes
+        recurse: yes
       - file: /srv/types/file/settings
         prune: no
         content: |
@@ -42,6 +49,7 @@ steps:
         stat -c '%N %a %U %G' $file
         cat $file
       done
+      echo $(cd ../any; find * -printf '%p:%y\n' | LC_ALL=C sort)
     expected: |
       'checked' 644 root root
       one
@@ -61,6 +69,7 @@ steps:
       one
       'target' 755 root root
       new
+      stays/a:f stays:d
   - before: |
       cd /srv/types/file
       echo two >source

@@ -18,6 +18,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.account.AuthorizedKeyResource;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Replaced;
+import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.packages.AptForecast;
 import dev.suil.internal.types.remark.Remark;
 import dev.suil.plan.HandlerRef;
@@ -256,6 +257,11 @@ final class NodeForecast {
                 && !risks.isEmpty()
                 && isNewUser(keys.file().user())) {
             risks.clear(); // a new account has no other keys
+        }
+        if (old.stream()
+                .anyMatch(one ->
+                        BuiltInResource.innermost(one.resource()) instanceof FileResource file && !file.absent())) {
+            risks.remove(Messages.text("FileResource.mayBeDirectory"));
         }
         return List.copyOf(risks);
     }

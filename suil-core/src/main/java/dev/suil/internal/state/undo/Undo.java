@@ -88,7 +88,9 @@ public final class Undo {
         Set<String> calls = new LinkedHashSet<>();
         for (Claim claim : resource.footprint().claims()) {
             if (builtIn && claim.backup() == Backup.Copy.TREE) {
-                calls.add(onPath(howFilled(claim.removal()), claim.name()));
+                boolean mayBeFile = resource.id().type().equals("file");
+                calls.add(
+                        (mayBeFile && originals ? "original " : "") + onPath(howFilled(claim.removal()), claim.name()));
             } else {
                 saving(claim).forEach(call -> calls.add(isFile(claim) ? ofFile + call : call));
             }

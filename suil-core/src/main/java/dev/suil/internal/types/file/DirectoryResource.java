@@ -192,10 +192,11 @@ public record DirectoryResource(
             case FILE, LINK, SPECIAL -> throw new PlanException(Messages.text("ArchiveResource.notDirectory", path));
             default -> {}
         }
-        return absent ? planAbsent(state, facts, force) : planPresent(state, facts, force);
+        return absent ? planAbsent(state, facts, force, false) : planPresent(state, facts, force);
     }
 
-    private Work planAbsent(FileState state, Facts facts, boolean force) {
+    /** @param anyType true to remove a file or link too, if the operation finds one */
+    Work planAbsent(FileState state, Facts facts, boolean force, boolean anyType) {
         if (!state.exists() && !force) {
             return Work.nothing();
         }
@@ -206,7 +207,7 @@ public record DirectoryResource(
         FilesSource.below(path, facts).forEach(fact -> predicted.put(fact, FileState.ABSENT));
         return new Work(
                 state.exists() ? List.of(state.type().becoming(Type.ABSENT)) : List.of(),
-                List.of(Operation.of(Messages.text("Operation.remove", path), removeScript())),
+                List.of(Operation.of(Messages.text("Operation.remove", path), removeScript(anyType))),
                 predicted,
                 false,
                 recurse && state.exists() ? lostContent(facts) : List.of());
@@ -286,9 +287,10 @@ public record DirectoryResource(
         return predicted;
     }
 
-    private String removeScript() {
-        return FileScripts.enterToRemove(path) + FolderScripts.REMOVE
-                + "suil_is_folder \"./$name\" || suil_fail \"$path exists and is not a directory\"\n"
+    private String removeScript(boolean anyType) {
+        return FileScripts.enterToRemove(path)
+                + FolderScripts.REMOVE
+                + (anyType ? "" : "suil_is_folder \"./$name\" || suil_fail \"$path exists and is not a directory\"\n")
                 + MountedBelow.guard(path)
                 + (recurse
                         ? "suil_remove \"$name\" || suil_fail \"the rest of $path is removed already\"\n"

@@ -80,15 +80,17 @@ public record FileResource(
      * @param follow true to manage the file that a link at the path points to
      * @param precious true if pruning must leave the file
      * @param anySource true if a download without a checksum is kept even after its address has changed; null for no
+     * @param recurse true if a removal also takes a directory with its content; null for no
      */
     public record Existing(
             boolean keep,
             boolean follow,
             boolean precious,
-            @DigestedIfSet @Nullable Boolean anySource) {
+            @DigestedIfSet @Nullable Boolean anySource,
+            @DigestedIfSet @Nullable Boolean recurse) {
 
         public Existing(boolean keep, boolean follow, boolean precious) {
-            this(keep, follow, precious, null);
+            this(keep, follow, precious, null, null);
         }
 
         public Existing(boolean keep, boolean follow) {
@@ -135,7 +137,17 @@ public record FileResource(
 
     /** A file to remove. */
     public static FileResource absent(String path) {
-        return new FileResource(Check.pathBelowRoot(path), null, Attributes.ANY, true, null, false);
+        return absent(path, false);
+    }
+
+    static FileResource absent(String path, boolean recurse) {
+        Existing existing = new Existing(false, false, false, null, recurse ? true : null);
+        return new FileResource(Check.pathBelowRoot(path), null, Attributes.ANY, true, null, false, existing);
+    }
+
+    /** The removal of a directory at the path; empty without {@code recurse}. */
+    private Optional<DirectoryResource> tree() {
+        return Optional.ofNullable(existing.recurse()).map(yes -> new DirectoryResource(path, attributes, true, true));
     }
 
     /** The content that one of {@code resources} gives {@code path} in every apply. */
@@ -165,6 +177,7 @@ public record FileResource(
         if (wanted != null) {
             reads.addAll(wanted.reads(path));
         }
+        tree().ifPresent(tree -> reads.addAll(tree.reads()));
         return reads;
     }
 
@@ -174,6 +187,7 @@ public record FileResource(
         if (!absent && (wanted == null || existing.keep())) {
             claim = existing.keep() || existing.follow() ? claim.partly() : claim.shared();
         }
+        claim = tree().isPresent() ? claim.saved(Backup.Copy.TREE) : claim;
         claim = claim.removed(absent ? Removal.CLEARED : FileRemoval.stated(path, part(), content()));
         return wanted == null ? Footprint.of(claim) : wanted.uses().and(claim);
     }
@@ -289,6 +303,9 @@ public record FileResource(
     @Override
     public Work work(Facts facts, boolean force) {
         FileState state = facts.get(fact());
+        if (tree().isPresent() && (state.isDirectory() || state.type() == Type.UNKNOWN)) {
+            return tree().get().planAbsent(state, facts, force, true);
+        }
         return absent ? planAbsent(state, force) : planPresent(state, facts, force);
     }
 
@@ -404,6 +421,16 @@ public record FileResource(
             fields.put("absent", true);
         }
         return fields;
+    }
+
+    @Override
+    public List<Message> risks() {
+        return tree().isPresent() ? List.of(Message.of("FileResource.mayBeDirectory")) : List.of();
+    }
+
+    @Override
+    public boolean hasStandingRisks() {
+        return true;
     }
 
     @Override

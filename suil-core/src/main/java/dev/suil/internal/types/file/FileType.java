@@ -5,6 +5,7 @@ import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.ContentFields;
 import dev.suil.internal.types.base.Fetched;
 import dev.suil.internal.types.base.FileContent;
+import dev.suil.internal.types.base.IdleFields;
 import dev.suil.internal.types.base.OwnerFields;
 import dev.suil.internal.types.file.FileResource.Existing;
 import dev.suil.resource.Command;
@@ -48,8 +49,13 @@ public record FileType(
                         + " that kept data needs. Default: yes.")
         Optional<Boolean> prune,
 
-        @Description("Remove the file. Default: no.") boolean absent)
-        implements ResourceType {
+        @Description("Remove the file. Default: no.") boolean absent,
+
+        @Description(
+                value = "With `absent`: if the path is a directory, remove it with its content. Default: no.",
+                withAbsent = true)
+        boolean recurse)
+        implements ResourceType, IdleFields {
 
     public static final String VALIDATE =
             "A command that must succeed on the new file before it is put in place. `%s` is the path"
@@ -67,8 +73,13 @@ public record FileType(
     }
 
     @Override
+    public List<Idle> idleFields() {
+        return IdleFields.because(recurse && !absent, Messages.text("FileType.idleRecurse"), "absent");
+    }
+
+    @Override
     public List<Resource> resources(NodeContext node, ModuleFiles files) {
-        return List.of(absent ? FileResource.absent(path) : present(files));
+        return List.of(absent ? FileResource.absent(path, recurse) : present(files));
     }
 
     private Resource present(ModuleFiles files) {
@@ -95,6 +106,6 @@ public record FileType(
                 false,
                 validate.orElse(null),
                 false,
-                new Existing(keep || once, follow, !prune.orElse(true), keep && once ? true : null));
+                new Existing(keep || once, follow, !prune.orElse(true), keep && once ? true : null, null));
     }
 }

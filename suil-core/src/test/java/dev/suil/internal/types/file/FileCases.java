@@ -266,7 +266,7 @@ final class FileCases implements TypeCases {
                         Arbitraries.of(true, false, false),
                         Arbitraries.of(true, false))
                 .as((content, attributes, absent, secret) -> absent
-                        ? FileResource.absent("/etc/x")
+                        ? FileResource.absent("/etc/x", content == null)
                         : new FileResource(
                                 "/etc/x",
                                 content == null ? null : Bytes.of(content),

@@ -2,6 +2,7 @@ package dev.suil.internal.types.file;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.internal.types.LocalNode;
@@ -11,6 +12,7 @@ import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.MountPoints;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
 import dev.suil.resource.Command;
@@ -28,6 +30,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -92,6 +95,36 @@ public class FileOnNodeTest {
         assertThat(new String(shell.getInputStream().readAllBytes(), UTF_8))
                 .contains(sum)
                 .doesNotContain("measured");
+    }
+
+    @OnEveryNode
+    void recurseRemovesWhateverIsThere(LocalNode node) throws IOException {
+        Path target = Files.createDirectories(folder.resolve("target/kept")).getParent();
+        for (boolean known : List.of(true, false)) {
+            Files.createDirectories(folder.resolve("tree/below"));
+            Files.createSymbolicLink(folder.resolve("tree/link"), target);
+            Files.createSymbolicLink(folder.resolve("link"), target);
+            Files.writeString(folder.resolve("file"), "a");
+            for (String name : List.of("tree", "link", "file", "missing")) {
+                FileResource gone = FileResource.absent(path(name), true);
+                Facts facts = node.read(gone);
+                Plan plan = gone.plan(
+                        known ? facts : facts.with(Map.of(FilesSource.attributes(path(name)), FileState.UNKNOWN)),
+                        false);
+                assertThat(plan.risks()).as(name).hasSize(name.equals("tree") ? 1 : 0);
+                node.run(plan);
+                assertConverged(node, gone);
+            }
+        }
+        assertThat(folder.resolve("target/kept")).exists();
+    }
+
+    @OnEveryNode
+    void recurseRefusesADirectoryWithAMount(LocalNode node) {
+        FileResource gone = FileResource.absent(folder.toString(), true);
+        Facts facts = node.read(gone).with(Map.of(MountPoints.in(folder.toString()), List.of(path("disk"))));
+
+        assertThatThrownBy(() -> gone.plan(facts, false)).hasMessageContaining("is mounted at");
     }
 
     @OnEveryNode
