@@ -1,5 +1,19 @@
 steps:
-  - resources:
+  - before: |
+      crontab -u games - <<'END'
+      #Ansible: same
+      #0 3 * * * date +\%F
+      #Ansible: it's $(old) \n .* ü
+      @daily old
+      MAILTO=ops
+      #Ansible: last
+      @daily last
+      END
+    resources:
+      - {cron: same, ansible_name: same, user: games, minute: 0, hour: 3, command: 'date +\%F', disabled: yes}
+      - {cron: moved, ansible_name: 'it''s $(old) \n .* ü', user: games, schedule: "@daily", command: new}
+      - {cron: no-user, ansible_name: same, user: missing, absent: yes}
+      - {cron: no-crontab, ansible_name: same, user: mail, absent: yes}
       - cron: nightly
         schedule: 30 4 * * 1-5
         command: date +%F >/dev/null
@@ -16,7 +30,8 @@ steps:
     state: |
       cd /etc/cron.d
       stat -c '%a %U' nightly
-      cat nightly paused
+      cat nightly paused same moved
+      crontab -u games -l | paste -sd "|"
     expected: |
       644 root
       # managed by suil
@@ -24,6 +39,9 @@ steps:
       30 4 * * 1-5 games date +\%F >/dev/null
       # managed by suil
       # 0 3 1 6 * root date
+      # managed by suil
+      @daily games new
+      #Ansible: same|#0 3 * * * date +\%F|MAILTO=ops|#Ansible: last|@daily last
   - before: |
       rm /etc/cron.d/nightly
       chmod 666 /etc/cron.d/paused
@@ -45,5 +63,7 @@ steps:
   - resources:
       - cron: [nightly, paused]
         absent: true
-    state: ls /etc/cron.d | grep -e nightly -e paused || true
-    expected: ""
+      - {cron: same, ansible_name: same, user: games, absent: yes}
+      - {cron: moved, ansible_name: last, user: games, absent: yes}
+    state: ls /etc/cron.d | grep -e nightly -e paused -e moved; crontab -u games -l
+    expected: MAILTO=ops

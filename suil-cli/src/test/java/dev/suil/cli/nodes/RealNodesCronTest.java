@@ -3,6 +3,7 @@ package dev.suil.cli.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.suil.cli.SuilCommand;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
@@ -53,6 +54,56 @@ final class RealNodesCronTest {
                         .lines())
                 .containsExactlyElementsOf(
                         wanted.stream().map(one -> "<" + one + ">").toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"web-01.example.com", "web-03.example.com"})
+    void jobOfAnsibleExistsExactlyOnce(String host, @TempDir Path scratch) {
+        RealNodes nodes = RealNodes.of(host);
+        ExampleSite site = ExampleSite.in(scratch, nodes.host(host)).node(nodes.host(host), "jobs", "deploy");
+        String key = site.suil().run("keygen").out();
+        site.file("data/recipients.txt", key.replaceAll("(?s).*?(age1\\w+).*", "$1\n"))
+                .file(".env", "SUIL_AGE_KEY=" + key.replaceAll("(?s).*(AGE-SECRET-KEY-\\w+).*", "$1\n"));
+        site.file("data/common.yaml", "deployment: {workspace: jobs}\n");
+        String module = "modules/jobs/module.yaml";
+        String item =
+                "resources: [{cron: a, ansible_name: a job, user: games, hour: 1, command: 'true {{ word }}'%s}]\n";
+        String entry =
+                "printf 'PATH=/foreign\\nA=foreign\\n#Ansible: a job\\n* 1 * * * true swordfish\\nB=foreign\\n' | crontab -u games -";
+        site.file(
+                "data/roles/jobs.yaml",
+                "modules: [jobs]\njobs:\n  word: "
+                        + site.suil().run("encrypt", "swordfish").out());
+        nodes.reset(host);
+        nodes.shell(host, entry);
+
+        site.file(module, item.formatted(""));
+        SuilCommand.Result plan = site.suil().run("apply", "--all", "--dry-run", "--detailed-exit-code");
+        assertThat(plan.exit()).as(plan.all()).isZero();
+        site.apply("--all");
+        assertThat(nodes.shell(host, "ls /etc/cron.d").lines()).doesNotContain("a");
+        site.file(module, "resources: []\n").apply("--all", "--prune");
+        assertThat(site.apply("--all", "--prune").all()).contains("crontab games: a job");
+
+        assertThat(site.file(module, item.formatted(", environment: {A: b}"))
+                        .apply("--all")
+                        .all())
+                .contains("Ansible's entry 'a job'", "no longer gets PATH from")
+                .doesNotContain("swordfish", "foreign");
+        assertThat(nodes.shell(host, "grep -rlsE 'swordfish|=/?foreign' /var/lib/suil /etc/cron.d; true"))
+                .isEqualTo("/etc/cron.d/a");
+
+        nodes.shell(host, entry + "; echo games >/etc/cron.deny");
+        assertThat(site.suil().run("apply", "--all", "--dry-run").all()).contains("/etc/cron.deny");
+        nodes.shell(host, "rm /etc/cron.deny");
+        site.file(module, item.formatted("")).apply("--all");
+        assertThat(nodes.shell(host, "crontab -u games -l")).isEqualTo("PATH=/foreign\nA=foreign\nB=foreign");
+
+        assertThat(site.file(module, "resources: []\n")
+                        .apply("--all", "--prune")
+                        .all())
+                .doesNotContain("crontab");
+        assertThat(nodes.shell(host, "ls /etc/cron.d").lines()).doesNotContain("a");
     }
 
     private static Map<String, Object> job(int number, String word, String value) {

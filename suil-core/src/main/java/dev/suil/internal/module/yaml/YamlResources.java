@@ -319,6 +319,8 @@ record YamlResources(
                         ? !field.name().equals("absent") && !field.canBeWithAbsent()
                         : field.canBeWithAbsent() && OF_REMOVAL.contains(field.name()))
                 .forEach(field -> written.remove(field.name()));
+        boolean needsNoUser = removed && item.type().name().equals("cron") && !written.containsKey("ansible_name");
+        written.keySet().removeIf(field -> needsNoUser && field.equals("user"));
         return written;
     }
 

@@ -232,6 +232,11 @@ public record FileResource(
         return new FileResource(path, wanted, attributes.or(later), absent, validate, secret, existing);
     }
 
+    public boolean isKnownToExist(Facts facts) {
+        FileState state = facts.get(fact());
+        return state.exists() && state.type() != Type.UNKNOWN;
+    }
+
     private Fact<FileKey, FileState> fact() {
         if (absent && LineAccess.isIn(path)) {
             return FilesSource.content(path, null); // to name the access that ends

@@ -3,8 +3,11 @@ package dev.suil.internal.types.service;
 import dev.suil.internal.step.ChangeFacts;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
+import dev.suil.internal.support.data.DigestedIfSet;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.resource.Bytes;
@@ -15,28 +18,41 @@ import dev.suil.resource.Need;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/** A cron job, in its own file under {@code /etc/cron.d}. */
-public record CronResource(FileResource file) implements BuiltInResource {
+/** A cron job, in its own file under {@code /etc/cron.d}, unless Ansible has written the same job. */
+public record CronResource(
+        FileResource file, @DigestedIfSet @Nullable InAnsible ansible) implements BuiltInResource {
 
     private static final String FOLDER = "/etc/cron.d/";
 
     /** The user and the program in the line of a job. */
     private static final Pattern JOB = Pattern.compile("(?m)^(?:@\\w+|[\\d*]\\S*(?: +\\S+){4}) +(\\S+) +([\\w./+-]*)");
 
+    /**
+     * The job in a crontab that Ansible wrote.
+     *
+     * @param line the job as Ansible would write it; null if the entry cannot stay
+     * @param variables the names of the variables that suil's file sets
+     */
+    record InAnsible(AnsibleEntry entry, @Nullable String line, List<String> variables) {}
+
     /** A job to remove. */
     static CronResource absent(String name) {
-        return new CronResource(FileResource.absent(FOLDER + name));
+        return new CronResource(FileResource.absent(FOLDER + name), null);
     }
 
     /** A job whose file contains {@code text}. cron ignores files that others can write to. */
     public static CronResource of(String name, String text) {
-        return new CronResource(FileResource.of(FOLDER + name, Bytes.of(text), new Attributes("root", "root", "0644")));
+        return new CronResource(
+                FileResource.of(FOLDER + name, Bytes.of(text), new Attributes("root", "root", "0644")), null);
     }
 
     @Override
@@ -46,20 +62,28 @@ public record CronResource(FileResource file) implements BuiltInResource {
 
     @Override
     public Set<Fact<?, ?>> reads() {
-        return file.reads();
+        Set<Fact<?, ?>> reads = new HashSet<>(file.reads());
+        if (ansible != null) {
+            reads.add(ansible.entry().fact());
+        }
+        return reads;
     }
 
     @Override
     public Footprint footprint() {
-        return file.footprint();
+        return ansible == null
+                ? file.footprint()
+                : file.footprint().and(ansible.entry().claim(file.absent()));
     }
 
     @Override
     public Resource confidential() {
         return file.absent()
                 ? this
-                : new CronResource(new FileResource(
-                        file.path(), file.content(), new Attributes("root", "root", "0600"), false, null, true));
+                : new CronResource(
+                        new FileResource(
+                                file.path(), file.content(), new Attributes("root", "root", "0600"), false, null, true),
+                        ansible);
     }
 
     @Override
@@ -86,7 +110,26 @@ public record CronResource(FileResource file) implements BuiltInResource {
 
     @Override
     public Work work(Facts facts, boolean force) {
-        return file.work(facts, force);
+        if (ansible == null) {
+            return file.work(facts, force);
+        }
+        AnsibleEntries.State entry = facts.get(ansible.entry().fact());
+        String line = ansible.line();
+        if (line != null && entry.holds(line) && !file.isKnownToExist(facts)) {
+            return Work.nothing();
+        }
+        Work work = new Parts(facts, force)
+                .add("", file)
+                .add("", ansible.entry().removal(facts))
+                .plan();
+        List<String> lost = new ArrayList<>(entry.variables());
+        lost.removeAll(ansible.variables());
+        return file.absent() || lost.isEmpty()
+                ? work
+                : work.withRisk(Message.of(
+                        "CronResource.lostVariables",
+                        String.join(", ", lost),
+                        ansible.entry().user()));
     }
 
     /** The file that holds it is suil's own. */

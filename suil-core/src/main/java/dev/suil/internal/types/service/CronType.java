@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -23,7 +24,7 @@ record CronType(
         @Description("The shell command, on one line. A `%` needs no backslash.")
         Optional<String> command,
 
-        @Description("The user that runs it. Default: root.")
+        @Description(value = "The user that runs it. Default: root.", withAbsent = true)
         Optional<String> user,
 
         @Description("The time: `30 4 * * 1-5`, or a word such as `@daily`. Replaces the next five fields.")
@@ -42,6 +43,12 @@ record CronType(
         @Description("Keep the job in its file, but commented out, so that it does not run. Default: no.")
         boolean disabled,
 
+        @Description(
+                value = "The name under which Ansible wrote this job into the crontab of `user`. Default: none.",
+                withAbsent = true,
+                single = true)
+        Optional<String> ansibleName,
+
         @Description("Remove the job. Default: no.") boolean absent)
         implements ResourceType, IdleFields {
 
@@ -51,6 +58,8 @@ record CronType(
     CronType {
         if (!name.matches("[A-Za-z0-9_][A-Za-z0-9_-]*")) {
             throw new BadResource(Messages.text("CronType.invalidName", name));
+        } else if (ansibleName.orElse("").chars().anyMatch(c -> c == '\n' || c == '\r' || c == '\0')) {
+            throw new BadResource(Messages.text("CronType.multilineName"));
         }
     }
 
@@ -69,7 +78,21 @@ record CronType(
     @Override
     public List<Resource> resources(NodeContext node, ModuleFiles files) {
         Check.family(Messages.text("CronType.jobs"), node, "debian", "redhat", "suse", "arch");
-        return List.of(absent ? CronResource.absent(name) : CronResource.of(name, text(node)));
+        CronResource job = absent ? CronResource.absent(name) : CronResource.of(name, text(node));
+        return List.of(
+                new CronResource(job.file(), ansibleName.map(this::inAnsible).orElse(null)));
+    }
+
+    private CronResource.InAnsible inAnsible(String entry) {
+        Set<String> variables = environment.orElse(Map.of()).keySet();
+        String line = absent || !variables.isEmpty()
+                ? null
+                : (disabled ? "#" : "") + when().replaceAll("[ \\t]+", " ") + " " + command.orElseThrow();
+        return new CronResource.InAnsible(new AnsibleEntry(account(), entry), line, List.copyOf(variables));
+    }
+
+    private String account() {
+        return Check.account(Messages.text("Check.user"), user.orElse("root"));
     }
 
     private String text(NodeContext node) {
@@ -83,7 +106,7 @@ record CronType(
         return text.append(disabled ? "# " : "")
                 .append(when())
                 .append(' ')
-                .append(Check.account(Messages.text("Check.user"), user.orElse("root")))
+                .append(account())
                 .append(' ')
                 .append(syntax.command(line))
                 .append('\n')
