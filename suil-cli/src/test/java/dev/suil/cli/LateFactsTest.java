@@ -93,6 +93,17 @@ final class LateFactsTest extends PruningHost {
     }
 
     @Test
+    void valueReachesTheVariablesOfAGroup() throws IOException {
+        items(
+                "",
+                GENERATE,
+                "{each: [x], vars: {line: '{{ item }}={{ facts.token }}'}, resources: [{each: [a], file: 'HOST/{{ item }}', content: '{{ line }}'}]}");
+
+        assertThat(apply()).doesNotContain("has no value", "now needed");
+        assertThat(host.resolve("a")).hasContent("x=" + token());
+    }
+
+    @Test
     void expectedNullIsNoWarning() throws IOException {
         items(
                 "",

@@ -10,6 +10,7 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Secret;
+import dev.suil.internal.check.mistakes.SharedKeyTypos;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.module.LoadedModule;
@@ -154,9 +155,9 @@ public final class ModuleChecks {
         return all.list();
     }
 
-    /** The warnings about guarded names that nothing defines. {@code directory} must have all nodes. */
-    List<Problem> unknownGuards(Directory directory) {
-        List<Problem> all = new ArrayList<>();
+    /** The warnings about guarded names that nothing defines, and shared keys that nothing reads. {@code directory} must have all nodes. */
+    List<Problem> unknownNames(Directory directory) {
+        List<Problem> all = new ArrayList<>(SharedKeyTypos.of(directory, modules.values()));
         modules.values().stream()
                 .sorted(Comparator.comparing(LoadedModule::name))
                 .forEach(module -> {

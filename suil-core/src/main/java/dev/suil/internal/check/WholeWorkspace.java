@@ -92,7 +92,7 @@ public final class WholeWorkspace {
             withCode.addAll(new ModuleLoader(workspace).withJars(names));
             attempt(() -> MistakeSearch.everywhere(workspace.data(), nodes, new MistakeSearch.Code(withCode, nix)))
                     .ifPresent(warnings::addAll);
-            warnings.addAll(modules.unknownGuards(directory));
+            warnings.addAll(modules.unknownNames(directory));
         } else {
             warnings.addAll(MistakeSearch.ofRun(workspace.data(), directory.run(), nodes, List.of()));
         }

@@ -127,6 +127,11 @@ final class ModuleYamlSchema {
     private static ObjectNode group() {
         ObjectNode fields = Json.object(ModuleKeys.ITEMS, SchemaParts.optionalList(ITEM));
         ModuleKeys.GROUP.forEach(field -> fields.set(field.name(), described(field.description(), of(field.type()))));
+        fields.set(
+                ModuleKeys.VARS,
+                Json.of(
+                        "{'description': '?', 'type': ['object', 'null']}",
+                        Messages.text("ModuleYamlSchema.groupVars")));
         common(fields);
         return SchemaParts.closed(fields);
     }

@@ -112,7 +112,10 @@ record TemplateErrors(String folder, Function<String, Optional<String>> sources)
 
     /** The error for a known name that has no value. */
     TemplateException noValue(Origin place, String name) {
-        return problem(place, Messages.text("ItemReader.noValue", name), Messages.text("TemplateErrors.defaultHint"));
+        return new TemplateException(
+                problem(place, Messages.text("ItemReader.noValue", name), Messages.text("TemplateErrors.defaultHint"))
+                        .problem(),
+                name);
     }
 
     /** The error for a path that has no value. {@code known} lists the valid names at that point. */

@@ -10,10 +10,21 @@ public final class TemplateException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final transient Problem problem;
+    private final String undefined;
 
     TemplateException(Problem problem) {
+        this(problem, "");
+    }
+
+    TemplateException(Problem problem, String undefined) {
         super(problem.message());
         this.problem = problem;
+        this.undefined = undefined;
+    }
+
+    /** Whether the cause is that this variable has no value. */
+    public boolean lacks(String variable) {
+        return undefined.equals(variable);
     }
 
     public Problem problem() {

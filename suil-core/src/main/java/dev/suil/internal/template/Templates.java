@@ -72,6 +72,11 @@ public final class Templates {
                 jinja);
     }
 
+    /** Whether every module with Jinja has this variable of Ansible. */
+    public static boolean supplies(String name) {
+        return AnsibleVariables.has(name);
+    }
+
     private static String listed(Set<String> names) {
         return names.stream().map(name -> "`" + name + "`").collect(Collectors.joining(", "));
     }

@@ -163,12 +163,17 @@ public final class Variables {
         Map<String, @Nullable Object> values = new HashMap<>(revealed);
         more.forEach((name, value) -> values.put(name, value.revealed()));
         Map<String, @Nullable Object> all = Collections.unmodifiableMap(values);
+        Map<String, Problem> invalid = broken;
+        if (isBroken()) {
+            invalid = new HashMap<>(broken);
+            invalid.keySet().removeAll(more.keySet());
+        }
         if (!confidential()) {
-            return new Variables(names, all, all, reveal, broken, secrets, rules);
+            return new Variables(names, all, all, reveal, invalid, secrets, rules);
         }
         Map<String, @Nullable Object> digests = new HashMap<>(open);
         more.forEach((name, value) -> digests.put(name, value.open()));
-        return new Variables(names, Collections.unmodifiableMap(digests), all, reveal, broken, secrets, rules);
+        return new Variables(names, Collections.unmodifiableMap(digests), all, reveal, invalid, secrets, rules);
     }
 
     /**

@@ -16,38 +16,7 @@ public final class AnsibleTasks {
 
     /** The suil equivalent of an Ansible module. */
     public static Optional<String> type(String module) {
-        return switch (shortName(module)) {
-            case "debug" -> Optional.of(Messages.text("AnsibleTasks.debug"));
-            case "fetch" -> Optional.of(Messages.text("AnsibleTasks.fetch"));
-            case "reboot" -> Optional.of(Messages.text("AnsibleTasks.reboot"));
-            case "pip" -> Optional.of(Messages.text("AnsibleTasks.pip"));
-            default -> sameType(module);
-        };
-    }
-
-    private static Optional<String> sameType(String module) {
-        return Optional.ofNullable(
-                        switch (shortName(module)) {
-                            case "apt", "dnf", "yum", "apk", "zypper" -> "package: NAME";
-                            case "systemd", "systemd_service" -> "service: NAME";
-                            case "copy" -> "file: PATH";
-                            case "template" -> "{file: PATH, template: FILE}";
-                            case "get_url" -> "{file: PATH, url: URL}";
-                            case "shell", "raw", "script", "exec" -> "command: COMMAND";
-                            case "lineinfile" -> "line: PATH";
-                            case "ini_file" ->
-                                "{line: PATH, section: SECTION, text: KEY = VALUE, match: ^KEY *=, create: yes}";
-                            case "blockinfile" -> "block: PATH";
-                            case "unarchive" -> "archive: FOLDER";
-                            case "apt_repository", "apt_key", "deb822_repository" -> "repository: NAME";
-                            case "ufw", "firewalld", "iptables" -> "firewall: NAME";
-                            case "uri" -> "http: URL";
-                            case "postgresql_db" -> "postgresql_database: NAME";
-                            case "mysql_db" -> "mariadb_database: NAME";
-                            case "mysql_user" -> "mariadb_user: NAME";
-                            default -> null;
-                        })
-                .map(AnsibleTasks::write);
+        return AnsibleRule.of(shortName(module)).flatMap(AnsibleRule::hint);
     }
 
     /** A hint for an unknown field in an item whose valid fields are {@code known}. */
@@ -63,14 +32,7 @@ public final class AnsibleTasks {
             case "ignore_errors" -> List.of("optional");
             case "run_once" -> List.of("once");
             case "become_user" -> List.of("as");
-            case "regexp" -> List.of("match");
-            case "insertafter" -> List.of("after");
-            case "insertbefore" -> List.of("before");
-            case "repo" -> List.of("repository");
-            case "job" -> List.of("command");
-            case "status_code" -> List.of("status");
-            case "src" -> List.of("source", "target", "device");
-            default -> List.of();
+            default -> AnsibleRule.fieldsFor(name);
         };
         Optional<String> own = same.stream().filter(known::contains).findFirst();
         if (own.isPresent()) {
@@ -86,6 +48,7 @@ public final class AnsibleTasks {
                     case "delegate_to" -> Messages.text("AnsibleTasks.delegate");
                     case "until" -> Messages.text("AnsibleTasks.retries");
                     case "require", "requires" -> Messages.text("AnsibleTasks.require");
+                    case "vars" -> Messages.text("AnsibleTasks.vars");
                     case "serial" -> Messages.text("AnsibleTasks.serial");
                     default -> null;
                 });
@@ -116,7 +79,7 @@ public final class AnsibleTasks {
         return known.contains(field) ? Optional.of(write(field + ": " + value)) : Optional.empty();
     }
 
-    private static String write(String replacement) {
+    static String write(String replacement) {
         return Messages.text("AnsibleTasks.write", replacement);
     }
 }

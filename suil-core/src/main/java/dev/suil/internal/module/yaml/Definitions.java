@@ -86,8 +86,8 @@ record Definitions(
         List<Problem> problems = new ArrayList<>();
         VariableNames known = withoutVars(configuration);
         for (ModuleVariable one : vars) {
-            one.check(known).forEach(problem -> problems.add(problem.withPath(one.path())));
             known = known.with(List.of(one.name()));
+            one.check(known).forEach(problem -> problems.add(problem.withPath(one.path())));
         }
         VariableNames forFacts = scope.names(configuration)
                 .with(beforeFacts().stream().map(ModuleVariable::name).toList());
@@ -253,8 +253,11 @@ record Definitions(
                 define(vars, hidden.define(printed == null ? data : data.reportingTo(printed), values));
     }
 
-    /** Renders the variables in order. A rendering error is reported only where the variable is used. */
-    private Variables define(List<ModuleVariable> vars, Variables variables) {
+    /**
+     * Renders the variables in order. A rendering error is reported only where the variable is used. One that needs a
+     * missing key of its own name stays undefined.
+     */
+    Variables define(List<ModuleVariable> vars, Variables variables) {
         Variables defined = variables;
         for (Secrets.Use use : secrets) {
             defined = defined.expecting(use.secret());
@@ -265,7 +268,7 @@ record Definitions(
 
                 defined = known.with(Map.of(one.name(), known.defining(one.name(), () -> one.render(known))));
             } catch (TemplateException e) {
-                defined = defined.broken(one.name(), e.problem());
+                defined = e.lacks(one.name()) ? defined : defined.broken(one.name(), e.problem());
             }
         }
         return defined;

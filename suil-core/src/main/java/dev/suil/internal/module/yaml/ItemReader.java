@@ -71,7 +71,9 @@ record ItemReader(
 
     private YamlItem group(Entries<Value> entries) {
         Map<String, Texts> given = given(entries, ModuleKeys.ITEMS, ModuleKeys.GROUP, Messages.text("Check.group"));
-        return new YamlItem.Group(read(entries.get(ModuleKeys.ITEMS)), given, common(entries));
+        List<ModuleVariable> vars = new ModuleYaml.DefinitionReader(fields.templates(), fields, problems)
+                .vars(entries.get(ModuleKeys.VARS));
+        return new YamlItem.Group(read(entries.get(ModuleKeys.ITEMS)), given, vars, common(entries));
     }
 
     private Optional<YamlItem> typed(Mapping mapping) {
@@ -156,7 +158,9 @@ record ItemReader(
                 texts.ifPresent(value -> given.put(key, value));
             } else if (!key.equals(own) && ItemOptions.KEYS.contains(key)) {
                 this.fields.texts(entries, key, RESOURCES).ifPresent(value -> given.put(key, value));
-            } else if (!key.equals(own) && !ModuleKeys.ITEM.contains(key)) {
+            } else if (!key.equals(own)
+                    && !ModuleKeys.ITEM.contains(key)
+                    && !(own.equals(ModuleKeys.ITEMS) && key.equals(ModuleKeys.VARS))) {
                 List<String> all = new ArrayList<>(known.keySet());
                 all.addAll(ModuleKeys.ITEM);
                 all.addAll(ItemOptions.KEYS);

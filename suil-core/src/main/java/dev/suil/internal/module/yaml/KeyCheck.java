@@ -39,7 +39,7 @@ final class KeyCheck {
     KeyCheck(List<PathUse> uses, ModuleYaml yaml, ModuleScope scope) {
         Set<String> own = new HashSet<>(ModuleScope.RESERVED);
         own.add("outer");
-        yaml.vars().forEach(one -> own.add(one.name()));
+        yaml.allVars().forEach(one -> own.add(one.name()));
         this.scope = scope;
         this.guards = uses.stream()
                 .filter(use -> use.is(Mark.WHEN) && use.is(Mark.GUARD))

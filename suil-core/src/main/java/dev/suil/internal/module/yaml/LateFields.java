@@ -89,12 +89,17 @@ final class LateFields {
         return List.copyOf(items);
     }
 
-    private Variables inRound(Variables fields, Variables round) {
-        return fields.withValuesOf(round, module.definitions().ofRound(configuration));
+    private Variables inRound(Variables fields, Rounds.Round round) {
+        List<String> entry = module.definitions().ofRound(configuration);
+        Variables inside = fields;
+        for (Rounds.GroupVariables group : round.groups()) {
+            inside = module.definitions().define(group.vars(), inside.withValuesOf(group.around(), entry));
+        }
+        return inside.withValuesOf(round.variables(), entry);
     }
 
     /** Declares a group. What its fields print counts for each of its items. */
-    void group(Variables round, Consumer<Variables> declare) {
+    void group(Rounds.Round round, Consumer<Variables> declare) {
         printed.during(() -> declare.accept(inRound(ofFields, round)));
     }
 
@@ -105,7 +110,7 @@ final class LateFields {
     /** @param unbuilt declares a resource that holds the place of one that cannot be built with null */
     List<DeclaredResource> item(
             YamlItem.Typed typed,
-            Variables round,
+            Rounds.Round round,
             Item item,
             Function<Resource, DeclaredResource> unbuilt,
             Problems problems) {
@@ -113,7 +118,7 @@ final class LateFields {
         int traces = offline == null ? 0 : offline.traces().size();
         List<String> names = new ArrayList<>();
         List<PrintedFacts.Use> inName = printed.during(() -> typed.identity()
-                .render(round.reportingTo(printed), new Problems())
+                .render(round.variables().reportingTo(printed), new Problems())
                 .ifPresent(text -> names.addAll(text.texts())));
         List<DeclaredResource> resources = new ArrayList<>();
         Problems own = new Problems();

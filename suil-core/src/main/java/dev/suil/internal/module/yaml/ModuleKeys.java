@@ -45,6 +45,12 @@ public final class ModuleKeys {
     /** The key that makes an item a group of items. */
     public static final String ITEMS = "resources";
 
+    /** The key of a group's own variables. */
+    public static final String VARS = "vars";
+
+    /** How the name of an {@code assert} starts that stands for a task which an import did not translate. */
+    public static final String GAP = "gap at ";
+
     /** The fields that a group sets for everything in it that has an owner. */
     public static final List<RecordField> GROUP = RecordField.of(OfGroup.class);
 

@@ -121,8 +121,9 @@ final class ModuleReads {
         texts(common.as(), scope, UNCHECKED);
         texts(common.optional(), scope, UNCHECKED);
         if (item instanceof YamlItem.Group group) {
-            group.fields().values().forEach(texts -> texts(texts, scope, CHECKED));
-            group.items().forEach(one -> item(one, scope));
+            Scope inside = define(group.vars(), scope);
+            group.fields().values().forEach(texts -> texts(texts, inside, CHECKED));
+            group.items().forEach(one -> item(one, inside));
         } else if (item instanceof YamlItem.Typed typed) {
             texts(typed.names(), scope, CHECKED);
             typed.fields().values().forEach(texts -> texts(texts, scope, CHECKED));
@@ -136,6 +137,16 @@ final class ModuleReads {
                 reads.file(null, scope.loops(), UNCHECKED);
             }
         }
+    }
+
+    private Scope define(List<ModuleVariable> vars, Scope outside) {
+        Scope scope = outside;
+        for (ModuleVariable one : vars) {
+            one.texts().values().forEach(text -> reads.text(text, outside.loops(), CHECKED));
+            scope = scope.with(List.of(one.name()));
+            check(one::check, scope, problem -> problem.withPath(one.path()));
+        }
+        return scope;
     }
 
     private Scope enter(YamlItem.Each each, Scope outside) {

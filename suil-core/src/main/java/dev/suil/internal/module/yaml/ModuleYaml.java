@@ -22,6 +22,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.template.Expression;
 import dev.suil.internal.template.TemplateException;
 import dev.suil.internal.template.Templates;
+import dev.suil.internal.template.Text;
 import dev.suil.internal.workspace.EarlierFiles;
 import dev.suil.internal.yaml.ReadFile;
 import dev.suil.internal.yaml.YamlReader;
@@ -37,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -255,12 +257,41 @@ record ModuleYaml(
         return goBack;
     }
 
+    /** Its own variables, and those of its groups. */
+    Stream<ModuleVariable> allVars() {
+        return Stream.concat(vars.stream(), YamlItem.variables(items));
+    }
+
+    /** A warning for each gap that an import has left. */
+    List<Problem> gaps() {
+        List<Problem> gaps = new ArrayList<>();
+        YamlItem.all(items).forEach(item -> {
+            if (item instanceof YamlItem.Typed typed
+                    && typed.type().name().equals("assert")
+                    && literal(typed.names()).startsWith(ModuleKeys.GAP)) {
+                String reason = literal(typed.fields().get("message"));
+                gaps.add(Problem.of(
+                                ProblemCode.MODULE_RESOURCE,
+                                typed.place(),
+                                Messages.text("ModuleYaml.gap", literal(typed.names())))
+                        .withHint(reason.isEmpty() ? null : reason));
+            }
+        });
+        return gaps;
+    }
+
+    private static String literal(@Nullable Texts texts) {
+        return texts != null && texts.parts().size() == 1 && texts.parts().get(0) instanceof Text.Literal only
+                ? only.text()
+                : "";
+    }
+
     static boolean isNull(Value value) {
         return value instanceof Scalar scalar && scalar.isNull();
     }
 
     /** Reads the {@code facts} and {@code vars} sections of a {@code module.yaml}, which define names for its items. */
-    private record DefinitionReader(Templates templates, FieldReader fields, Problems problems) {
+    record DefinitionReader(Templates templates, FieldReader fields, Problems problems) {
 
         private static final Pattern NAME = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_]*");
         private static final String OUTPUT = "output";

@@ -40,6 +40,7 @@ record Rounds(Mapping configuration, Definitions definitions, Problems problems)
      * @param reads what was read to get here, if reads are recorded
      * @param place the path of {@code item} among such reads; null if it has none
      * @param skippable whether the guard has more than the gaps of lookups, so that an error may never happen
+     * @param groups the variables of the groups around it, outermost first
      */
     record Round(
             Variables variables,
@@ -47,10 +48,11 @@ record Rounds(Mapping configuration, Definitions definitions, Problems problems)
             String guard,
             Set<String> reads,
             @Nullable String place,
-            boolean skippable) {
+            boolean skippable,
+            List<GroupVariables> groups) {
         /** What is around the items of a module. */
         static Round outermost(Variables variables) {
-            return new Round(variables, Map.of(), "", Set.of(), null, false);
+            return new Round(variables, Map.of(), "", Set.of(), null, false, List.of());
         }
 
         @Nullable
@@ -67,17 +69,45 @@ record Rounds(Mapping configuration, Definitions definitions, Problems problems)
         private Round inner() {
             return variables.reads() == null
                     ? this
-                    : new Round(variables, entry, guard, new HashSet<>(reads), place, skippable);
+                    : new Round(variables, entry, guard, new HashSet<>(reads), place, skippable, groups);
         }
 
         private Round knowing(List<String> names) {
-            return new Round(variables.knowing(names), entry, guard, reads, place, skippable);
+            return new Round(variables.knowing(names), entry, guard, reads, place, skippable, groups);
         }
 
         private Round guarded(String by, boolean maySkip) {
             return new Round(
-                    variables, entry, guard.isEmpty() ? by : guard + " and " + by, reads, place, skippable || maySkip);
+                    variables,
+                    entry,
+                    guard.isEmpty() ? by : guard + " and " + by,
+                    reads,
+                    place,
+                    skippable || maySkip,
+                    groups);
         }
+    }
+
+    /** @param around the variables of the round in which {@code vars} were computed */
+    record GroupVariables(List<ModuleVariable> vars, Variables around) {}
+
+    /** The round for the items of a group, with its variables. */
+    Round inside(YamlItem.Group group, Round round) {
+        if (group.vars().isEmpty()) {
+            return round;
+        }
+        Variables around = round.variables()
+                .knowing(group.vars().stream().map(ModuleVariable::name).toList());
+        List<GroupVariables> groups = new ArrayList<>(round.groups());
+        groups.add(new GroupVariables(group.vars(), around));
+        return new Round(
+                definitions.define(group.vars(), around),
+                round.entry(),
+                round.guard(),
+                round.reads(),
+                round.place(),
+                round.skippable(),
+                groups);
     }
 
     /** Each time that an item is declared; none if its condition is false. */
@@ -150,7 +180,8 @@ record Rounds(Mapping configuration, Definitions definitions, Problems problems)
                                 whole.guard(),
                                 whole.reads(),
                                 place,
-                                whole.skippable())
+                                whole.skippable(),
+                                whole.groups())
                         .inner();
                 if (place != null) {
                     round.reads().add(place + RecordedReads.EXISTS);

@@ -55,7 +55,7 @@ final class Surprises {
         this.defaults = schema != null
                 && schema.tree().findValues("default").stream()
                         .anyMatch(value -> BareWords.truth(value.textValue()) != null);
-        yaml.vars().forEach(one -> own.add(one.value()));
+        yaml.allVars().forEach(one -> own.add(one.value()));
         YamlItem.written(yaml.items()).forEach(own::add);
     }
 

@@ -32,6 +32,11 @@ sealed interface YamlItem {
                         Stream.concat(Stream.of(item), all(item instanceof Group group ? group.items() : List.of())));
     }
 
+    /** The {@code vars} of all groups. */
+    static Stream<ModuleVariable> variables(List<YamlItem> items) {
+        return all(items).flatMap(item -> item instanceof Group group ? group.vars().stream() : Stream.empty());
+    }
+
     /** The lists and mappings that are written out after an {@code each}. */
     static Stream<Value> written(List<YamlItem> items) {
         return all(items)
@@ -119,8 +124,10 @@ sealed interface YamlItem {
      * A group of items with common settings.
      *
      * @param fields {@code owner}, {@code group}, {@code mode} and the options for the items that do not set them
+     * @param vars the variables of its items, which are computed in each round
      */
-    record Group(List<YamlItem> items, Map<String, Texts> fields, Common common) implements YamlItem {
+    record Group(List<YamlItem> items, Map<String, Texts> fields, List<ModuleVariable> vars, Common common)
+            implements YamlItem {
         public Group {
             items = List.copyOf(items);
             fields = Collections.unmodifiableMap(new LinkedHashMap<>(fields));

@@ -106,6 +106,7 @@ record YamlModule(
         }
         List<Problem> warnings = new ArrayList<>(ModuleContent.warnings(folder, templates));
         warnings.addAll(templates.isJinja() ? List.of() : keys.get().misspelt());
+        warnings.addAll(yaml.gaps());
         return warnings;
     }
 
@@ -176,6 +177,7 @@ record YamlModule(
         Set<String> known = definitions
                 .names(new Mapping(Entries.empty(), Origin.file("")))
                 .with(ofNodes)
+                .with(yaml.allVars().map(ModuleVariable::name).toList())
                 .parts()
                 .keySet();
         return folder.ready()

@@ -39,7 +39,7 @@ public record YamlModules(ModuleFolder folder, String digest, ModuleScope scope,
 
     private static List<Secrets.Use> secrets(ModuleYaml yaml) {
         List<Secrets.Use> found = new ArrayList<>();
-        yaml.vars().forEach(one -> found.addAll(Secrets.find(null, one.value(), one.path())));
+        yaml.allVars().forEach(one -> found.addAll(Secrets.find(null, one.value(), one.path())));
         YamlItem.written(yaml.items())
                 .forEach(value -> found.addAll(Secrets.find(null, value, ItemReader.RESOURCES.child("each"))));
         return List.copyOf(found);

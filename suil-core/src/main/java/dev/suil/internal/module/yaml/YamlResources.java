@@ -34,6 +34,7 @@ import dev.suil.resource.NodeContext;
 import dev.suil.resource.Resource;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -106,7 +107,7 @@ record YamlResources(
                     .forEach(round -> {
                         Variables inside = round.variables();
                         if (item instanceof YamlItem.Group group) {
-                            renderings.addAll(render(template, group.items(), round));
+                            renderings.addAll(render(template, group.items(), inside(group, round)));
                         } else if (item instanceof YamlItem.Typed typed && uses(typed, template, inside)) {
                             String names = typed.names()
                                     .render(inside, problems)
@@ -166,15 +167,22 @@ record YamlResources(
                             ? declare.declare(variables, problems)
                             : late.item(
                                     typed,
-                                    variables,
+                                    round,
                                     declare,
                                     unbuilt -> new DeclaredResource(unbuilt, notifies, optional, typed.place()),
                                     problems));
-        } else if (late == null) {
-            declareGroup((YamlItem.Group) item, round, variables, all, resources);
-        } else {
-            late.group(variables, fields -> declareGroup((YamlItem.Group) item, round, fields, all, resources));
+        } else if (item instanceof YamlItem.Group group) {
+            Round inside = inside(group, round);
+            if (late == null) {
+                declareGroup(group, inside, inside.variables(), all, resources);
+            } else {
+                late.group(inside, fields -> declareGroup(group, inside, fields, all, resources));
+            }
         }
+    }
+
+    private Round inside(YamlItem.Group group, Round round) {
+        return new Rounds(configuration, definitions, problems).inside(group, round);
     }
 
     private YamlResources reportingTo(Problems other) {
@@ -244,7 +252,7 @@ record YamlResources(
                             handlers,
                             inherited.optional());
             own.replaceAll(declared -> new DeclaredResource(
-                    settled(declared.resource(), typed, variables),
+                    settled(declared.resource(), typed, round, variables),
                     declared.notifies(),
                     declared.optional(),
                     place,
@@ -270,12 +278,19 @@ record YamlResources(
     }
 
     /** Lets an assertion know what its condition uses. */
-    private Resource settled(Resource resource, YamlItem.Typed item, Variables variables) {
+    private Resource settled(Resource resource, YamlItem.Typed item, Round round, Variables variables) {
         @Nullable Texts condition = item.fields().get("that");
         if (condition == null || !(resource instanceof Assertion assertion)) {
             return resource;
         }
-        Set<String> fromFacts = definitions.fromFacts();
+        Set<String> fromFacts = new HashSet<>(definitions.fromFacts());
+        for (Rounds.GroupVariables group : round.groups()) {
+            for (ModuleVariable one : group.vars()) {
+                if (one.uses(List.copyOf(fromFacts))) {
+                    fromFacts.add(one.name());
+                }
+            }
+        }
         List<String> names = condition.parts().get(0).names();
         List<String> data = names.stream()
                 .filter(name -> ModuleScope.OF_EACH.contains(name) || !fromFacts.contains(name))
