@@ -5,18 +5,22 @@ import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.support.problem.Rejections;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Names;
+import dev.suil.problem.Problem;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Turns an Ansible inventory into layers, roles and labels. Immutable.
+ * Turns an Ansible inventory into layers, roles and labels, and the roles of its playbooks into modules. Immutable.
  *
  * <pre>{@code
  * InventoryImport.of(Path.of("hosts.ini")).withLabel("env", List.of("prod", "test")).into(folder);
+ * InventoryImport.of(Path.of("hosts.ini")).withPlaybook(Path.of("site.yml")).into(other).modules();
  * }</pre>
  */
 public final class InventoryImport {
@@ -26,13 +30,16 @@ public final class InventoryImport {
     private final Map<String, List<String>> labels;
     private final List<String> passwords;
     private final List<String> recipients;
+    private final Importer.Drafting drafting;
 
     private InventoryImport(
             Path inventory,
             Optional<Path> playbooks,
             Map<String, List<String>> labels,
             List<String> passwords,
-            List<String> recipients) {
+            List<String> recipients,
+            Importer.Drafting drafting) {
+        this.drafting = drafting;
         this.inventory = inventory;
         this.playbooks = playbooks;
         this.labels = labels;
@@ -43,7 +50,59 @@ public final class InventoryImport {
     /** An import of an inventory file, or of a folder of them. */
     public static InventoryImport of(Path inventory) {
         return new InventoryImport(
-                inventory.toAbsolutePath().normalize(), Optional.empty(), Map.of(), List.of(), List.of());
+                inventory.toAbsolutePath().normalize(),
+                Optional.empty(),
+                Map.of(),
+                List.of(),
+                List.of(),
+                new Importer.Drafting(List.of(), List.of(), Map.of(), InventoryImport::errors));
+    }
+
+    private static List<Problem> errors(Path workspace) {
+        return Suil.open(workspace).check().problems();
+    }
+
+    private InventoryImport drafting(List<Path> files, List<String> systems, Map<String, String> environment) {
+        return new InventoryImport(
+                inventory,
+                playbooks,
+                labels,
+                passwords,
+                recipients,
+                new Importer.Drafting(files, systems, environment, drafting.validate()));
+    }
+
+    /**
+     * Returns a copy that also drafts a module for each role of this playbook, and for the tasks of its plays. Several
+     * playbooks count in the order of the calls.
+     *
+     * @throws SuilException if the file does not exist
+     */
+    public InventoryImport withPlaybook(Path file) {
+        if (!Files.isRegularFile(file)) {
+            throw Rejections.usage(
+                    Messages.text("InventoryImport.noPlaybook", file), Messages.text("InventoryImport.noPlaybookHint"));
+        }
+        return drafting(
+                Stream.concat(
+                                drafting.playbooks().stream(),
+                                Stream.of(file.toAbsolutePath().normalize()))
+                        .toList(),
+                drafting.systems(),
+                drafting.environment());
+    }
+
+    /**
+     * Returns a copy that drafts the modules for these systems, such as {@code redhat} or {@code ubuntu/24.04}. The default
+     * is the family {@code debian}.
+     */
+    public InventoryImport withSystems(List<String> systems) {
+        return drafting(drafting.playbooks(), List.copyOf(systems), drafting.environment());
+    }
+
+    /** Returns a copy that finds roles with {@code HOME}, {@code ANSIBLE_ROLES_PATH} and {@code ANSIBLE_COLLECTIONS_PATH} from here. */
+    public InventoryImport withEnvironment(Map<String, String> environment) {
+        return drafting(drafting.playbooks(), drafting.systems(), Map.copyOf(environment));
     }
 
     /**
@@ -53,7 +112,7 @@ public final class InventoryImport {
      */
     public InventoryImport withPlaybooks(Path folder) {
         return new InventoryImport(
-                inventory, Optional.of(Rejections.requireFolder(folder)), labels, passwords, recipients);
+                inventory, Optional.of(Rejections.requireFolder(folder)), labels, passwords, recipients, drafting);
     }
 
     /**
@@ -68,23 +127,23 @@ public final class InventoryImport {
         }
         Map<String, List<String>> more = new LinkedHashMap<>(labels);
         more.put(name, List.copyOf(groups));
-        return new InventoryImport(inventory, playbooks, more, passwords, recipients);
+        return new InventoryImport(inventory, playbooks, more, passwords, recipients, drafting);
     }
 
     /** Returns a copy that decrypts Ansible Vault values and encrypts them with age. This needs a recipient. */
     public InventoryImport withVaultPasswords(List<String> passwords) {
-        return new InventoryImport(inventory, playbooks, labels, passwords, recipients);
+        return new InventoryImport(inventory, playbooks, labels, passwords, recipients, drafting);
     }
 
     /** Returns a copy that encrypts to these public keys, in addition to those of the workspace. */
     public InventoryImport withRecipients(List<String> recipients) {
-        return new InventoryImport(inventory, playbooks, labels, passwords, recipients);
+        return new InventoryImport(inventory, playbooks, labels, passwords, recipients, drafting);
     }
 
     /**
      * Writes the new files into an existing folder: all of them or none. Creates a workspace there if it has none.
      *
-     * @throws SuilException if the inventory is invalid or empty, a file exists, or the hierarchy lacks a layer
+     * @throws SuilException if the inventory is invalid or empty, a playbook is invalid, a file exists, or the hierarchy lacks a layer
      * @throws IOException if a file cannot be written
      */
     public ImportedInventory into(Path workspace) throws IOException {
@@ -92,6 +151,6 @@ public final class InventoryImport {
         Optional<Recipients> all =
                 passwords.isEmpty() ? secrets.allRecipients() : Optional.of(secrets.requireRecipients());
         return new Importer(workspace.toAbsolutePath().normalize(), all)
-                .ansible(inventory, playbooks, labels, passwords);
+                .ansible(inventory, playbooks, labels, passwords, drafting);
     }
 }

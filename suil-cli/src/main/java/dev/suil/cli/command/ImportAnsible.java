@@ -34,10 +34,14 @@ final class ImportAnsible {
 
     private static final String LABEL = "--label";
     private static final String PLAYBOOKS = "--playbook-dir";
+    private static final String PLAYBOOK = "--playbook";
+    private static final String OS = "--os";
     private static final String PASSWORD = "--vault-password-file";
     private static final String KEY = "key.txt";
 
     static final List<Option> OPTIONS = List.of(
+            Option.values(PLAYBOOK, "FILE", Messages.text("ImportAnsible.playbookOption")),
+            Option.values(OS, "OS", Messages.text("ImportAnsible.osOption")),
             Option.values(LABEL, "NAME=GROUP,...", Messages.text("ImportAnsible.labelOption")),
             Option.value(PLAYBOOKS, "DIR", Messages.text("ImportAnsible.playbookFolderOption")),
             Option.values(PASSWORD, "FILE", Messages.text("ImportAnsible.vaultOption")));
@@ -68,6 +72,14 @@ final class ImportAnsible {
         for (String option : invocation.options(LABEL)) {
             source = withLabel(source, option);
         }
+        for (String playbook : invocation.options(PLAYBOOK)) {
+            source = source.withPlaybook(FileArguments.path(invocation, playbook));
+        }
+        if (invocation.has(OS) && !invocation.has(PLAYBOOK)) {
+            throw CommandException.usage(Messages.text("ImportAnsible.osNeedsPlaybook", OS, PLAYBOOK), null);
+        }
+        source = source.withSystems(invocation.options(OS))
+                .withEnvironment(invocation.context().env());
         ImportedInventory result;
         try {
             result = importing(source);
@@ -75,7 +87,7 @@ final class ImportAnsible {
             throw FileArguments.unwritten(e);
         }
         if (invocation.json()) {
-            invocation.print(out -> JsonOutput.document(out, json -> write(result.written(), result.notes(), json)));
+            invocation.print(out -> JsonOutput.document(out, json -> write(result, json)));
         } else {
             invocation.text().print(report(result));
         }
@@ -145,7 +157,7 @@ final class ImportAnsible {
         written.add(append(WorkspaceSecrets.RECIPIENTS_FILE, key.recipient()));
         written.add(append(".env", "SUIL_AGE_KEY_FILE=" + KEY));
         invocation.err().println(Messages.text("ImportAnsible.newKey", KEY));
-        return new ImportedInventory(written, result.roles(), result.labels(), result.notes());
+        return new ImportedInventory(written, result.roles(), result.labels(), result.notes(), result.modules());
     }
 
     private String append(String name, String line) throws IOException {
@@ -155,15 +167,15 @@ final class ImportAnsible {
         return name;
     }
 
-    private static void write(List<String> files, List<Note> notes, JsonGenerator json) throws IOException {
+    private void write(ImportedInventory result, JsonGenerator json) throws IOException {
         json.writeStartObject();
         json.writeArrayFieldStart("written");
-        for (String file : files) {
+        for (String file : result.written()) {
             json.writeString(file);
         }
         json.writeEndArray();
         json.writeArrayFieldStart("notes");
-        for (Note note : notes) {
+        for (Note note : result.notes()) {
             json.writeStartObject();
             json.writeStringField("message", note.message());
             json.writeStringField("hint", note.hint());
@@ -175,6 +187,9 @@ final class ImportAnsible {
             json.writeEndObject();
         }
         json.writeEndArray();
+        if (invocation.has(PLAYBOOK)) {
+            DraftSummary.write(result.modules(), json);
+        }
         json.writeEndObject();
     }
 
@@ -196,7 +211,9 @@ final class ImportAnsible {
             List<List<String>> places = notes.stream()
                     .map(note -> List.of("    " + note.place(), note.path().toString(), note.file()))
                     .toList();
-            int shown = invocation.verbosity() > 0 ? places.size() : Math.min(places.size(), SHOWN);
+            int shown = invocation.verbosity() > 0
+                    ? places.size()
+                    : Math.min(places.size(), invocation.has(PLAYBOOK) ? 3 : SHOWN);
             text.append("\n" + notes.get(0).message() + "\n  " + notes.get(0).hint() + "\n");
             text.append(Columns.of(places.subList(0, shown)));
             if (shown < places.size()) {
@@ -205,6 +222,9 @@ final class ImportAnsible {
                         .append("\n");
             }
         }
-        return Messages.text("ImportAnsible.next", text) + "\n";
+        if (invocation.has(PLAYBOOK)) {
+            return text + DraftSummary.text(result.modules(), invocation.verbosity() > 0);
+        }
+        return Messages.text("ImportAnsible.next", text + "\n" + Messages.text("ImportAnsible.rolesLeft")) + "\n";
     }
 }

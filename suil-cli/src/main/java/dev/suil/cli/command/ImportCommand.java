@@ -23,6 +23,9 @@ final class ImportCommand implements Subcommand {
                 .taking("ansible|host", Messages.text("ImportCommand.kindArgument"))
                 .taking("INVENTORY|NODE", Messages.text("ImportCommand.sourceArgument"))
                 .example("suil import ansible hosts.ini", Messages.text("ImportCommand.ansibleExample"))
+                .example(
+                        "suil import ansible hosts.ini --playbook site.yml",
+                        Messages.text("ImportCommand.playbookExample"))
                 .example("suil import host web-01.example.com", Messages.text("ImportCommand.hostExample"));
     }
 

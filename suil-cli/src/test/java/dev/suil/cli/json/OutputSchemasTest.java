@@ -66,6 +66,7 @@ final class OutputSchemasTest {
         write("modules/db/module.yaml", "resources: []\n");
         write("modules/web/module.yaml", "resources: []\n");
         write("modules/web/tests/main.yaml", "nothing to do:\n  want: nothing\n");
+        write("site.yml", "- {hosts: cache, tasks: [{pip: name=a}]}\n");
         write("hosts", "[cache]\ncache-01 url='{{ x }}'\n");
     }
 
@@ -95,6 +96,7 @@ final class OutputSchemasTest {
         "rekey, rekey --dry-run --json",
         "written, new-module hello --json",
         "import, import ansible hosts --json",
+        "import, import ansible hosts --playbook site.yml --json",
         "runs-list, runs --json"
     })
     void commandOutputMatchesItsSchema(String schema, String line) throws IOException {

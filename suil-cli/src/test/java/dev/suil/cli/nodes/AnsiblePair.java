@@ -137,6 +137,17 @@ record AnsiblePair(String name, String text) {
         write(folder.resolve("data/common.yaml"), "edition: 2\ndeployment: {workspace: " + name + "}\n");
     }
 
+    /** Writes an Ansible project with the play as {@code site.yml}, and the variables in its inventory {@code hosts}. */
+    void writeProject(Path folder, Round round) throws IOException {
+        write(folder.resolve("ansible.cfg"), "[privilege_escalation]\nbecome = yes\n");
+        write(folder.resolve("hosts"), "[web]\n" + AnsibleTwins.SUIL + "\n");
+        write(folder.resolve("group_vars/web.yml"), variables(round));
+        write(
+                folder.resolve("site.yml"),
+                "- name: " + name + "\n  hosts: web\n" + block("Ansible").indent(2));
+        writeFiles(folder);
+    }
+
     static void write(Path file, String content) throws IOException {
         Files.createDirectories(Objects.requireNonNull(file.getParent()));
         Files.writeString(file, content);

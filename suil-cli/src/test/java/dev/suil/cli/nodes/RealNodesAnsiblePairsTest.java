@@ -1,11 +1,12 @@
 package dev.suil.cli.nodes;
 
+import static dev.suil.cli.nodes.AnsibleTwins.ANSIBLE;
+import static dev.suil.cli.nodes.AnsibleTwins.SUIL;
 import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
 import dev.suil.cli.SuilCommand;
 import dev.suil.cli.nodes.AnsiblePair.Round;
 import dev.suil.cli.process.ExitCode;
-import dev.suil.testing.HostNetwork;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Sample;
 import dev.suil.testing.Subject;
@@ -33,16 +34,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Needs(
         hosts = {"web-01", "web-02"},
         programs = {"ansible-playbook", "/usr/lib/python3/dist-packages/ansible_collections/ansible/posix"},
-        packages = """
-                acl busybox curl ed file git gpg gpg-agent htop jq logrotate lsof mariadb-server nano nftables nginx postgresql
-                python3 python3-apt python3-psycopg2 python3-pymysql redis-server socat sqlite3 tree""")
+        packages = AnsibleTwins.PACKAGES)
 final class RealNodesAnsiblePairsTest {
 
-    private static final String ANSIBLE = "web-01.example.com";
-    private static final String SUIL = "web-02.example.com";
-    private static final Path SCRIPTS = Path.of("src/test/resources/nodes/pairs");
-
     private final RealNodes nodes = RealNodes.of(ANSIBLE, SUIL);
+    private final AnsibleTwins twins = new AnsibleTwins(nodes);
 
     @TempDir
     Path scratch;
@@ -57,12 +53,12 @@ final class RealNodesAnsiblePairsTest {
     @TestFactory
     Stream<DynamicTest> bothHostsGiveTheSameAnswers() throws IOException {
         Path shared = Files.createDirectories(scratch.resolve("pairs"));
-        List<AnsiblePair> pairs = Sample.of("pairs", AnsiblePair.in(pageWithKeys(shared)), 3, Sample.ALL);
-        prepare(pairs, shared);
+        List<AnsiblePair> pairs = Sample.of("pairs", AnsiblePair.in(AnsibleTwins.pageWithKeys(shared)), 3, Sample.ALL);
+        twins.prepare(pairs, shared);
         Map<String, String> before = new HashMap<>();
         for (AnsiblePair pair : pairs) {
-            before.put(pair.name(), ask(ANSIBLE, pair, ""));
-            ask(SUIL, pair, "");
+            before.put(pair.name(), twins.ask(ANSIBLE, pair, ""));
+            twins.ask(SUIL, pair, "");
         }
 
         List<Map<String, String>> ansible = new ArrayList<>(List.of(before));
@@ -109,39 +105,6 @@ final class RealNodesAnsiblePairsTest {
         });
     }
 
-    /** The page, with real keys in place of the shortened ones. */
-    private static String pageWithKeys(Path folder) throws IOException {
-        String page = Files.readString(AnsiblePair.PAGE);
-        for (String name : List.of("laptop", "desktop")) {
-            String file = folder.resolve(name).toString();
-            HostNetwork.run(new ProcessBuilder("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C", name, "-f", file));
-            page = page.replace(
-                    "ssh-ed25519 AAAA..." + name,
-                    Files.readString(Path.of(file + ".pub")).strip());
-        }
-        return page;
-    }
-
-    private void prepare(List<AnsiblePair> pairs, Path shared) throws IOException {
-        StringBuilder script = new StringBuilder(Files.readString(SCRIPTS.resolve("before.bash")));
-        for (AnsiblePair pair : pairs) {
-            script.append("cd /\n").append(pair.before());
-            Files.writeString(shared.resolve(pair.name()), pair.block("in force"));
-        }
-        Files.writeString(shared.resolve("before"), script);
-        Files.copy(SCRIPTS.resolve("ask"), shared.resolve("ask"));
-        Path archive = scratch.resolve("pairs.tar");
-        HostNetwork.run(new ProcessBuilder("tar", "-C", scratch.toString(), "-cf", archive.toString(), "pairs"));
-        Stream.of(ANSIBLE, SUIL).parallel().forEach(host -> {
-            nodes.copy(host, archive, "/root/pairs.tar");
-            nodes.shell(
-                    host,
-                    "cd /root && tar -xf pairs.tar && chmod +x pairs/ask && bash pairs/before >log 2>&1 || ! tail log");
-        });
-        nodes.shell(
-                ANSIBLE, "DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends acl python3-apt");
-    }
-
     /** Each pair has its own workspace and its own apply, so that one cannot hide the fault of another. */
     private Outcome apply(AnsiblePair pair, Round round) throws IOException {
         Path empty = Files.createDirectories(scratch.resolve("empty"));
@@ -168,7 +131,7 @@ final class RealNodesAnsiblePairsTest {
         if (applied.exit() == ExitCode.DATA && pair.stated("suil", round).isPresent()) {
             return new Outcome(AnsiblePair.REFUSED, "");
         }
-        String answer = ask(SUIL, pair, "--new");
+        String answer = twins.ask(SUIL, pair, "--new");
         if (applied.exit() != 0) {
             site.suil().line("suil handlers --all --drop");
             return new Outcome(answer, applied.all());
@@ -177,9 +140,5 @@ final class RealNodesAnsiblePairsTest {
         return new Outcome(
                 answer,
                 further.exit() == 0 ? String.join("", untrue) : "a further run has work to do: " + further.all());
-    }
-
-    private String ask(String host, AnsiblePair pair, String option) {
-        return AnsiblePair.answer(nodes.shell(host, "/root/pairs/ask " + pair.name() + " " + option));
     }
 }

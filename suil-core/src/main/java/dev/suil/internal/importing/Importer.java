@@ -1,9 +1,11 @@
 package dev.suil.internal.importing;
 
 import dev.suil.ImportedInventory;
+import dev.suil.ImportedModule;
 import dev.suil.SuilException;
 import dev.suil.internal.importing.ansible.AnsibleImport;
 import dev.suil.internal.importing.ansible.Note;
+import dev.suil.internal.importing.ansible.RoleDrafts;
 import dev.suil.internal.importing.ansible.Vault;
 import dev.suil.internal.importing.draft.HostDraft;
 import dev.suil.internal.importing.draft.ModuleDraft;
@@ -22,6 +24,7 @@ import dev.suil.internal.workspace.NewFiles;
 import dev.suil.internal.workspace.NewWorkspace;
 import dev.suil.internal.workspace.SecretSyntaxKey;
 import dev.suil.internal.workspace.WorkspaceFiles;
+import dev.suil.problem.Problem;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.FactException;
 import java.io.IOException;
@@ -37,6 +40,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Runs an import and writes its files: all of them or none. Replaces no file, but can extend {@code common.yaml}. */
@@ -92,9 +96,26 @@ public final class Importer {
         }
     }
 
+    /**
+     * The playbooks whose roles an import drafts.
+     *
+     * @param systems the operating systems of the hosts; none for the family debian
+     * @param environment for {@code HOME} and Ansible's search paths
+     * @param validate returns the errors of the workspace in a folder
+     */
+    public record Drafting(
+            List<Path> playbooks,
+            List<String> systems,
+            Map<String, String> environment,
+            Function<Path, List<Problem>> validate) {}
+
     /** Imports an Ansible inventory. Creates the workspace if there is none. */
     public ImportedInventory ansible(
-            Path inventory, Optional<Path> playbooks, Map<String, List<String>> labels, List<String> vaultPasswords)
+            Path inventory,
+            Optional<Path> playbooks,
+            Map<String, List<String>> labels,
+            List<String> vaultPasswords,
+            Drafting drafting)
             throws IOException {
         boolean fresh = !YamlFiles.exists(workspace, CommonFile.FILE);
         Path name = inventory.startsWith(workspace) && !inventory.equals(workspace)
@@ -106,15 +127,19 @@ public final class Importer {
         List<String> hierarchy = fresh ? List.of() : hierarchy();
         // Older releases imported groups into the label 'group'.
         String rest = hierarchy.contains("groups/{label.group}.yaml") ? "group" : "groups";
-        AnsibleImport.Result result = AnsibleImport.read(new AnsibleImport.Source(
-                workspace,
-                fresh,
-                inventory,
-                playbooks,
-                labels,
-                rest,
-                new Vault(vaultPasswords, recipients),
-                fresh ? SecretSyntax.YAML : SecretSyntaxKey.of(workspace)));
+        AnsibleImport.Result result = AnsibleImport.read(
+                new AnsibleImport.Source(
+                        workspace,
+                        fresh,
+                        inventory,
+                        playbooks.or(
+                                () -> drafting.playbooks().stream().findFirst().map(Path::getParent)),
+                        labels,
+                        rest,
+                        new Vault(vaultPasswords, recipients),
+                        fresh ? SecretSyntax.YAML : SecretSyntaxKey.of(workspace),
+                        new RoleDrafts.Request(drafting.playbooks(), drafting.systems(), drafting.environment())),
+                new DraftCheck(drafting.validate()));
         if (result.roles().isEmpty()) {
             throw Rejections.failed(Messages.text("Importer.noHosts", name), Messages.text("Importer.inventoryHint"));
         }
@@ -136,13 +161,13 @@ public final class Importer {
                 .map(note -> new ImportedInventory.Note(
                         note.kind().message(), note.kind().hint(), note.place(), note.path(), note.file()))
                 .toList();
-        Map<String, String> files = new TreeMap<>(result.files());
+        Map<String, Bytes> files = new TreeMap<>(result.files());
         if (fresh) {
-            files.put(file, common);
+            files.put(file, Bytes.of(common));
         } else if (!common.equals(before) && !Files.isWritable(workspace.resolve(file))) {
             throw new AccessDeniedException(file);
         }
-        List<String> written = new ArrayList<>(write(files));
+        List<String> written = new ArrayList<>(write(files, result.modules()));
         if (fresh) {
             NewWorkspace.complete(workspace);
             written.add(NewWorkspace.IGNORE);
@@ -150,7 +175,7 @@ public final class Importer {
             Files.writeString(workspace.resolve(file), common);
             written.add(file);
         }
-        return new ImportedInventory(written, result.roles(), result.labels(), notes);
+        return new ImportedInventory(written, result.roles(), result.labels(), notes, result.modules());
     }
 
     /** Whether the workspace has no nodes, and {@code common} ends as {@code init} wrote it. */
@@ -162,20 +187,23 @@ public final class Importer {
     }
 
     /** Writes the new files. Returns their paths. */
-    private Set<String> write(Map<String, String> files) throws IOException {
+    private Set<String> write(Map<String, Bytes> files, List<ImportedModule> modules) throws IOException {
         // Keep an existing module with this name instead of creating an empty one.
-        files.keySet().removeIf(file -> file.startsWith("modules/") && YamlFiles.exists(workspace, file));
+        files.keySet().removeIf(file -> file.startsWith("modules/vars/") && YamlFiles.exists(workspace, file));
         List<String> existing = NewFiles.existing(
                 workspace,
-                files.keySet().stream()
-                        .map(file -> YamlFiles.stored(workspace, file))
+                Stream.concat(
+                                files.keySet().stream()
+                                        .filter(file -> !file.startsWith("modules/"))
+                                        .map(file -> YamlFiles.stored(workspace, file)),
+                                modules.stream().map(module -> "modules/" + module.name()))
                         .toList());
         if (!existing.isEmpty()) {
             throw Rejections.failed(
                     Messages.text("Importer.filesExist", String.join(", ", existing)),
                     Messages.text("Importer.filesExistHint"));
         }
-        NewFiles.write(workspace, files);
+        NewFiles.writeBytes(workspace, files);
         return files.keySet();
     }
 

@@ -40,7 +40,8 @@ public final class NewFiles {
         writeBytes(workspace, files);
     }
 
-    private static void writeBytes(Path folder, Map<String, Bytes> files) throws IOException {
+    /** Like {@link #write}, for any content. */
+    public static void writeBytes(Path folder, Map<String, Bytes> files) throws IOException {
         Deque<Path> made = new ArrayDeque<>();
         try {
             for (Map.Entry<String, Bytes> entry : files.entrySet()) {

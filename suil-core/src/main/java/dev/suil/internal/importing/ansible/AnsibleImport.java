@@ -1,5 +1,7 @@
 package dev.suil.internal.importing.ansible;
 
+import dev.suil.ImportedModule;
+import dev.suil.OsFacts;
 import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
@@ -8,12 +10,17 @@ import dev.suil.data.Value;
 import dev.suil.data.Written;
 import dev.suil.internal.importing.ansible.Inventory.Group;
 import dev.suil.internal.importing.ansible.Inventory.Host;
+import dev.suil.internal.importing.roles.ImportedHost;
+import dev.suil.internal.importing.roles.PlaybookDraft;
 import dev.suil.internal.secret.SecretSyntax;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.DeploymentKey;
 import dev.suil.internal.workspace.Names;
 import dev.suil.internal.yaml.YamlScalars;
+import dev.suil.problem.Problem;
+import dev.suil.resource.Bytes;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -53,6 +60,7 @@ public final class AnsibleImport {
      * @param rest the label for all other groups
      * @param vault decrypts the values that Ansible Vault encrypted
      * @param syntax how secrets are written
+     * @param roles the playbooks whose roles become modules
      */
     public record Source(
             Path workspace,
@@ -62,7 +70,13 @@ public final class AnsibleImport {
             Map<String, List<String>> labels,
             String rest,
             Vault vault,
-            SecretSyntax syntax) {}
+            SecretSyntax syntax,
+            RoleDrafts.Request roles) {}
+
+    /** Finds what suil would refuse in an import, on hosts with each of these systems. */
+    public interface Check {
+        List<Problem> errors(Result result, List<OsFacts> systems) throws IOException;
+    }
 
     /**
      * The imported data.
@@ -75,13 +89,15 @@ public final class AnsibleImport {
      * @param divided whether the label {@code env} stands for separate inventories
      */
     public record Result(
-            Map<String, String> files,
+            Map<String, Bytes> files,
             String connection,
             List<String> patterns,
             Map<String, Integer> roles,
             Map<String, List<String>> labels,
             boolean divided,
-            List<Note> notes) {}
+            List<Note> notes,
+            List<String> nodes,
+            List<ImportedModule> modules) {}
 
     private final Source source;
     private final SourceFiles files;
@@ -91,6 +107,7 @@ public final class AnsibleImport {
     private final Inventories variables;
     private final RolesAndLabels groups;
     private final VariableData data;
+    private final DraftData drafts;
 
     private final LayerDraft all;
     private final Map<Group, LayerDraft> byGroup = new LinkedHashMap<>();
@@ -98,8 +115,10 @@ public final class AnsibleImport {
     private final Map<Host, LayerDraft> byHost = new LinkedHashMap<>();
     private final Map<String, HostValues> values = new LinkedHashMap<>();
 
+    /** Reads the inventory. */
     private AnsibleImport(Source source) {
         this.source = source;
+        this.drafts = DraftData.none(source.syntax());
         Path folder = Files.isDirectory(source.inventory())
                 ? source.inventory()
                 : Optional.ofNullable(source.inventory().getParent()).orElse(source.inventory());
@@ -114,8 +133,26 @@ public final class AnsibleImport {
             labels.put(RolesAndLabels.ENVIRONMENT, variables.environments());
         }
         this.groups = new RolesAndLabels(inventory, project.played(), labels, source.rest());
+        this.all = lowestLayer(source);
+    }
+
+    /** Starts the layers of an inventory again, for drafted modules. */
+    private AnsibleImport(AnsibleImport read, DraftData drafts) {
+        this.source = read.source;
+        this.drafts = drafts;
+        this.files = read.files;
+        this.data = new VariableData(source.vault(), new Assumptions(values::get));
+        this.project = read.project;
+        this.configuration = read.configuration;
+        this.variables = read.variables;
+        this.inventory = read.inventory;
+        this.groups = read.groups;
+        this.all = lowestLayer(source);
+    }
+
+    private static LayerDraft lowestLayer(Source source) {
         String file = "data/modules/" + MODULE + ".yaml";
-        this.all = new LayerDraft(file, source.fresh() ? CommonFile.FILE : file, source.syntax());
+        return new LayerDraft(file, source.fresh() ? CommonFile.FILE : file, source.syntax());
     }
 
     /**
@@ -123,11 +160,34 @@ public final class AnsibleImport {
      *
      * @throws SuilException if one of its files is invalid
      */
-    public static Result read(Source source) {
+    public static Result read(Source source, Check check) throws IOException {
         AnsibleImport ansible = new AnsibleImport(source);
         Result result = ansible.result();
         SuilException.throwIfAny(ansible.files.problems().list());
-        return result;
+        return source.roles().playbooks().isEmpty() || result.nodes().isEmpty() ? result : ansible.withModules(check);
+    }
+
+    private Result withModules(Check check) throws IOException {
+        Map<String, Value> defaults = configuration.variables(source.workspace());
+        List<ImportedHost> hosts = inventory.hosts().stream()
+                .map(host -> RoleDrafts.host(
+                        host.name(),
+                        Inventory.groupsOf(host).stream().map(Group::name).toList(),
+                        values(host),
+                        defaults,
+                        files.locked()))
+                .toList();
+        PlaybookDraft draft = RoleDrafts.of(source, project, files, hosts);
+        while (true) {
+            AnsibleImport layers = new AnsibleImport(this, new DraftData(draft.draft(), hosts, source.syntax()));
+            Result result = layers.result();
+            List<Problem> errors = check.errors(result, draft.typicalSystems());
+            if (!draft.reject(errors)) {
+                errors.forEach(error -> layers.note(
+                        Note.Kind.INVALID, Objects.requireNonNullElse(error.place(), Origin.file(CommonFile.FILE))));
+                return layers.written();
+            }
+        }
     }
 
     private Result result() {
@@ -136,20 +196,28 @@ public final class AnsibleImport {
             List<String> own =
                     variables.groupsOf(host).stream().map(Group::name).toList();
             HostIdentity owner = new HostIdentity(host.name(), node, own);
-            Map<String, Value> effective = variables.effective(host);
+            Map<String, Value> effective = drafts.ofHost(host.name(), variables.effective(host));
             values.put(host.name(), new HostValues(owner, effective, files, values::get));
         });
         Map<String, Value> defaults = configuration.variables(source.workspace());
         if (!names.isEmpty()) {
             all.values().putAll(data.ofGroup(defaults, values(inventory.hosts()), all));
-            all.values().putAll(data.ofGroup(variables.own(inventory.all()), values(inventory.hosts()), all));
+            all.values()
+                    .putAll(data.ofGroup(
+                            drafts.ofGroup(inventory.hosts(), variables.own(inventory.all())),
+                            values(inventory.hosts()),
+                            all));
         }
         for (String kind : groups.kinds()) {
             for (Group group : groups.groups(kind)) {
                 LayerDraft layer = kind.equals(RolesAndLabels.ROLE)
                         ? role(name(group))
                         : new LayerDraft("data/groups/" + name(group) + ".yaml", source.syntax());
-                layer.values().putAll(data.ofGroup(variables.own(group), values(groups.members(group)), layer));
+                layer.values()
+                        .putAll(data.ofGroup(
+                                drafts.ofGroup(groups.members(group), variables.own(group)),
+                                values(groups.members(group)),
+                                layer));
                 byGroup.put(group, layer);
             }
         }
@@ -157,11 +225,13 @@ public final class AnsibleImport {
         shareValues();
         writeLabels();
         byHost.forEach((host, layer) -> {
-            Map<KeyPath, Written> below = new HashMap<>();
+            Map<KeyPath, Written> below = drafts.lowest();
             layers(host).forEach(lower -> lower.tag(below));
             layer.tag(below);
         });
+        writeModules();
         notePassedOver();
+        drafts.addNotes(data);
         return written();
     }
 
@@ -345,7 +415,10 @@ public final class AnsibleImport {
         project.passedOver().stream()
                 .filter(folder -> !variables.reads(folder))
                 .forEach(folder -> note(Note.Kind.FOLDER, Origin.file(files.shown(folder))));
-        project.playSettings().forEach(one -> data.note(Note.Kind.PLAY, one.place(), KeyPath.of(one.key()), ""));
+        project.playSettings().stream()
+                .filter(one ->
+                        source.roles().playbooks().isEmpty() || !one.key().startsWith("vars"))
+                .forEach(one -> data.note(Note.Kind.PLAY, one.place(), KeyPath.of(one.key()), ""));
         configuration.notFollowed(
                 source.inventory(), (place, setting) -> data.note(Note.Kind.CONFIGURATION, place, setting, ""));
     }
@@ -354,33 +427,58 @@ public final class AnsibleImport {
         data.note(kind, place, KeyPath.ROOT, "");
     }
 
+    private List<LayerDraft> layers() {
+        return Stream.of(List.of(all), byRole.values(), byGroup.values(), byHost.values())
+                .flatMap(Collection::stream)
+                .toList();
+    }
+
+    private boolean needsModule() {
+        return !drafts.draft().report().isEmpty()
+                || layers().stream().anyMatch(layer -> layer.has(MODULE))
+                || !source.fresh() && all.has(DEPLOYMENT);
+    }
+
+    private void writeModules() {
+        List<String> first = needsModule() ? List.of(MODULE) : List.of();
+        hostsByRole().forEach((name, members) -> {
+            List<String> common = drafts.commonModules(members);
+            role(name)
+                    .head()
+                    .add(
+                            0,
+                            DraftData.line(Stream.concat(first.stream(), common.stream())
+                                    .toList()));
+            for (Host host : members) {
+                List<String> own =
+                        drafts.modules(host).stream().skip(common.size()).toList();
+                draft(host).head().addAll(own.isEmpty() ? List.of() : List.of(DraftData.line(own)));
+            }
+        });
+    }
+
     private Result written() {
         Map<String, String> texts = new TreeMap<>();
-        List<LayerDraft> layers = Stream.of(Stream.of(all), byGroup.values().stream(), byHost.values().stream())
-                .flatMap(drafts -> drafts)
-                .toList();
-        boolean module = layers.stream().anyMatch(layer -> layer.has(MODULE)) || !source.fresh() && all.has(DEPLOYMENT);
-        if (module) {
+        if (needsModule()) {
             texts.put(
                     "modules/" + MODULE + "/module.yaml",
                     "description: " + Messages.text("AnsibleImport.moduleDescription") + "\n");
         }
-        byHost.keySet().stream().map(groups::role).distinct().forEach(role -> {
-            LayerDraft layer = role(name(role));
-            layer.head().add(0, module ? "modules: [" + MODULE + "]" : "modules: []");
-            texts.put(layer.file(), layer.text());
-        });
         texts.put(all.file(), source.fresh() ? all.text(MODULE) : all.text());
-        layers.stream().skip(1).forEach(layer -> texts.put(layer.file(), layer.text()));
+        layers().stream().skip(1).forEach(layer -> texts.put(layer.file(), layer.text()));
         texts.values().removeIf(String::isEmpty);
+        Map<String, Bytes> contents = drafts.files();
+        texts.forEach((path, text) -> contents.put(path, Bytes.of(text)));
         return new Result(
-                texts,
+                contents,
                 source.fresh() ? all.text(DEPLOYMENT) : "",
                 patterns(texts),
                 roles(),
                 labels(),
                 !variables.environments().isEmpty(),
-                data.notes());
+                data.notes(),
+                List.copyOf(names().values()),
+                drafts.draft().report());
     }
 
     private List<String> patterns(Map<String, String> texts) {

@@ -133,6 +133,19 @@ final class AnsibleSettings {
                 .findFirst();
     }
 
+    /** The folders of a setting such as {@code roles_path}. Its variable in the environment outranks it. */
+    List<Path> searchPath(String key, String usual, Map<String, String> environment) {
+        String own =
+                list("defaults." + key, "defaults." + key + "s").findFirst().orElse(usual);
+        String home = Matcher.quoteReplacement(environment.getOrDefault("HOME", "~"));
+        return Stream.of(environment
+                        .getOrDefault("ANSIBLE_" + key.toUpperCase(Locale.ROOT), own)
+                        .split(":"))
+                .map(name -> name.strip().replaceFirst("^\\$\\{?PWD}?", ".").replaceFirst("^(~|\\$\\{?HOME}?)", home))
+                .map(name -> folder.resolve(name).normalize())
+                .toList();
+    }
+
     /** Whether a file in an inventory folder is ignored because of its name. */
     boolean ignores(String name) {
         return list("defaults.inventory_ignore_extensions", "inventory.ignore_extensions")

@@ -15,6 +15,14 @@ public record Note(Kind kind, Origin place, KeyPath path, String file) {
 
     /** The kind of difference. */
     public enum Kind {
+        INVALID(Messages.text("Note.invalid"), Messages.text("Note.invalidHint")),
+        NO_HOSTS(Messages.text("Note.noHosts"), Messages.text("Note.noHostsHint")),
+        AS_ROOT(Messages.text("Note.asRoot"), Messages.text("Note.asRootHint")),
+        OTHER_SYSTEM(Messages.text("Note.otherSystem"), Messages.text("Note.otherSystemHint")),
+        NOT_RUN(Messages.text("Note.notRun"), Messages.text("Note.notRunHint")),
+        ROLLOUT(Messages.text("Note.rollout"), Messages.text("Note.rolloutHint")),
+        EARLY_HANDLER(Messages.text("Note.earlyHandler"), Messages.text("Note.earlyHandlerHint")),
+        COMPUTED(Messages.text("Note.computed"), Messages.text("Note.computedHint")),
         SKIPPED(Messages.text("Note.skipped"), Messages.text("Note.skippedHint")),
         PLAYBOOK(Messages.text("Note.playbooks"), Messages.text("Note.playbooksHint")),
         FOLDER(Messages.text("Note.folders"), Messages.text("Note.foldersHint")),
@@ -38,6 +46,7 @@ public record Note(Kind kind, Origin place, KeyPath path, String file) {
         PARTIAL_ROLE(Messages.text("Note.partialRoles"), Messages.text("Note.partialRolesHint")),
         SHARED(Messages.text("Note.shared"), Messages.text("Note.sharedHint")),
         ENVIRONMENTS(Messages.text("Note.environments"), Messages.text("Note.environmentsHint")),
+        UNREAD(Messages.text("Note.unread"), Messages.text("Note.unreadHint")),
         UNUSED(Messages.text("Note.unused"), Messages.text("Note.unusedHint"));
 
         private final String message;

@@ -28,6 +28,7 @@ final class Project {
     private static final Pattern NOT_SEARCHED = Pattern.compile(
             "\\..*|.*roles|.*collections|molecule|tests?|tasks|files|templates|node_modules|venv|(group|host)_vars");
 
+    private final Path root;
     private final AnsibleSettings configuration;
     private final List<Playbooks> playbooks = new ArrayList<>();
     private final Set<Path> variables = new LinkedHashSet<>();
@@ -38,7 +39,7 @@ final class Project {
      * @param chosen the playbook folder that the user named
      */
     Project(Path folder, Optional<Path> chosen, Path workspace, SourceFiles files) {
-        Path root = root(folder, workspace, files);
+        root = root(folder, workspace, files);
         configuration = new AnsibleSettings(
                 Stream.concat(Stream.of(root), chosen.stream())
                         .filter(one -> Files.isRegularFile(one.resolve(AnsibleSettings.FILE)))
@@ -148,6 +149,10 @@ final class Project {
         } catch (IOException e) {
             return List.of();
         }
+    }
+
+    Path root() {
+        return root;
     }
 
     AnsibleSettings configuration() {

@@ -1,11 +1,13 @@
 package dev.suil.internal.importing.ansible;
 
+import dev.suil.SuilException;
 import dev.suil.data.Entries;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
+import dev.suil.internal.importing.roles.ProjectFiles;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.TemporaryFiles;
@@ -27,7 +29,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads Ansible files. Records their problems and which files could not be decrypted. */
-final class SourceFiles {
+final class SourceFiles implements ProjectFiles.Parser {
 
     private static final String UNSAFE = "!unsafe";
 
@@ -83,7 +85,8 @@ final class SourceFiles {
     }
 
     /** Whether the string at {@code place} is marked {@code !unsafe}, and so is no template. */
-    boolean isUnsafe(Origin place) {
+    @Override
+    public boolean isUnsafe(Origin place) {
         return unsafe.contains(place);
     }
 
@@ -93,7 +96,8 @@ final class SourceFiles {
     }
 
     /** The file's path as shown in source locations. */
-    String shown(Path file) {
+    @Override
+    public String shown(Path file) {
         return workspace.relativize(file).toString().replace('\\', '/');
     }
 
@@ -134,32 +138,47 @@ final class SourceFiles {
 
     /** The mapping in a YAML file; empty if the file is empty, encrypted or invalid. */
     Mapping mapping(Path file) {
+        Origin whole = Origin.file(shown(file));
+        Value root = read(file).orElse(null);
+        if (root != null && !(root instanceof Mapping) && !(root instanceof Scalar empty && empty.isNull())) {
+            problems.add(IniSource.bad(whole, Messages.text("SourceFiles.expectedMapping")));
+        }
+        return root instanceof Mapping mapping ? mapping : new Mapping(Entries.empty(), whole);
+    }
+
+    @Override
+    public Optional<Value> document(Path file) {
+        Optional<Value> root = read(file);
+        SuilException.throwIfAny(problems.list());
+        return root;
+    }
+
+    /** Empty if the file is encrypted or invalid. */
+    private Optional<Value> read(Path file) {
         String shown = shown(file);
         String text = text(file).orElse("");
         boolean encrypted = Vault.isEncrypted(text);
-        Mapping nothing = new Mapping(Entries.empty(), Origin.file(shown));
         if (encrypted) {
             Optional<byte[]> plain = vault.decrypt(text);
             if (plain.isEmpty()) {
                 locked.add(Origin.file(shown));
-                return nothing;
+                return Optional.empty();
             }
             text = new String(plain.get(), StandardCharsets.UTF_8);
         }
         ReadFile read = YamlReader.readAnsible(text.getBytes(StandardCharsets.UTF_8), shown);
         List<Problem> errors = new ArrayList<>();
         read.problems().forEach(one -> (one.code() == ProblemCode.YAML_DUPLICATE_KEY ? duplicates : errors).add(one));
-        if (errors.isEmpty() && read.root() instanceof Mapping mapping) {
-            findMarks(mapping, text.lines().toList(), false);
-            return (Mapping) secrets(mapping, encrypted);
-        } else if (encrypted && !errors.isEmpty()) {
-            // The original problems are not reported, because they may quote the decrypted file.
-            problems.add(IniSource.bad(Origin.file(shown), Messages.text("SourceFiles.invalidDecryptedYaml")));
-        } else if (errors.isEmpty() && !(read.root() instanceof Scalar empty && empty.isNull())) {
-            problems.add(IniSource.bad(Origin.file(shown), Messages.text("SourceFiles.expectedMapping")));
+        if (errors.isEmpty() && read.root() instanceof Value root) {
+            findMarks(root, text.lines().toList(), false);
+            return Optional.of(secrets(root, encrypted));
         }
-        problems.addAll(encrypted ? List.<Problem>of() : errors);
-        return nothing;
+        // The problems of an encrypted file are not reported, because they may quote it.
+        problems.addAll(
+                encrypted
+                        ? List.of(IniSource.bad(Origin.file(shown), Messages.text("SourceFiles.invalidDecryptedYaml")))
+                        : errors);
+        return Optional.empty();
     }
 
     /** The reader drops tags and quotes, but a value starts at them. */

@@ -89,7 +89,7 @@ final class VariableData {
                 .get(0);
     }
 
-    private static Stream<Scalar> templates(Value value, HostValues host) {
+    static Stream<Scalar> templates(Value value, HostValues host) {
         if (value instanceof Mapping mapping) {
             return IntStream.range(0, mapping.entries().size())
                     .mapToObj(mapping.entries()::value)

@@ -1,0 +1,1 @@
+__daemon: apache2

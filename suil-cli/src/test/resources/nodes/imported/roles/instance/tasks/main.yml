@@ -1,0 +1,1 @@
+- copy: {dest: "/srv/imported/instance-{{ instance }}", content: "{{ colour }}\n"}

@@ -1,0 +1,93 @@
+package dev.suil.internal.importing.roles;
+
+import dev.suil.internal.support.text.Messages;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What the tasks of one play have done so far. It starts with what earlier plays did on the same hosts. */
+final class PlayState {
+
+    /**
+     * The different values of a variable on the play's hosts.
+     *
+     * @param plain those that the data holds
+     * @param everywhere whether each host has one
+     */
+    record InInventory(List<Object> plain, List<Object> computed, boolean everywhere) {}
+
+    final PlaybookDraft draft;
+    final AnsibleTask source;
+    final List<ImportedHost> hosts;
+    final Set<String> names;
+    final KnownPaths paths = new KnownPaths();
+    final PlayHandlers handlers = new PlayHandlers();
+    final List<DraftModule> modules = new ArrayList<>();
+
+    /** From {@code set_fact}, {@code include_vars} and {@code register}. */
+    final List<Assignment> assigned = new ArrayList<>();
+
+    /** The defaults and variables of the roles that tasks have imported. */
+    final List<Assignment> exported = new ArrayList<>();
+
+    /** The fields with which later packages get the index that Ansible has updated. */
+    final Map<String, Object> indexUpdate = new LinkedHashMap<>();
+
+    private final List<DraftModule> earlier = new ArrayList<>();
+    private final Map<String, InInventory> inventory = new HashMap<>();
+    private final int inherited;
+
+    PlayState(PlaybookDraft draft, AnsibleTask source, List<ImportedHost> hosts, List<PlayState> before) {
+        this.draft = draft;
+        this.source = source;
+        this.hosts = hosts;
+        this.names = hosts.stream().map(ImportedHost::name).collect(Collectors.toUnmodifiableSet());
+        for (PlayState other : before.stream()
+                .filter(one -> !Collections.disjoint(one.names, names))
+                .toList()) {
+            boolean all = other.names.containsAll(names);
+            earlier.addAll(other.modules);
+            for (Assignment one : other.assigned.subList(other.inherited, other.assigned.size())) {
+                assigned.add(
+                        all
+                                ? one
+                                : new Assignment(
+                                        one.name(),
+                                        one.level(),
+                                        new GapException(Messages.text("PlayState.someHosts", one.name()))));
+            }
+            if (all) {
+                paths.addAll(other.paths);
+            }
+        }
+        this.inherited = assigned.size();
+    }
+
+    /** The items so far on any of its hosts. */
+    Stream<DraftItem> items() {
+        return Plain.concat(earlier, modules).stream().flatMap(module -> module.items.stream());
+    }
+
+    InInventory inInventory(String name) {
+        return inventory.computeIfAbsent(name, any -> {
+            Set<Object> plain = new LinkedHashSet<>();
+            Set<Object> computed = new LinkedHashSet<>();
+            for (ImportedHost host : hosts) {
+                Stream.ofNullable(host.variables().get(name))
+                        .map(draft.files::plain)
+                        .forEach(value -> (host.computed().contains(name) ? computed : plain).add(value));
+            }
+            return new InInventory(
+                    List.copyOf(plain),
+                    List.copyOf(computed),
+                    hosts.stream().allMatch(host -> host.variables().containsKey(name)));
+        });
+    }
+}

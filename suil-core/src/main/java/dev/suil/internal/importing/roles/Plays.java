@@ -1,0 +1,229 @@
+package dev.suil.internal.importing.roles;
+
+import dev.suil.data.Entries;
+import dev.suil.data.Origin;
+import dev.suil.data.Sequence;
+import dev.suil.data.Value;
+import dev.suil.internal.importing.roles.Assignment.Level;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.template.TemplateException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Follows the plays of a playbook, and drafts their modules in Ansible's order. */
+final class Plays {
+
+    private static final Pattern KEY = Pattern.compile(
+            "name|hosts|vars|vars_files|vars_prompt|roles|(pre_|post_)?tasks|handlers|tags|gather_\\w+|fact_path|force_handlers|diff|debugger|user");
+    private static final Pattern OF_ROLLOUT =
+            Pattern.compile("serial|strategy|order|max_fail_percentage|any_errors_fatal|throttle|ignore_unreachable");
+
+    private final PlaybookDraft draft;
+    private final List<PlayState> plays = new ArrayList<>();
+    private final Set<String> stopped = new HashSet<>();
+
+    Plays(PlaybookDraft draft) {
+        this.draft = draft;
+    }
+
+    List<DraftModule> read(List<Path> playbooks) {
+        playbooks.forEach(file -> read(file, List.of()));
+        return plays.stream().flatMap(play -> play.modules.stream()).toList();
+    }
+
+    /** @param imports the {@code import_playbook}s that lead to it */
+    private void read(Path file, List<AnsibleTask> imports) {
+        Origin place = Origin.file(draft.files.shown(file));
+        try {
+            for (Value item : draft.files.items(file)) {
+                place = item.origin();
+                AnsibleTask play = AnsibleTask.of(item, file, draft.files);
+                if (play.has("hosts")) {
+                    play(play, imports);
+                } else {
+                    GapException.throwIf(
+                            !play.module().matches("import_playbook|include"), Messages.text("Plays.noHosts"));
+                    follow(play, Plain.concat(imports, List.of(play)));
+                }
+            }
+        } catch (GapException e) {
+            throw ProjectFiles.invalid(place, e.reason(), null);
+        }
+    }
+
+    private void follow(AnsibleTask task, List<AnsibleTask> imports) {
+        List<Origin> path = imports.stream().map(AnsibleTask::place).toList();
+        if (path.indexOf(task.place()) < path.size() - 1) {
+            throw TaskScope.cycle(path);
+        }
+        String name = Plain.text(task.parameters().get(AnsibleTask.FREE_FORM))
+                .replaceFirst("\\{\\{\\s*playbook_dir\\s*}}", ".");
+        read(
+                draft.files
+                        .find(List.of(ProjectFiles.folder(task.file())), name, task.place())
+                        .orElseThrow(() -> new GapException(Messages.text("Plays.noPlaybook", name))),
+                imports);
+    }
+
+    private List<ImportedHost> hosts(AnsibleTask play, List<AnsibleTask> imports) {
+        Map<String, @Nullable Object> variables = new HashMap<>(Plain.map(play.get("vars")));
+        imports.forEach(one -> variables.putAll(Plain.map(one.get("vars"))));
+        try {
+            return ImportedHost.matching(
+                    Plain.leaves(draft.texts.evaluate(Plain.list(play.get("hosts")), variables))
+                            .map(Plain::text)
+                            .toList(),
+                    draft.hosts);
+        } catch (TemplateException e) {
+            throw new GapException(Messages.text("Plays.computedHosts"));
+        }
+    }
+
+    private void play(AnsibleTask source, List<AnsibleTask> imports) {
+        List<ImportedHost> hosts = hosts(source, imports);
+        if (hosts.isEmpty()) {
+            draft.remark(PlaybookDraft.Remark.NO_HOSTS, source.place());
+            return;
+        }
+        PlayState play = new PlayState(draft, source, hosts, plays);
+        plays.add(play);
+        String name = (source.has("name")
+                        ? source.text("name")
+                        : String.join(" ", Plain.strings(source.get("hosts")).toList()) + " tasks")
+                .toLowerCase(Locale.ROOT);
+        Roles roles = new Roles(play);
+        TaskWalk own = new TaskWalk(
+                roles, name.replaceFirst("(?s)^(.{20,40})\\s.{10,}", "$1").replaceFirst("(?s)^(.{60}).*", "$1"), null);
+        Map<String, Object> keywords = new HashMap<>(source.values());
+        keywords.computeIfAbsent("remote_user", key -> source.get("user"));
+        TaskScope scope = new TaskScope(
+                        play,
+                        List.of(ProjectFiles.folder(source.file())),
+                        List.of(),
+                        Map.of(),
+                        Assignment.all(TargetSystems.CONSTANTS, Level.BUILT_IN),
+                        List.of())
+                .inheriting(keywords);
+        scope = variables(source, scope.with(login(scope)), own);
+        for (AnsibleTask outer : Plain.concat(imports, List.of(source))) {
+            if (Conditions.isNeverRun(outer, draft)) {
+                return;
+            }
+        }
+        for (AnsibleTask outer : imports) {
+            scope = scope.with(offered(ProjectFiles.entries(outer.entries().get("vars")), play))
+                    .withKeyword("when", Conditions.all(outer, scope));
+        }
+        for (int i = 0; i < source.entries().size(); i++) {
+            String key = source.entries().key(i);
+            if (OF_ROLLOUT.matcher(key).matches()) {
+                draft.remark(PlaybookDraft.Remark.ROLLOUT, source.entries().keyOrigin(i));
+            } else {
+                GapException.throwIf(
+                        !KEY.matcher(key).matches() && !AnsibleTask.INHERITED.contains(key),
+                        Messages.text("Plays.unknownKey", key));
+            }
+        }
+        // Such a file can override any default. One gap is enough to stop a host.
+        for (String file : hosts.stream()
+                .filter(host -> stopped.add(host.name()))
+                .flatMap(host -> host.locked().stream())
+                .distinct()
+                .toList()) {
+            own.module()
+                    .gap(
+                            new AnsibleTask(
+                                    source.file(),
+                                    source.entries().keyOrigin(source.entries().indexOf("hosts")),
+                                    Entries.empty(),
+                                    Map.of()),
+                            scope,
+                            ProjectFiles.locked(file).reason());
+        }
+        sections(source, scope, roles, own);
+    }
+
+    private void sections(AnsibleTask source, TaskScope around, Roles roles, TaskWalk own) {
+        PlayState play = around.play();
+        List<Value> entries = ProjectFiles.items(source.entries().get("roles"));
+        TaskScope scope = around.with(roles.exported(entries, source.file(), around));
+        roles.defineHandlers(entries, source.file(), scope);
+        for (String section : List.of("pre_tasks", "tasks", "post_tasks")) {
+            int first = play.modules.size();
+            if (section.equals("tasks")) {
+                entries.forEach(entry -> roles.use(roles.entry(entry, source.file()), scope, null));
+            }
+            own.tasks(ProjectFiles.items(source.entries().get(section)), source.file(), scope);
+            own.endModule();
+            play.handlers.define(ProjectFiles.items(source.entries().get("handlers")), source.file(), scope);
+            play.handlers.place(play.modules.subList(section.equals("pre_tasks") ? 0 : first, play.modules.size()));
+        }
+        play.modules.forEach(module -> module.lastChecks.forEach(Runnable::run));
+    }
+
+    /** suil keeps the login in {@code deployment}, where no template can read it. */
+    private static List<Assignment> login(TaskScope scope) {
+        List<String> users = scope.play().hosts.stream()
+                .map(host -> TaskUser.login(host, scope))
+                .distinct()
+                .toList();
+        Map<String, Object> values = new HashMap<>();
+        scope.play()
+                .hosts
+                .forEach(host -> host.connection()
+                        .keySet()
+                        .forEach(name -> values.put(name, new GapException(Messages.text("Plays.connection", name)))));
+        if (users.size() == 1 && !users.get(0).isEmpty()) {
+            values.put("ansible_user", users.get(0));
+        }
+        return Assignment.all(values, Level.PLAY);
+    }
+
+    private List<Assignment> offered(Entries<Value> entries, PlayState play) {
+        return draft.shared.offer(Assignment.all(entries, Level.PLAY, draft.files), play.names);
+    }
+
+    private TaskScope variables(AnsibleTask source, TaskScope around, TaskWalk own) {
+        TaskScope scope = around;
+        Value vars = source.entries().get("vars");
+        for (Value part : vars instanceof Sequence list
+                ? list.items()
+                : Stream.ofNullable(vars).toList()) {
+            scope = scope.with(offered(ProjectFiles.entries(part), scope.play()));
+        }
+        for (Object prompt : Plain.list(source.get("vars_prompt"))) {
+            String name = Plain.text(Plain.map(prompt).get("name"));
+            scope = scope.with(
+                    List.of(new Assignment(name, Level.PLAY, new GapException(Messages.text("Plays.prompt", name)))));
+        }
+        Value files = source.entries().get("vars_files");
+        for (Value entry : files instanceof Sequence list
+                ? list.items()
+                : Stream.ofNullable(files).filter(one -> !Plain.isNull(one)).toList()) {
+            AnsibleTask line = new AnsibleTask(source.file(), entry.origin(), Entries.empty(), Map.of());
+            try {
+                List<Object> names = Plain.list(draft.files.plain(entry));
+                IncludedFiles found = IncludedFiles.of(names, "vars", line, scope);
+                if (found.dependsOnSystem()) {
+                    own.module().dependsOnSystem = true;
+                }
+                scope = scope.with(
+                        found.dependsOnSystem()
+                                ? found.variables(Level.PLAY, scope)
+                                : offered(draft.files.variables(found.distinct().get(0)), scope.play()));
+            } catch (GapException e) {
+                own.module().gap(line, scope, e.reason());
+            }
+        }
+        return scope;
+    }
+}

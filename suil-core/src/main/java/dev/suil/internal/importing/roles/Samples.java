@@ -1,0 +1,149 @@
+package dev.suil.internal.importing.roles;
+
+import dev.suil.OsFacts;
+import dev.suil.data.Secret;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.template.TemplateException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The values that a template has for the hosts of a play, in each round of its loops. They answer what the text of a task
+ * does not say: whether a path is a folder, or which file a name stands for.
+ */
+final class Samples {
+
+    /** Ansible before 2.19 reads such a result of a template as a Python value. */
+    private static final Pattern LITERAL =
+            Pattern.compile("(?s)(True|False|\\[\\s*(['\"{\\d].*)?]|\\{\\s*(['\"].*)?})\\s*");
+
+    private final TaskScope scope;
+    private final Object value;
+    private final List<DraftVariable> reads;
+    private final Set<Object> found = new LinkedHashSet<>();
+    private final boolean obeysConditions;
+
+    private Samples(TaskScope scope, Object value, boolean obeysConditions) {
+        this.obeysConditions = obeysConditions;
+        this.scope = scope;
+        this.value = value;
+        this.reads = scope.reads(value);
+    }
+
+    /** Null counts as an empty string. If no host reaches the task, these are the values that it would have. */
+    static List<Object> of(Object value, TaskScope scope) {
+        List<Object> values = Expressions.isComputed(value) ? new Samples(scope, value, true).all() : List.of(value);
+        return values.isEmpty() ? new Samples(scope, value, false).all() : values;
+    }
+
+    /** The same, with each item of a list as a string of its own. */
+    static List<String> texts(Object value, TaskScope scope) {
+        return Plain.leaves(of(value, scope))
+                .map(one -> one instanceof Secret ? CompiledTexts.SECRET : Plain.text(one))
+                .distinct()
+                .toList();
+    }
+
+    private List<Object> all() {
+        List<DraftVariable> all = Plain.concat(Clause.reads(scope.clauses()), reads);
+        String source = List.of(
+                        value,
+                        scope.clauses().stream().map(Clause::value).toList(),
+                        all.stream().map(DraftVariable::value).toList())
+                .toString();
+        Set<Object> seen = new HashSet<>();
+        for (ImportedHost host : scope.play().hosts) {
+            Map<String, Object> data = new HashMap<>();
+            all.forEach(one -> data(host, one.name()).ifPresent(own -> data.put(one.name(), own)));
+            if (seen.add(List.of(
+                    data,
+                    (source + data).contains("hostname") ? host.name() : "",
+                    source.contains("group_names") ? host.groups() : ""))) {
+                List<OsFacts> systems = scope.play().draft.systems.all();
+                for (OsFacts os :
+                        source.matches("(?s).*(distribution|os_family|pkg_mgr).*") ? systems : systems.subList(0, 1)) {
+                    Map<String, @Nullable Object> variables = TargetSystems.variables(os);
+                    variables.put(
+                            "node",
+                            Map.of("name", host.name(), "role", "all", "labels", Map.of("groups", host.groups())));
+                    variables.put("host", Map.of("hostname", host.name(), "fqdn", host.name()));
+                    round(0, data, variables);
+                }
+            }
+        }
+        return List.copyOf(found);
+    }
+
+    /** What the node's data will have. */
+    private Optional<Object> data(ImportedHost host, String name) {
+        Optional<Assignment> shared = scope.candidates(name).stream()
+                .filter(scope.play().draft.shared::isShared)
+                .findFirst();
+        return shared.filter(one -> one.level() != Assignment.Level.DEFAULT)
+                .map(Assignment::value)
+                .or(() -> Optional.ofNullable(host.variables().get(name))
+                        .filter(any -> !host.computed().contains(name))
+                        .map(scope.files()::plain))
+                .or(() -> shared.map(Assignment::value));
+    }
+
+    private void round(int depth, Map<String, Object> data, Map<String, @Nullable Object> around) {
+        Clause clause = depth < scope.clauses().size() ? scope.clauses().get(depth) : null;
+        Map<String, @Nullable Object> variables = new HashMap<>(around);
+        (clause == null ? reads : clause.reads()).forEach(one -> define(one, data, variables));
+        DraftVariable entry = clause == null ? null : clause.entry();
+        if (clause == null) {
+            evaluate(value, variables, result -> found.add(Objects.requireNonNullElse(result, "")));
+        } else if (entry == null) {
+            if (!obeysConditions
+                    || scope.texts().holds(clause.value().toString(), variables).orElse(true)) {
+                round(depth + 1, data, around);
+            }
+        } else {
+            evaluate(
+                    clause.template(),
+                    variables,
+                    list -> Plain.list(list).forEach(item -> {
+                        Map<String, @Nullable Object> inner = new HashMap<>(around);
+                        inner.put(entry.name(), item);
+                        round(depth + 1, data, inner);
+                    }));
+        }
+    }
+
+    private void define(DraftVariable variable, Map<String, Object> data, Map<String, @Nullable Object> variables) {
+        String name = variable.name();
+        if (data.containsKey(name) && variable.kind() != DraftVariable.Kind.ENTRY) {
+            evaluate(data.get(name), variables, result -> variables.put(name, result));
+        }
+        if (variable.kind() == DraftVariable.Kind.COMPUTED) {
+            evaluate(variable.value(), variables, result -> {
+                GapException.throwIf(
+                        result instanceof String text
+                                && variable.value() instanceof String source
+                                && (source.contains("{%") || source.endsWith("}}\n"))
+                                && LITERAL.matcher(text).matches(),
+                        Messages.text("Samples.literal", name));
+                variables.put(name, result);
+            });
+        }
+    }
+
+    private void evaluate(
+            Object template, Map<String, @Nullable Object> variables, Consumer<@Nullable Object> receiver) {
+        try {
+            receiver.accept(scope.texts().evaluate(template, variables));
+        } catch (TemplateException e) {
+            // It needs a fact of the host, or is wrong. The check of the finished draft tells them apart.
+        }
+    }
+}

@@ -1,0 +1,221 @@
+package dev.suil.internal.importing.roles;
+
+import dev.suil.internal.importing.roles.Assignment.Level;
+import dev.suil.internal.importing.roles.DraftVariable.Kind;
+import dev.suil.internal.module.ModuleScope;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.template.Templates;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds what each name means to one task, by Ansible's precedence, and how a module says that.
+ *
+ * @param open the names that are being resolved
+ */
+record VariableResolver(TaskScope scope, List<String> open) {
+
+    private static final Pattern FACT = Pattern.compile("(?<![\\w.])facts\\.\\w+");
+
+    /** A second fact for hosts that lack the first. */
+    private static final Pattern SPARE_DEFAULT =
+            Pattern.compile("\\b(ansible_\\w+)\\s*\\|\\s*default\\(ansible_\\w+\\)");
+
+    /** @param own a name to leave out */
+    List<DraftVariable> reads(Object value, String own) {
+        Set<DraftVariable> all = new LinkedHashSet<>();
+        Plain.strings(value)
+                .flatMap(text -> FACT.matcher(text).results())
+                .filter(use -> !scope.candidates(use.group()).isEmpty())
+                .forEach(use -> all.addAll(resolve(use.group()).withReads()));
+        Set<String> skipped = new HashSet<>(List.of(own, all.isEmpty() ? own : ModuleScope.FACTS));
+        scope.texts().strings(value).forEach(text -> all.addAll(reads(text, skipped)));
+        return List.copyOf(all);
+    }
+
+    List<DraftVariable> reads(CompiledTexts.Parsed text, Set<String> skipped) {
+        text.unsupplied().forEach((name, reason) -> GapException.throwIf(!isSet(name), reason));
+        return text.names().stream()
+                .filter(name -> !skipped.contains(name) && (!Templates.supplies(name) || isSet(name)))
+                .flatMap(name -> resolve(name).withReads().stream())
+                .distinct()
+                .toList();
+    }
+
+    private boolean isSet(String name) {
+        return !scope.candidates(name).isEmpty()
+                || scope.play().hosts.stream().anyMatch(host -> host.variables().containsKey(name));
+    }
+
+    DraftVariable resolve(String name) {
+        GapException.throwIf(open.contains(name) || open.size() > 50, Messages.text("VariableResolver.cycle", name));
+        List<Assignment> candidates = scope.candidates(name);
+        DraftVariable found;
+        try {
+            found = new VariableResolver(scope, Plain.concat(open, List.of(name))).resolve(name, candidates);
+        } catch (GapException e) {
+            // The user can define a variable, but not the result of a task or the entry of a loop.
+            GapException.throwIf(
+                    scope.registered(name).isPresent()
+                            || candidates.stream().anyMatch(one -> one.level() == Level.BUILT_IN),
+                    e.reason());
+            found = new DraftVariable(name, Kind.MISSING, e.reason(), List.of());
+        }
+        GapException.throwIf(
+                found.kind() != Kind.ENTRY
+                        && (name.matches("omit|vars")
+                                || (ModuleScope.RESERVED.contains(name)
+                                        && (found.kind() != Kind.DATA
+                                                || scope.clauses().stream().anyMatch(Clause::isLoop)))),
+                Messages.text("VariableResolver.reserved", name));
+        return found;
+    }
+
+    private DraftVariable resolve(String name, List<Assignment> candidates) {
+        Assignment first = candidates.isEmpty() ? null : candidates.get(0);
+        scope.play().draft.shared.read(name, first, scope.play().names);
+        if (first == null || first.level() == Level.DEFAULT) {
+            return ofInventory(name, first);
+        } else if (scope.play().draft.shared.isShared(first)) {
+            return new DraftVariable(name, Kind.DATA, "", List.of());
+        } else if (first.value() instanceof DraftVariable finished) {
+            return finished;
+        }
+        TaskScope then = first.scope();
+        // set_fact evaluates its value at once. Ansible evaluates all other variables where they are used.
+        boolean early = then != null && first.level() == Level.FACT;
+        VariableResolver resolver = then != null && early ? new VariableResolver(then, List.of()) : this;
+        DraftVariable own = resolver.computed(name, first.value());
+        List<Clause> conditions = then == null
+                ? List.of()
+                : then.clauses().stream()
+                        .filter(one -> !scope.clauses().contains(one))
+                        .toList();
+        if (scope.texts().names(own.value()).contains(name)) {
+            own = after(resolver.resolve(name), own);
+        }
+        if (conditions.isEmpty()) {
+            return own;
+        }
+        GapException.throwIf(
+                conditions.stream().anyMatch(one -> one.isLoop() || one.equals(Clause.NEVER)),
+                Messages.text("VariableResolver.inLoop", name));
+        DraftVariable before = resolve(name, candidates.subList(1, candidates.size()));
+        String condition = Clause.all(conditions);
+        if (before.isData() && condition.matches(Pattern.quote(name) + " is (not |un)defined")) {
+            return asDefault(own);
+        }
+        List<DraftVariable> reads = new ArrayList<>(Clause.reads(conditions));
+        reads.removeIf(one -> one.name().equals(name));
+        DraftVariable rest = after(
+                before,
+                new DraftVariable(name, Kind.COMPUTED, Expressions.printed(condition + " else " + name), reads));
+        List<DraftVariable> all = new ArrayList<>(rest.reads());
+        String value = Expressions.operand(inline(own, name + "_" + candidates.size(), all));
+        return variable(name, Expressions.printed(value + " if " + Expressions.of(rest.value())), all);
+    }
+
+    private static DraftVariable variable(String name, Object value, List<DraftVariable> reads) {
+        GapException.throwIf(value.toString().length() > 1 << 16, Messages.text("VariableResolver.tooLong", name));
+        return new DraftVariable(
+                name, Kind.COMPUTED, value, reads.stream().distinct().toList());
+    }
+
+    /** Puts the earlier value of a variable into the value that replaces it. */
+    private static DraftVariable after(DraftVariable before, DraftVariable now) {
+        DraftVariable.complete(List.of(before));
+        return before.isData()
+                ? now
+                : variable(
+                        now.name(),
+                        Expressions.replace(
+                                now.value(),
+                                Pattern.quote(now.name()),
+                                () -> Expressions.operand(Expressions.of(before.value()))),
+                        Plain.concat(before.reads(), now.reads()));
+    }
+
+    private DraftVariable computed(String name, Object value) {
+        if (value instanceof GapException gap) {
+            throw gap;
+        } else if (Assignment.isLocked(value)) {
+            throw ProjectFiles.locked("'" + name + "'");
+        }
+        GapException.throwIf(value instanceof Registered, Messages.text("VariableResolver.registered", name));
+        Object written = Plain.mapStrings(
+                Registered.asFacts(value, scope),
+                text -> SPARE_DEFAULT.matcher(text).replaceAll(use -> Templates.supplies(use.group(1)) ? "$1" : "$0"));
+        return variable(name, written, reads(written, name));
+    }
+
+    /** An expression for a value. A long one becomes the variable {@code helper}. Adds what it needs to {@code reads}. */
+    private static String inline(DraftVariable variable, String helper, List<DraftVariable> reads) {
+        reads.addAll(variable.reads());
+        if (Expressions.isSimple(variable.value())) {
+            return Expressions.of(variable.value());
+        }
+        reads.add(variable(helper, variable.value(), variable.reads()));
+        return helper;
+    }
+
+    /** Lets the data override a value. {@code default} would evaluate that value in any case. */
+    private static DraftVariable asDefault(DraftVariable own) {
+        List<DraftVariable> reads = new ArrayList<>();
+        String name = own.name();
+        String value = inline(own, name + "_default", reads);
+        return variable(
+                name,
+                Expressions.printed(
+                        DraftVariable.any(reads, Kind.OPTIONAL)
+                                ? name + " if " + name + " is defined else " + value
+                                : name + " | default(" + value + ")"),
+                reads);
+    }
+
+    private DraftVariable ofInventory(String name, @Nullable Assignment fallback) {
+        PlayState.InInventory values = scope.play().inInventory(name);
+        if (Assignment.isLocked(values.plain())
+                || (name.startsWith("vault_")
+                        && !values.everywhere()
+                        && scope.play().hosts.stream()
+                                .anyMatch(host -> !host.locked().isEmpty()))) {
+            throw ProjectFiles.locked("'" + name + "'");
+        }
+        String differs = Messages.text("VariableResolver.differs", name);
+        // A reference in the data sees only the data.
+        List<DraftVariable> references = new ArrayList<>();
+        for (String other : scope.texts().names(values.plain())) {
+            if (scope.play().hosts.stream().anyMatch(host -> host.variables().containsKey(other))
+                    && !other.startsWith("ansible_")) {
+                GapException.throwIf(
+                        scope.candidates(other).stream()
+                                .limit(1)
+                                .anyMatch(one -> one.level() != Level.DEFAULT
+                                        && !scope.play().draft.shared.isShared(one)),
+                        differs);
+                references.addAll(
+                        other.equals(name) ? List.of() : resolve(other).withReads());
+            }
+        }
+        boolean shared = fallback != null && scope.play().draft.shared.isShared(fallback);
+        if (!values.computed().isEmpty()) {
+            scope.play().draft.shared.read(name, null, scope.play().names); // a default in the data would hide it
+            GapException.throwIf(values.computed().size() > 1 || !values.everywhere() || shared, differs);
+            return asDefault(computed(name, values.computed().get(0)));
+        } else if (fallback != null && !shared) {
+            try {
+                DraftVariable own = asDefault(computed(name, fallback.value()));
+                DraftVariable.complete(values.everywhere() ? own.reads() : List.of());
+                return own;
+            } catch (GapException e) {
+                GapException.throwIf(!values.everywhere(), e.reason());
+            }
+        }
+        return new DraftVariable(name, shared || values.everywhere() ? Kind.DATA : Kind.OPTIONAL, "", references);
+    }
+}
