@@ -14,27 +14,15 @@ import java.util.TreeMap;
  * @param roles the number of nodes by role
  * @param labels the values by label
  * @param notes what the user should review, the most important kind first
- * @param modules the modules that were drafted from playbooks
  */
 public record ImportedInventory(
-        List<String> written,
-        Map<String, Integer> roles,
-        Map<String, List<String>> labels,
-        List<Note> notes,
-        List<ImportedModule> modules) {
+        List<String> written, Map<String, Integer> roles, Map<String, List<String>> labels, List<Note> notes) {
 
     public ImportedInventory {
         written = List.copyOf(written);
         roles = Collections.unmodifiableMap(new TreeMap<>(roles));
         labels = Collections.unmodifiableMap(new TreeMap<>(labels));
         notes = List.copyOf(notes);
-        modules = List.copyOf(modules);
-    }
-
-    /** An import without playbooks. */
-    public ImportedInventory(
-            List<String> written, Map<String, Integer> roles, Map<String, List<String>> labels, List<Note> notes) {
-        this(written, roles, labels, notes, List.of());
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.suil;
 
+import dev.suil.data.KeyPath;
 import dev.suil.internal.importing.Importer;
 import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.support.problem.Rejections;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
  *
  * <pre>{@code
  * InventoryImport.of(Path.of("hosts.ini")).withLabel("env", List.of("prod", "test")).into(folder);
- * InventoryImport.of(Path.of("hosts.ini")).withPlaybook(Path.of("site.yml")).into(other).modules();
+ * InventoryImport.of(Path.of("hosts.ini")).withPlaybook(Path.of("site.yml")).draftInto(other).modules();
  * }</pre>
  */
 public final class InventoryImport {
@@ -142,11 +143,31 @@ public final class InventoryImport {
 
     /**
      * Writes the new files into an existing folder: all of them or none. Creates a workspace there if it has none.
+     * The gaps of drafted modules are the first notes.
      *
      * @throws SuilException if the inventory is invalid or empty, a playbook is invalid, a file exists, or the hierarchy lacks a layer
      * @throws IOException if a file cannot be written
      */
     public ImportedInventory into(Path workspace) throws IOException {
+        ImportedProject project = draftInto(workspace);
+        ImportedInventory result = project.inventory();
+        Stream<ImportedInventory.Note> gaps = project.modules().stream()
+                .flatMap(module -> module.gaps().stream())
+                .map(gap -> new ImportedInventory.Note(
+                        Messages.text("InventoryImport.gaps"),
+                        gap.reason(),
+                        gap.place(),
+                        KeyPath.ROOT,
+                        gap.target().file()));
+        return new ImportedInventory(
+                result.written(),
+                result.roles(),
+                result.labels(),
+                Stream.concat(gaps, result.notes().stream()).toList());
+    }
+
+    /** Like {@link #into}, but returns each drafted module with its gaps. */
+    public ImportedProject draftInto(Path workspace) throws IOException {
         WorkspaceSecrets secrets = WorkspaceSecrets.of(workspace).withRecipients(recipients);
         Optional<Recipients> all =
                 passwords.isEmpty() ? secrets.allRecipients() : Optional.of(secrets.requireRecipients());

@@ -67,8 +67,8 @@ final class RoleImportTest {
 
     /** Imports, and returns the reasons of the gaps. */
     private List<String> gaps(InventoryImport source) throws IOException {
-        ImportedInventory result = source.into(workspace);
-        assertThat(result.notes()).noneMatch(note -> note.message().startsWith("Errors"));
+        ImportedProject result = source.draftInto(workspace);
+        assertThat(result.inventory().notes()).noneMatch(note -> note.message().startsWith("Errors"));
         assertThat(Suil.open(workspace).check().problems()).isEmpty();
         return result.modules().stream()
                 .flatMap(module -> module.gaps().stream())
@@ -153,7 +153,7 @@ final class RoleImportTest {
         write(TASKS, "- apt: name={{ word }}\n- pip: name=a");
         write("host_vars/a.yml", "wrod: b");
 
-        gaps(source());
+        assertThat(source().into(workspace).notes().get(0).hint()).contains("'pip'");
 
         assertThat(Suil.open(workspace).check().warnings())
                 .map(Problem::message)
@@ -170,6 +170,25 @@ final class RoleImportTest {
                 .singleElement()
                 .asString()
                 .contains("host_vars/a/vault.yml", "--vault-password-file");
+    }
+
+    @Test
+    void mappingsThatAnsibleMergesAreAGap() throws IOException {
+        write("ansible.cfg", "[defaults]\nhash_behaviour = merge");
+        write("roles/app/defaults/main.yml", "limits: {files: 1}");
+        write("group_vars/web.yml", "limits: {open: 2}");
+        write(TASKS, "- copy: {dest: /srv/a, content: '{{ limits | to_json }}'}");
+
+        assertThat(gaps(source())).singleElement().asString().contains("hash_behaviour");
+    }
+
+    @Test
+    void loginOfAPlayIsImported() throws IOException {
+        write("site.yml", "- {hosts: web, remote_user: ops, roles: [app]}");
+
+        assertThat(source().into(workspace).notes())
+                .noneMatch(note -> note.message().contains("logins"));
+        assertThat(read("data/roles/web.yaml")).contains("ssh_user: ops");
     }
 
     @Test
@@ -224,6 +243,12 @@ final class RoleImportTest {
                 .isInstanceOf(SuilException.class)
                 .hasMessageContaining(message);
         assertThat(workspace).isEmptyDirectory();
+    }
+
+    @Test
+    void playbookInPlaceOfTheInventoryGetsAHint() {
+        assertThatThrownBy(() -> InventoryImport.of(project.resolve("site.yml")).into(workspace))
+                .hasMessageContaining("--playbook");
     }
 
     @Test

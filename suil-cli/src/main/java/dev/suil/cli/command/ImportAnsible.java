@@ -3,6 +3,8 @@ package dev.suil.cli.command;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.suil.ImportedInventory;
 import dev.suil.ImportedInventory.Note;
+import dev.suil.ImportedModule;
+import dev.suil.ImportedProject;
 import dev.suil.InventoryImport;
 import dev.suil.SuilException;
 import dev.suil.WorkspaceSecrets;
@@ -80,16 +82,17 @@ final class ImportAnsible {
         }
         source = source.withSystems(invocation.options(OS))
                 .withEnvironment(invocation.context().env());
-        ImportedInventory result;
+        ImportedProject result;
         try {
             result = importing(source);
         } catch (IOException e) {
             throw FileArguments.unwritten(e);
         }
         if (invocation.json()) {
-            invocation.print(out -> JsonOutput.document(out, json -> write(result, json)));
+            invocation.print(
+                    out -> JsonOutput.document(out, json -> write(result.inventory(), result.modules(), json)));
         } else {
-            invocation.text().print(report(result));
+            invocation.text().print(report(result.inventory(), result.modules()));
         }
         return ExitCode.OK;
     }
@@ -106,7 +109,7 @@ final class ImportAnsible {
         }
     }
 
-    private ImportedInventory importing(InventoryImport source) throws IOException {
+    private ImportedProject importing(InventoryImport source) throws IOException {
         List<String> passwords = new ArrayList<>();
         for (String name : invocation.options(PASSWORD)) {
             try {
@@ -123,7 +126,7 @@ final class ImportAnsible {
                 passwords.isEmpty() ? AgeSettings.secrets(invocation) : AgeSettings.encrypting(invocation);
         return source.withVaultPasswords(passwords)
                 .withRecipients(secrets.recipients())
-                .into(invocation.workspace());
+                .draftInto(invocation.workspace());
     }
 
     /** Whether there is no sign of an age key, and Git will ignore a new one. */
@@ -142,11 +145,12 @@ final class ImportAnsible {
                                 && secrets.list().secrets().isEmpty());
     }
 
-    private ImportedInventory withFirstKey(InventoryImport source) throws IOException {
+    private ImportedProject withFirstKey(InventoryImport source) throws IOException {
         Path folder = invocation.workspace();
         WorkspaceSecrets.Key key = WorkspaceSecrets.keygen();
-        ImportedInventory result =
-                source.withRecipients(List.of(key.recipient())).into(folder);
+        ImportedProject project =
+                source.withRecipients(List.of(key.recipient())).draftInto(folder);
+        ImportedInventory result = project.inventory();
         if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             Files.createFile(
                     folder.resolve(KEY),
@@ -157,7 +161,8 @@ final class ImportAnsible {
         written.add(append(WorkspaceSecrets.RECIPIENTS_FILE, key.recipient()));
         written.add(append(".env", "SUIL_AGE_KEY_FILE=" + KEY));
         invocation.err().println(Messages.text("ImportAnsible.newKey", KEY));
-        return new ImportedInventory(written, result.roles(), result.labels(), result.notes(), result.modules());
+        return new ImportedProject(
+                new ImportedInventory(written, result.roles(), result.labels(), result.notes()), project.modules());
     }
 
     private String append(String name, String line) throws IOException {
@@ -167,7 +172,7 @@ final class ImportAnsible {
         return name;
     }
 
-    private void write(ImportedInventory result, JsonGenerator json) throws IOException {
+    private void write(ImportedInventory result, List<ImportedModule> modules, JsonGenerator json) throws IOException {
         json.writeStartObject();
         json.writeArrayFieldStart("written");
         for (String file : result.written()) {
@@ -188,12 +193,12 @@ final class ImportAnsible {
         }
         json.writeEndArray();
         if (invocation.has(PLAYBOOK)) {
-            DraftSummary.write(result.modules(), json);
+            DraftSummary.write(modules, json);
         }
         json.writeEndObject();
     }
 
-    private String report(ImportedInventory result) {
+    private String report(ImportedInventory result, List<ImportedModule> modules) {
         int nodes = result.roles().values().stream().mapToInt(Integer::intValue).sum();
         List<List<String>> rows = new ArrayList<>();
         result.roles().forEach((role, count) -> rows.add(List.of("  role " + role, RunText.count(count, "node"))));
@@ -223,7 +228,7 @@ final class ImportAnsible {
             }
         }
         if (invocation.has(PLAYBOOK)) {
-            return text + DraftSummary.text(result.modules(), invocation.verbosity() > 0);
+            return text + DraftSummary.text(modules, invocation.verbosity() > 0);
         }
         return Messages.text("ImportAnsible.next", text + "\n" + Messages.text("ImportAnsible.rolesLeft")) + "\n";
     }

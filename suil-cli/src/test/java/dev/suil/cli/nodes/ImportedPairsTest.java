@@ -44,7 +44,7 @@ final class ImportedPairsTest {
         pair.writeProject(project, round);
         return InventoryImport.of(project.resolve("hosts"))
                 .withPlaybook(project.resolve("site.yml"))
-                .into(workspace)
+                .draftInto(workspace)
                 .modules()
                 .stream()
                 .flatMap(module -> module.gaps().stream())

@@ -49,7 +49,7 @@ final class RealNodesImportedRolesTest {
         Path workspace = Files.createDirectories(scratch.resolve("draft"));
         assertThat(InventoryImport.of(PROJECT.resolve("hosts"))
                         .withPlaybook(PROJECT.resolve("site.yml"))
-                        .into(workspace)
+                        .draftInto(workspace)
                         .modules())
                 .flatMap(ImportedModule::gaps)
                 .isEmpty();
@@ -65,6 +65,24 @@ final class RealNodesImportedRolesTest {
                 assertThat(plan.all()).as(host).contains("nothing to do");
             }
         }
+    }
+
+    @Test
+    void gapStopsTheNodeBeforeItsFirstChange() throws IOException {
+        AnsiblePair.write(scratch.resolve("project/hosts"), "[web]\n" + SUIL + "\n");
+        AnsiblePair.write(
+                scratch.resolve("project/site.yml"),
+                "- {hosts: web, pre_tasks: [{command: touch /srv/early creates=/srv/early}], tasks: [{pip: name=a}]}\n");
+        Path workspace = Files.createDirectories(scratch.resolve("draft"));
+        InventoryImport.of(scratch.resolve("project/hosts"))
+                .withPlaybook(scratch.resolve("project/site.yml"))
+                .into(workspace);
+
+        SuilCommand.Result result = site(workspace, SUIL, "green").suil().line("suil apply --all --confirm");
+
+        assertThat(result.exit()).isOne();
+        assertThat(result.all()).contains("gap at ../project/site.yml:1");
+        assertThat(nodes.shell(SUIL, "ls /srv")).doesNotContain("early");
     }
 
     private void play(String colour) {

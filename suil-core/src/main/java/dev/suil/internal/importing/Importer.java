@@ -2,6 +2,7 @@ package dev.suil.internal.importing;
 
 import dev.suil.ImportedInventory;
 import dev.suil.ImportedModule;
+import dev.suil.ImportedProject;
 import dev.suil.SuilException;
 import dev.suil.internal.importing.ansible.AnsibleImport;
 import dev.suil.internal.importing.ansible.Note;
@@ -110,7 +111,7 @@ public final class Importer {
             Function<Path, List<Problem>> validate) {}
 
     /** Imports an Ansible inventory. Creates the workspace if there is none. */
-    public ImportedInventory ansible(
+    public ImportedProject ansible(
             Path inventory,
             Optional<Path> playbooks,
             Map<String, List<String>> labels,
@@ -175,7 +176,8 @@ public final class Importer {
             Files.writeString(workspace.resolve(file), common);
             written.add(file);
         }
-        return new ImportedInventory(written, result.roles(), result.labels(), notes, result.modules());
+        return new ImportedProject(
+                new ImportedInventory(written, result.roles(), result.labels(), notes), result.modules());
     }
 
     /** Whether the workspace has no nodes, and {@code common} ends as {@code init} wrote it. */

@@ -56,7 +56,7 @@ public final class AnsibleImport {
      * @param fresh whether the workspace is new, so that {@code data/common.yaml} is written too
      * @param inventory a file, or a folder of inventory files
      * @param playbooks the playbook folder; empty to search for it
-     * @param labels the group names that the user chose for each label or for {@code role}
+     * @param labels the group names that the user chose for each label or as roles
      * @param rest the label for all other groups
      * @param vault decrypts the values that Ansible Vault encrypted
      * @param syntax how secrets are written
@@ -416,8 +416,7 @@ public final class AnsibleImport {
                 .filter(folder -> !variables.reads(folder))
                 .forEach(folder -> note(Note.Kind.FOLDER, Origin.file(files.shown(folder))));
         project.playSettings().stream()
-                .filter(one ->
-                        source.roles().playbooks().isEmpty() || !one.key().startsWith("vars"))
+                .filter(one -> source.roles().playbooks().isEmpty() || !drafts.hasImported(one))
                 .forEach(one -> data.note(Note.Kind.PLAY, one.place(), KeyPath.of(one.key()), ""));
         configuration.notFollowed(
                 source.inventory(), (place, setting) -> data.note(Note.Kind.CONFIGURATION, place, setting, ""));

@@ -164,8 +164,12 @@ final class AnsibleSettings {
 
     /** Puts {@code above} into {@code variables}. With {@code hash_behaviour = merge}, mappings are merged. */
     void override(Map<String, Value> variables, Map<String, Value> above) {
-        boolean merges = list("defaults.hash_behaviour").anyMatch("merge"::equals);
+        boolean merges = mergesMappings();
         above.forEach((name, value) -> variables.merge(name, value, (low, high) -> merges ? merged(low, high) : high));
+    }
+
+    boolean mergesMappings() {
+        return list("defaults.hash_behaviour").anyMatch("merge"::equals);
     }
 
     private static Value merged(Value below, Value above) {

@@ -126,6 +126,19 @@ final class DraftData {
         return files;
     }
 
+    /** Whether the draft has these variables of a play, or this login. */
+    boolean hasImported(Playbooks.Setting setting) {
+        return setting.key().startsWith("vars")
+                || (setting.key().equals("remote_user")
+                        && draft.overrides().values().stream()
+                                .flatMap(own -> own.values().stream())
+                                .anyMatch(value -> value.origin()
+                                                .file()
+                                                .equals(setting.place().file())
+                                        && value.origin().line()
+                                                == setting.place().line()));
+    }
+
     void addNotes(VariableData data) {
         draft.remarks()
                 .forEach((remark, places) ->

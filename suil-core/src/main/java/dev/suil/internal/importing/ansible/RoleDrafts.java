@@ -49,7 +49,12 @@ public final class RoleDrafts {
                         "~/.ansible/collections:/usr/share/ansible/collections",
                         request.environment()));
         return new PlaybookDraft(
-                request.playbooks(), readable, hosts, TargetSystems.named(request.systems()), source.syntax());
+                request.playbooks(),
+                readable,
+                hosts,
+                TargetSystems.named(request.systems()),
+                source.syntax(),
+                settings.mergesMappings());
     }
 
     static ImportedHost host(

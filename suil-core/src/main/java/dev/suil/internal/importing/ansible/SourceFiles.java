@@ -141,7 +141,14 @@ final class SourceFiles implements ProjectFiles.Parser {
         Origin whole = Origin.file(shown(file));
         Value root = read(file).orElse(null);
         if (root != null && !(root instanceof Mapping) && !(root instanceof Scalar empty && empty.isNull())) {
-            problems.add(IniSource.bad(whole, Messages.text("SourceFiles.expectedMapping")));
+            problems.add(IniSource.bad(whole, Messages.text("SourceFiles.expectedMapping"))
+                    .withHint(
+                            root instanceof Sequence list
+                                            && list.items().stream()
+                                                    .anyMatch(item -> item instanceof Mapping play
+                                                            && play.entries().has("hosts"))
+                                    ? Messages.text("SourceFiles.isPlaybook")
+                                    : null));
         }
         return root instanceof Mapping mapping ? mapping : new Mapping(Entries.empty(), whole);
     }

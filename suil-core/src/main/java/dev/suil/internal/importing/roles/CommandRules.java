@@ -23,7 +23,7 @@ record CommandRules(Translation task) {
     private static final Pattern QUOTED = Pattern.compile("(?s)\"((?:[^\"\\\\]|\\\\.)*+)\"|'([^']*+)'|\\\\(.)");
 
     private static final String READS =
-            "\\s*(/\\S+/)?(cat|cut|dpkg (-[lsL]|--print-architecture)|dpkg-query|getent|grep|head|id|ls|lsb_release|nproc|readlink|stat|tail|test|tr|uname|wc|which|systemctl is-\\w+)( [^;&<>`$\n]*)?";
+            "\\s*(/\\S+/)?(cat|cut|dpkg (-[lsL]|--list|--status|--print-architecture)|dpkg-query|getent|grep|head|id|ls|lsb_release|nproc|readlink|stat|tail|test|tr|uname|wc|which|systemctl is-\\w+)( [^;&<>`$\n]*)?";
 
     /** Whether a line has only programs that are known to change nothing. */
     static boolean onlyReads(String line) {
@@ -99,7 +99,7 @@ record CommandRules(Translation task) {
 
     private void command() {
         prepare();
-        if (task.isQuestion() && !task.has("creates") && !task.has("removes")) {
+        if (task.keywords().isQuestion() && !task.has("creates") && !task.has("removes")) {
             task.refuse(
                     task.has("stdin")
                             || task.has("environment")
@@ -124,9 +124,11 @@ record CommandRules(Translation task) {
         }
         GapException.throwIf(
                 Stream.of("creates", "removes", "unless", "only_if").noneMatch(task::has),
-                task.ofResults.isEmpty()
-                        ? Messages.text("CommandRules.always")
-                        : Messages.text("CommandRules.ofResult"));
+                task.task.has("register") && task.ofResults.isEmpty()
+                        ? Messages.text("CommandRules.mayRead")
+                        : task.ofResults.isEmpty()
+                                ? Messages.text("CommandRules.always")
+                                : Messages.text("CommandRules.ofResult"));
         for (String field : List.of("creates", "removes")) {
             if (task.has(field)) {
                 boolean relative = task.has("chdir")
@@ -191,8 +193,8 @@ record CommandRules(Translation task) {
                 Messages.text("CommandRules.expanded"));
         task.fields.computeIfPresent("stdin", (key, input) -> Plain.text(input) + "\n");
         task.fields.computeIfPresent("chdir", (key, folder) -> new FileRules(task).path(Plain.text(folder)));
-        if (!task.environment().equals(Map.of())) {
-            task.fields.put("environment", task.environment());
+        if (!task.keywords().environment().equals(Map.of())) {
+            task.fields.put("environment", task.keywords().environment());
         }
     }
 

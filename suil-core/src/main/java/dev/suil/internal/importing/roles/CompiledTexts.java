@@ -114,10 +114,16 @@ final class CompiledTexts {
             List<@Nullable Object> list = new ArrayList<>();
             items.forEach(item -> list.add(evaluate(item, variables)));
             return list;
+        } else if (value instanceof Parsed file) {
+            return file.text().render(known(file, variables));
         } else if (value instanceof String text && Expressions.isComputed(text)) {
             return result(text, variables).get();
         }
         return value instanceof Value written ? PlainValues.of(written, secret -> SECRET) : value;
+    }
+
+    private static Variables known(Parsed text, Map<String, @Nullable Object> values) {
+        return Variables.of(new VariableNames(Map.of()).with(text.names()), secrets -> values, Secret::digest);
     }
 
     /** Most hosts and all drafts evaluate a string with the same values. */
@@ -128,9 +134,7 @@ final class CompiledTexts {
         used.keySet().removeIf(name -> !one.names().contains(name) && !(builtIn && name.matches("os|node|host")));
         return results.computeIfAbsent(List.of(text, used), key -> {
             try {
-                Object result = one.text()
-                        .value(Variables.of(
-                                new VariableNames(Map.of()).with(one.names()), secrets -> used, Secret::digest));
+                Object result = one.text().value(known(one, used));
                 return () -> result;
             } catch (TemplateException e) {
                 return () -> {

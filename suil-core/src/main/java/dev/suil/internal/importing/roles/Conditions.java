@@ -78,6 +78,7 @@ final class Conditions {
         }
         GapException.throwIf(
                 Samples.texts(template, scope).contains(CompiledTexts.SECRET), Messages.text("Conditions.secret"));
+        Samples.requireSameTypes(Expressions.printed("true if (" + expression + ") else false"), reads, scope);
         return new Clause(expression, reads, null);
     }
 

@@ -1,11 +1,14 @@
 package dev.suil.internal.importing.roles;
 
 import dev.suil.data.Origin;
+import dev.suil.internal.support.text.Messages;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** An item or a handler of a draft, with the task that it comes from. */
 final class DraftItem {
@@ -55,6 +58,44 @@ final class DraftItem {
     /** Also what its conditions and loops need. */
     List<DraftVariable> allReads() {
         return Plain.concat(Clause.reads(scope.clauses()), reads);
+    }
+
+    /** Finds its variables. */
+    void resolve() {
+        reads.addAll(scope.reads(fields));
+        VariableResolver resolver = new VariableResolver(scope, List.of());
+        templates.forEach(template -> reads.addAll(resolver.reads(
+                template,
+                template.names().stream()
+                        .filter(name ->
+                                name.equals("item") && scope.candidates(name).isEmpty())
+                        .collect(Collectors.toSet()))));
+        Set<String> twice = DraftVariable.ambiguous(allReads());
+        List<DraftVariable> loops = scope.clauses().stream()
+                .flatMap(clause -> Stream.ofNullable(clause.entry()))
+                .toList();
+        allReads().stream()
+                .filter(one -> one.kind() == DraftVariable.Kind.ENTRY && !loops.contains(one))
+                .forEach(one -> twice.add(one.name()));
+        if (!loops.isEmpty() && !loops.get(loops.size() - 1).name().equals("item")) {
+            // In suil, 'item' is always the entry of the innermost loop.
+            DraftVariable inner = loops.get(loops.size() - 1);
+            List<Object> inside = List.of(
+                    fields,
+                    scope.clauses().stream()
+                            .dropWhile(clause -> !inner.equals(clause.entry()))
+                            .skip(1)
+                            .map(Clause::template)
+                            .toList(),
+                    allReads().stream()
+                            .filter(one -> one.reads().contains(inner))
+                            .map(DraftVariable::value)
+                            .toList());
+            Plain.concat(scope.texts().strings(inside), templates).stream()
+                    .filter(text -> text.names().contains("item"))
+                    .forEach(text -> twice.add("item"));
+        }
+        GapException.throwIf(!twice.isEmpty(), Messages.text("Translation.twoValues", String.join("', '", twice)));
     }
 
     void reject(String why) {

@@ -75,7 +75,7 @@ record FileRules(Translation task) {
                 : path;
     }
 
-    /** Ansible takes a number without a leading zero as decimal. */
+    /** Ansible takes a number without a leading zero as decimal. One from an expression becomes decimal digits, read as octal. */
     void mode(String field) {
         Object mode = task.fields.get(field);
         if (mode instanceof Scalar number) {
@@ -84,7 +84,12 @@ record FileRules(Translation task) {
         } else if (mode != null && Expressions.whole(mode).isPresent()) {
             Samples.of(mode, task.scope())
                     .forEach(one -> GapException.throwIf(
-                            one instanceof Number && !one.toString().startsWith("0"), decimal(one)));
+                            one instanceof Number
+                                    && one.toString().startsWith("0")
+                                            != Expressions.whole(mode)
+                                                    .orElseThrow()
+                                                    .matches("\\w+"),
+                            decimal(one)));
         }
     }
 
@@ -138,7 +143,8 @@ record FileRules(Translation task) {
                         Messages.text("FileRules.touch"));
                 task.refuse(
                         !state.equals("touch")
-                                && (attributes.isEmpty() || !task.optional().equals(false)),
+                                && (attributes.isEmpty()
+                                        || !task.keywords().optional().equals(false)),
                         Messages.text("FileRules.mayBeMissing"));
                 GapException.throwIf(
                         state.isEmpty()
@@ -305,6 +311,9 @@ record FileRules(Translation task) {
         task.fields.computeIfPresent("force", (key, force) -> Plain.isYes(force) ? null : force);
         Predicate<String> isFolder =
                 one -> known().isFolder(one) || one.matches(".*(\\.d|/[a-z]+-(available|enabled))");
+        task.refuse(
+                !slash && destination.matches(".*_(dir|directory|folder)\\s*}}") && !all(destination, isFolder),
+                Messages.text("FileRules.folderAsDest"));
         String path = destination;
         if (slash || any(destination, isFolder)) {
             task.refuse(
@@ -313,7 +322,37 @@ record FileRules(Translation task) {
             path = destination + "/" + basename(source);
             ensureFolder(slash ? destination : "/", ofFolder);
         }
+        if (Plain.isNo(task.fields.get("force"))
+                && Stream.of("owner", "group", "mode").anyMatch(task::has)) {
+            onlyForNewFile(path);
+        }
         remember(task.add("file", path, task.fields));
+    }
+
+    /** With {@code force: no}, Ansible also keeps the owner and mode of a file that was there before. */
+    private void onlyForNewFile(String path) {
+        Predicate<String> inOwnFolder = one -> known().homes.containsValue(KnownPaths.parent(one))
+                || task.scope()
+                        .play()
+                        .items()
+                        .anyMatch(item ->
+                                item.type().equals("directory") && item.subjects.contains(KnownPaths.parent(one)));
+        if (all(path, inOwnFolder)) {
+            return;
+        }
+        GapException.throwIf(
+                Expressions.isComputed(path)
+                        || task.scope()
+                                .play()
+                                .items()
+                                .anyMatch(item -> item.isGap()
+                                        || item.type().matches("package|command|git")
+                                        || item.subjects.contains(path)),
+                Messages.text("FileRules.keptFile"));
+        String fact = task.fact("old" + path.replaceAll("\\W", "_"), Map.of("path", path));
+        task.takeAll("owner", "group", "mode")
+                .forEach((field, value) ->
+                        task.fields.put(field, Expressions.applied(value, "if not " + fact + " else none")));
     }
 
     private void download() {

@@ -70,7 +70,7 @@ final class HandlerRules {
     private void add(String name, boolean builtIn, Map<String, Object> fields, List<String> subjects) {
         String condition = Clause.all(scope.clauses());
         DraftItem definition = new DraftItem(source, scope, fields, "");
-        Translation.resolve(definition);
+        definition.resolve();
         DraftVariable.complete(definition.allReads());
         definition.reads.addAll(Clause.reads(scope.clauses()));
         definition.subjects.addAll(subjects);
@@ -81,11 +81,14 @@ final class HandlerRules {
     private void command(Translation task) {
         new CommandRules(task).prepare();
         task.refuse(
-                task.has("creates") || task.has("removes") || Expressions.isComputed(task.optional()),
+                task.has("creates")
+                        || task.has("removes")
+                        || Expressions.isComputed(task.keywords().optional()),
                 Messages.text("HandlerRules.options"));
         Object command = Objects.requireNonNull(task.fields.remove("command"));
         Map<String, Object> fields = Plain.fields(
-                "command", task.optional().equals(true) ? "(" + CommandRules.line(command) + ") || true" : command);
+                "command",
+                task.keywords().optional().equals(true) ? "(" + CommandRules.line(command) + ") || true" : command);
         fields.putAll(task.fields);
         fields.putAll(task.user().equals(TaskUser.ROOT) ? Map.of() : Map.of("as", task.user()));
         add(
@@ -126,7 +129,7 @@ final class HandlerRules {
 
     private void systemctl(String verb, String service, Translation task, boolean builtIn) {
         List<String> command = List.of("systemctl", verb.equals("reload") ? "reload-or-restart" : verb, service);
-        boolean strict = task.optional().equals(false);
+        boolean strict = task.keywords().optional().equals(false);
         add(
                 verb + " " + service,
                 builtIn && strict,

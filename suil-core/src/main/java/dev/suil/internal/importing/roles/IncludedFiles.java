@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 record IncludedFiles(Map<OsFacts, Path> bySystem, boolean dependsOnSystem, boolean optional) {
 
     private static final Pattern LOOKUP = Pattern.compile(
-            "(?s)(?:lookup|query|q)\\(\\s*['\"](?:ansible\\.builtin\\.)?first_found['\"]\\s*,\\s*(.*?)(,\\s*errors\\s*=\\s*['\"]ignore['\"])?\\s*\\)");
+            "(?s)(?:lookup|query|q)\\(\\s*['\"](?:ansible\\.builtin\\.)?first_found['\"]\\s*,\\s*(.*?)((?:,\\s*\\w+\\s*=\\s*['\"]?\\w+['\"]?)*)\\s*\\)");
 
     /** Whether the loop of a task only chooses a file. */
     static boolean isFirstFound(AnsibleTask task) {
@@ -50,7 +50,8 @@ record IncludedFiles(Map<OsFacts, Path> bySystem, boolean dependsOnSystem, boole
                         .map(Assignment::value)
                         .orElse(Expressions.printed(found.group(1))))
                 .orElse(source);
-        boolean optional = lookup.filter(found -> found.group(2) != null).isPresent();
+        boolean optional = lookup.filter(found -> found.group(2).matches("(?is).*(ignore|skip\\W*true).*"))
+                .isPresent();
         List<Object> names = new ArrayList<>();
         for (Object term : Plain.list(terms)) {
             Map<String, Object> options = term instanceof Map ? Plain.map(term) : Map.of("files", term);

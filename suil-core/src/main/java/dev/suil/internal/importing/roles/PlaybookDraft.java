@@ -9,6 +9,7 @@ import dev.suil.problem.Problem;
 import dev.suil.resource.Bytes;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,12 @@ public final class PlaybookDraft {
     final CompiledTexts texts = new CompiledTexts();
     final SharedVariables shared = new SharedVariables();
 
+    /** Whether the project has {@code hash_behaviour = merge}. */
+    final boolean mergesMappings;
+
+    /** The variables that a role or the inventory computes with an expression. */
+    final Set<String> calculated = new HashSet<>();
+
     /** How the index is updated before the packages of a role, if an earlier task of any play does that. */
     final Map<String, Map<String, Object>> indexUpdates = new HashMap<>();
 
@@ -70,7 +77,9 @@ public final class PlaybookDraft {
             ProjectFiles files,
             List<ImportedHost> hosts,
             TargetSystems systems,
-            SecretSyntax syntax) {
+            SecretSyntax syntax,
+            boolean mergesMappings) {
+        this.mergesMappings = mergesMappings;
         this.playbooks = playbooks;
         this.files = files;
         this.hosts = hosts;

@@ -2,6 +2,7 @@ package dev.suil.internal.importing.roles;
 
 import dev.suil.data.Entries;
 import dev.suil.data.Origin;
+import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.importing.roles.Assignment.Level;
@@ -10,12 +11,11 @@ import dev.suil.internal.template.TemplateException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +29,6 @@ final class Plays {
 
     private final PlaybookDraft draft;
     private final List<PlayState> plays = new ArrayList<>();
-    private final Set<String> stopped = new HashSet<>();
 
     Plays(PlaybookDraft draft) {
         this.draft = draft;
@@ -114,6 +113,15 @@ final class Plays {
                         List.of())
                 .inheriting(keywords);
         scope = variables(source, scope.with(login(scope)), own);
+        if (source.entries().get("remote_user") instanceof Scalar user) {
+            draft.shared.offer(
+                    List.of(new Assignment("ansible_ssh_user", Level.PLAY, user.text(), user, null)),
+                    hosts.stream()
+                            .filter(host -> host.setting("", "ansible_user", "ansible_ssh_user")
+                                    .isEmpty())
+                            .map(ImportedHost::name)
+                            .collect(Collectors.toSet()));
+        }
         for (AnsibleTask outer : Plain.concat(imports, List.of(source))) {
             if (Conditions.isNeverRun(outer, draft)) {
                 return;
@@ -133,23 +141,24 @@ final class Plays {
                         Messages.text("Plays.unknownKey", key));
             }
         }
-        // Such a file can override any default. One gap is enough to stop a host.
-        for (String file : hosts.stream()
-                .filter(host -> stopped.add(host.name()))
+        sections(source, scope, roles, own);
+        lockedFiles(scope);
+    }
+
+    /** A file that no password decrypts can override any variable of the data. */
+    private static void lockedFiles(TaskScope scope) {
+        PlayState play = scope.play();
+        List<String> files = play.hosts.stream()
                 .flatMap(host -> host.locked().stream())
                 .distinct()
-                .toList()) {
-            own.module()
-                    .gap(
-                            new AnsibleTask(
-                                    source.file(),
-                                    source.entries().keyOrigin(source.entries().indexOf("hosts")),
-                                    Entries.empty(),
-                                    Map.of()),
-                            scope,
-                            ProjectFiles.locked(file).reason());
+                .toList();
+        AnsibleTask start = new AnsibleTask(play.source.file(), play.source.place(), Entries.empty(), Map.of());
+        for (DraftModule module : files.isEmpty() ? List.<DraftModule>of() : play.modules) {
+            if (Plain.concat(module.items, module.handlers.values()).stream()
+                    .anyMatch(item -> !item.allReads().isEmpty())) {
+                module.gap(start, scope, ProjectFiles.locked(files.get(0)).reason());
+            }
         }
-        sections(source, scope, roles, own);
     }
 
     private void sections(AnsibleTask source, TaskScope around, Roles roles, TaskWalk own) {

@@ -138,7 +138,15 @@ public final class ProjectFiles {
                                 Plain.concat(List.of(playbooks.resolve("roles")), roles), List.of(near, playbooks)),
                         name,
                         place))
-                .filter(folder -> Stream.of("tasks", "meta", "defaults", "vars", "handlers", "files", "templates")
+                .filter(folder -> Stream.of(
+                                "tasks",
+                                "meta/main.yml",
+                                "meta/main.yaml",
+                                "defaults",
+                                "vars",
+                                "handlers",
+                                "files",
+                                "templates")
                         .anyMatch(part -> Files.exists(folder.resolve(part))));
     }
 

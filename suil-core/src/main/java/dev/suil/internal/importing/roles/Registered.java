@@ -44,7 +44,7 @@ record Registered(
                 from.task,
                 fact,
                 question,
-                from.task.has("failed_when") || !from.optional().equals(false),
+                from.task.has("failed_when") || !from.keywords().optional().equals(false),
                 List.copyOf(from.items),
                 play.items().toList(),
                 new HashSet<>());

@@ -4,15 +4,16 @@ import dev.suil.OsFacts;
 import dev.suil.data.Secret;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.template.TemplateException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -26,23 +27,66 @@ final class Samples {
     private static final Pattern LITERAL =
             Pattern.compile("(?s)(True|False|\\[\\s*(['\"{\\d].*)?]|\\{\\s*(['\"].*)?})\\s*");
 
+    private enum Reading {
+        USUAL,
+        WITHOUT_CONDITIONS,
+        WITH_OLD_TYPES
+    }
+
     private final TaskScope scope;
     private final Object value;
     private final List<DraftVariable> reads;
-    private final Set<Object> found = new LinkedHashSet<>();
-    private final boolean obeysConditions;
+    private final List<Object> found = new ArrayList<>();
+    private final Reading reading;
 
-    private Samples(TaskScope scope, Object value, boolean obeysConditions) {
-        this.obeysConditions = obeysConditions;
+    private Samples(TaskScope scope, Object value, List<DraftVariable> reads, Reading reading) {
+        this.reading = reading;
         this.scope = scope;
         this.value = value;
-        this.reads = scope.reads(value);
+        this.reads = reads;
     }
 
     /** Null counts as an empty string. If no host reaches the task, these are the values that it would have. */
     static List<Object> of(Object value, TaskScope scope) {
-        List<Object> values = Expressions.isComputed(value) ? new Samples(scope, value, true).all() : List.of(value);
-        return values.isEmpty() ? new Samples(scope, value, false).all() : values;
+        List<Object> values = Expressions.isComputed(value)
+                ? new Samples(scope, value, scope.reads(value), Reading.USUAL).all()
+                : List.of(value);
+        return (values.isEmpty()
+                        ? new Samples(scope, value, scope.reads(value), Reading.WITHOUT_CONDITIONS).all()
+                        : values)
+                .stream().distinct().toList();
+    }
+
+    /** Before 2.19, Ansible turns the number or null that a variable's expression gives into a string. */
+    static Object withOldTypes(Object value) {
+        return Plain.mapStrings(
+                value,
+                text -> Expressions.whole(text)
+                        .filter(one -> !one.matches("\\w+"))
+                        .map(one -> Expressions.printed(
+                                "'' if @ is none else @ | string if @ is number and @ is not boolean else @"
+                                        .replace("@", "(" + one + ")")))
+                        .orElse(text));
+    }
+
+    /** Refuses strings and template files whose text depends on that. */
+    static void requireSameTypes(Object value, List<DraftVariable> reads, TaskScope scope) {
+        List<String> names = reads.stream()
+                .filter(one -> one.kind() == DraftVariable.Kind.COMPUTED)
+                .map(DraftVariable::name)
+                .filter(scope.play().draft.calculated::contains)
+                .toList();
+        if (!names.isEmpty()) {
+            List<Object> usual = new Samples(scope, value, reads, Reading.USUAL).all();
+            List<Object> old = new Samples(scope, value, reads, Reading.WITH_OLD_TYPES).all();
+            Function<Object, List<String>> text = all -> Plain.leaves(all)
+                    .map(Plain::text)
+                    .filter(one -> !one.isEmpty())
+                    .toList();
+            GapException.throwIf(
+                    usual.size() == old.size() && !text.apply(usual).equals(text.apply(old)),
+                    Messages.text("Samples.types", String.join("' or '", names)));
+        }
     }
 
     /** The same, with each item of a list as a string of its own. */
@@ -104,7 +148,7 @@ final class Samples {
         if (clause == null) {
             evaluate(value, variables, result -> found.add(Objects.requireNonNullElse(result, "")));
         } else if (entry == null) {
-            if (!obeysConditions
+            if (reading == Reading.WITHOUT_CONDITIONS
                     || scope.texts().holds(clause.value().toString(), variables).orElse(true)) {
                 round(depth + 1, data, around);
             }
@@ -126,7 +170,10 @@ final class Samples {
             evaluate(data.get(name), variables, result -> variables.put(name, result));
         }
         if (variable.kind() == DraftVariable.Kind.COMPUTED) {
-            evaluate(variable.value(), variables, result -> {
+            boolean old = reading == Reading.WITH_OLD_TYPES
+                    && !data.containsKey(name)
+                    && scope.play().draft.calculated.contains(name);
+            evaluate(old ? withOldTypes(variable.value()) : variable.value(), variables, result -> {
                 GapException.throwIf(
                         result instanceof String text
                                 && variable.value() instanceof String source

@@ -51,6 +51,9 @@ final class SourceCopies {
     Map<String, Path> find(String kind, String name) {
         Map<String, Path> found = new LinkedHashMap<>();
         for (String one : Samples.texts(scope.localPath(name), scope)) {
+            GapException.throwIf(
+                    Expressions.isComputed(name) && scope.localPath(name).equals(name) && one.matches("[/~].*"),
+                    Messages.text("SourceCopies.absolute"));
             files.find(scope.searchPath(kind, task), one, task.place()).ifPresent(file -> found.put(one, file));
         }
         GapException.throwIf(

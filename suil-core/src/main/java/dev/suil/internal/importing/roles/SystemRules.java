@@ -88,10 +88,15 @@ record SystemRules(Translation task) {
         if (Plain.mayBeYes(task.fields.get("system"))) {
             task.fields.merge("create_home", true, (own, usual) -> Expressions.replace(own, "none", () -> "true"));
         }
-        List<String> update = task.samples(task.take("update_password"));
-        if (update.contains("on_create") && task.has("password")) {
-            task.refuse(update.size() > 1, "'update_password'");
-            task.fields.put("initial_password", Objects.requireNonNull(task.fields.remove("password")));
+        String update = task.take("update_password");
+        Object password = task.fields.get("password");
+        if (password != null && Expressions.isComputed(update)) {
+            String once = Expressions.operand(Expressions.of(update)) + " == 'on_create'";
+            task.fields.put("password", Expressions.applied(password, "if not " + once + " else none"));
+            task.fields.put("initial_password", Expressions.applied(password, "if " + once + " else none"));
+        } else if (password != null && update.equals("on_create")) {
+            task.fields.remove("password");
+            task.fields.put("initial_password", password);
         }
         task.fields.computeIfPresent("home", (key, home) -> new FileRules(task).path(Plain.text(home)));
         String name = task.text("user");
@@ -186,8 +191,8 @@ record SystemRules(Translation task) {
             task.fields.put("user", task.user());
         }
         // Packages have files in /etc/cron.d too, such as certbot.
-        String file =
-                (task.has("user") && omitted(task.text("user")).isEmpty() ? task.text("user") : "root") + "-" + name;
+        Object user = task.fields.getOrDefault("user", TaskUser.ROOT);
+        String file = (omitted(user).isEmpty() ? user : Expressions.applied(user, "or 'root'")) + "-" + name;
         task.fields.put(
                 "cron",
                 Expressions.isComputed(file)

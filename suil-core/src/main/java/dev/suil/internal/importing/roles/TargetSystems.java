@@ -33,8 +33,8 @@ public record TargetSystems(List<OsFacts> all) {
             .toList();
 
     /** What Ansible says about itself in a real run. */
-    static final Map<String, Object> CONSTANTS =
-            Map.of("ansible_check_mode", false, "ansible_version", Map.of("full", "2.18.0"));
+    static final Map<String, Object> CONSTANTS = Map.of(
+            "ansible_check_mode", false, "ansible_version", Plain.fields("full", "2.18.0", "major", 2, "minor", 18));
 
     private static final String OF_DISTRIBUTION = "ansible_(os_family|distribution|system|pkg_mgr|check_mode|version)";
     private static final String OF_RELEASE = OF_DISTRIBUTION + "|ansible_distribution_(version|major_version|release)";
@@ -94,7 +94,8 @@ public record TargetSystems(List<OsFacts> all) {
 
     private static boolean readsOnly(Object value, String names, CompiledTexts texts) {
         Object plain = Plain.mapStrings(
-                value, text -> text.replaceAll("ansible_facts(?:\\.(\\w+)|\\[['\"](\\w+)['\"]])", "ansible_$1$2"));
+                value,
+                text -> text.replaceAll("ansible_facts(?:\\.(\\w++)(?!\\()|\\[['\"](\\w+)['\"]])", "ansible_$1$2"));
         return texts.names(plain).stream().allMatch(name -> name.matches(names));
     }
 

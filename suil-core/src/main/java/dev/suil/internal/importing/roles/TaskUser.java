@@ -2,6 +2,7 @@ package dev.suil.internal.importing.roles;
 
 import dev.suil.internal.support.text.Messages;
 import java.util.List;
+import java.util.Optional;
 
 /** Finds the user as whom Ansible runs a task. suil runs an item as root, unless it has {@code as}. */
 final class TaskUser {
@@ -12,7 +13,8 @@ final class TaskUser {
 
     /** Empty if the project does not say who logs in. */
     static String login(ImportedHost host, TaskScope scope) {
-        return host.setting(scope.keywords().get("remote_user"), "ansible_user", "ansible_ssh_user");
+        return ofPlay("user", scope)
+                .orElseGet(() -> host.setting(scope.keywords().get("remote_user"), "ansible_user", "ansible_ssh_user"));
     }
 
     /** A name, or a template for it. */
@@ -45,10 +47,14 @@ final class TaskUser {
     }
 
     private static String setting(String keyword, ImportedHost host, TaskScope scope) {
+        return ofPlay(keyword, scope)
+                .orElseGet(() -> host.setting(scope.keywords().get(keyword), "ansible_" + keyword));
+    }
+
+    private static Optional<String> ofPlay(String keyword, TaskScope scope) {
         return scope.candidates("ansible_" + keyword).stream()
                 .filter(one -> one.written() != null)
                 .findFirst()
-                .map(one -> Plain.text(one.value()))
-                .orElseGet(() -> host.setting(scope.keywords().get(keyword), "ansible_" + keyword));
+                .map(one -> Plain.text(one.value()));
     }
 }

@@ -86,7 +86,12 @@ final class TaskWalk {
         }
         for (TaskScope inside : entered) {
             try {
-                container(task, inside);
+                // Ansible asks the conditions of a block again for each of its tasks.
+                container(
+                        task,
+                        dynamic || inside.clauses().contains(Clause.NEVER)
+                                ? inside
+                                : inside.withKeyword("when", Conditions.all(task, scope)));
             } catch (GapException e) {
                 module().gap(task, inside, e.reason());
             }
@@ -164,7 +169,12 @@ final class TaskWalk {
         if (task.module().equals("debug") && !task.has("notify")) {
             return; // it only prints
         }
-        module().gap(task, scope, reason);
+        module().gap(
+                        task,
+                        scope,
+                        CONTAINER.matcher(task.module()).matches()
+                                ? Messages.text("TaskWalk.switchedOff", reason)
+                                : reason);
         module().keepVariables(
                         Plain.strings(task.values())
                                         .flatMap(text ->
@@ -242,9 +252,7 @@ final class TaskWalk {
                 Expressions.isComputed(Plain.mapStrings(parameters, scope::localPath)),
                 Messages.text("TaskWalk.computedRole"));
         Roles.Use use = new Roles.Use(role, task, List.of(), parameters, true);
-        boolean separate = ofPlay
-                && scope.clauses().stream().noneMatch(Clause::isLoop)
-                && Plain.list(scope.keywords().get("when")).isEmpty();
+        boolean separate = ofPlay && scope.clauses().stream().noneMatch(Clause::isLoop);
         if (separate) {
             endModule();
         }

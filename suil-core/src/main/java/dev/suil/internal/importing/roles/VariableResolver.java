@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -79,6 +80,20 @@ record VariableResolver(TaskScope scope, List<String> open) {
     private DraftVariable resolve(String name, List<Assignment> candidates) {
         Assignment first = candidates.isEmpty() ? null : candidates.get(0);
         scope.play().draft.shared.read(name, first, scope.play().names);
+        GapException.throwIf(
+                scope.play().draft.mergesMappings
+                        && candidates.stream()
+                                                .map(Assignment::value)
+                                                .filter(Map.class::isInstance)
+                                                .distinct()
+                                                .count()
+                                        + (scope.play().hosts.stream()
+                                                        .anyMatch(host ->
+                                                                host.variables().containsKey(name))
+                                                ? 1
+                                                : 0)
+                                > 1,
+                Messages.text("VariableResolver.merged", name));
         if (first == null || first.level() == Level.DEFAULT) {
             return ofInventory(name, first);
         } else if (scope.play().draft.shared.isShared(first)) {
@@ -150,6 +165,9 @@ record VariableResolver(TaskScope scope, List<String> open) {
         Object written = Plain.mapStrings(
                 Registered.asFacts(value, scope),
                 text -> SPARE_DEFAULT.matcher(text).replaceAll(use -> Templates.supplies(use.group(1)) ? "$1" : "$0"));
+        if (!Samples.withOldTypes(written).equals(written)) {
+            scope.play().draft.calculated.addAll(List.of(name, name + "_default"));
+        }
         return variable(name, written, reads(written, name));
     }
 
