@@ -16,6 +16,9 @@ final class DraftSummary {
     private DraftSummary() {}
 
     static String text(List<ImportedModule> modules, boolean all) {
+        if (modules.isEmpty()) {
+            return "\n" + Messages.text("DraftSummary.nothing") + "\n";
+        }
         StringBuilder text = new StringBuilder("\n");
         List<String> complete = modules.stream()
                 .filter(module -> module.gaps().isEmpty())
