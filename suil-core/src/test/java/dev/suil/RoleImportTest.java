@@ -151,7 +151,7 @@ final class RoleImportTest {
     @Test
     void validateListsGapsAndMisspeltVariables() throws IOException {
         write(TASKS, "- apt: name={{ word }}\n- pip: name=a");
-        write("host_vars/a.yml", "wrod: b");
+        write("host_vars/a.yml", "wrod: b\nof_another_role: []");
 
         assertThat(source().into(workspace).notes().get(0).hint()).contains("'pip'");
 

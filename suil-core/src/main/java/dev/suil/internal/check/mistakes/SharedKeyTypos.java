@@ -31,6 +31,19 @@ public final class SharedKeyTypos {
 
     private SharedKeyTypos() {}
 
+    /** Whether the configuration of another module is the node's {@code vars} itself. */
+    static boolean isShared(Node node, LoadedModule module) {
+        Optional<Origin> shared = node.config("vars")
+                .map(Mapping::entries)
+                .filter(all -> !all.isEmpty())
+                .map(all -> all.keyOrigin(0));
+        return shared.isPresent()
+                && !module.name().equals("vars")
+                && node.config(module.name()).equals(node.config("vars"))
+                && shared.equals(
+                        node.config(module.name()).map(own -> own.entries().keyOrigin(0)));
+    }
+
     /** {@code directory} must have all nodes. */
     public static List<Problem> of(Directory directory, Collection<LoadedModule> modules) {
         Map<Origin, Problem> found = new LinkedHashMap<>();
@@ -40,10 +53,7 @@ public final class SharedKeyTypos {
         Set<Origin> judged = new HashSet<>();
         for (Node node : directory.nodes()) {
             Mapping shared = node.config("vars").orElse(null);
-            if (shared == null
-                    || modules.stream()
-                            .noneMatch(module -> !module.name().equals("vars")
-                                    && node.config(module.name()).equals(Optional.of(shared)))) {
+            if (shared == null || modules.stream().noneMatch(module -> isShared(node, module))) {
                 continue;
             }
             Entries<Value> entries = shared.entries();

@@ -68,6 +68,7 @@ final class UnreadKeys {
         List<Key> found = new ArrayList<>();
 
         node.config(module.name())
+                .filter(config -> !SharedKeyTypos.isShared(node, module))
                 .ifPresent(config -> find(node, config, KeyPath.of(module.name()), module.reads(), found));
         return found;
     }
