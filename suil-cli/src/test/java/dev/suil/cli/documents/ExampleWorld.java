@@ -122,6 +122,7 @@ public record ExampleWorld(SuilCommand suil, Path scratch, List<EmbeddedNode> ho
                         "  want: {}")
                 .file("modules.yaml", "modules:", "  nginx: {}")
                 .file("password.txt", "tr0ub4dor")
+                .file("site.yml", "- hosts: db", "  become: true", "  tasks:", "    - apt: {name: postgresql}")
                 .file("hosts.ini", "[db]", "db-01.example.com");
     }
 
