@@ -5,6 +5,8 @@
     motto: plain
   pre_tasks:
     - file: path=/srv/imported state=directory
+    - copy: {dest: /srv/imported/old-seed, content: a, force: no, mode: "0600"}
+    - copy: {dest: /srv/imported/new-seed, content: a, force: no, mode: "0600"}
   roles:
     - front
     - {role: back, pool: 7}

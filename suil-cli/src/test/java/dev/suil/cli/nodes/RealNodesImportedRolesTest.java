@@ -54,6 +54,9 @@ final class RealNodesImportedRolesTest {
                 .flatMap(ImportedModule::gaps)
                 .isEmpty();
         nodes.shell(ANSIBLE, "DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends python3");
+        for (String host : List.of(ANSIBLE, SUIL)) {
+            nodes.shell(host, "install -D -m 644 /dev/null /srv/imported/old-seed");
+        }
 
         for (String colour : List.of("green", "blue")) {
             play(colour);

@@ -322,37 +322,10 @@ record FileRules(Translation task) {
             path = destination + "/" + basename(source);
             ensureFolder(slash ? destination : "/", ofFolder);
         }
-        if (Plain.isNo(task.fields.get("force"))
-                && Stream.of("owner", "group", "mode").anyMatch(task::has)) {
-            onlyForNewFile(path);
+        if (task.has("force")) {
+            new InitialAttributes(task, path).apply();
         }
         remember(task.add("file", path, task.fields));
-    }
-
-    /** With {@code force: no}, Ansible also keeps the owner and mode of a file that was there before. */
-    private void onlyForNewFile(String path) {
-        Predicate<String> inOwnFolder = one -> known().homes.containsValue(KnownPaths.parent(one))
-                || task.scope()
-                        .play()
-                        .items()
-                        .anyMatch(item ->
-                                item.type().equals("directory") && item.subjects.contains(KnownPaths.parent(one)));
-        if (all(path, inOwnFolder)) {
-            return;
-        }
-        GapException.throwIf(
-                Expressions.isComputed(path)
-                        || task.scope()
-                                .play()
-                                .items()
-                                .anyMatch(item -> item.isGap()
-                                        || item.type().matches("package|command|git")
-                                        || item.subjects.contains(path)),
-                Messages.text("FileRules.keptFile"));
-        String fact = task.fact("old" + path.replaceAll("\\W", "_"), Map.of("path", path));
-        task.takeAll("owner", "group", "mode")
-                .forEach((field, value) ->
-                        task.fields.put(field, Expressions.applied(value, "if not " + fact + " else none")));
     }
 
     private void download() {
