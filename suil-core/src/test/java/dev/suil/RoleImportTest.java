@@ -148,6 +148,22 @@ final class RoleImportTest {
                 .containsOnlyOnce("played");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    - copy: {dest: /srv/a, content: "{{ lookup('env', 'A') }}"} | '{% include "NAME" %}'
+                    - {apt: name=jq, notify: "a {{{ b }} {# c {% endraw %}"}    | a {{{ b }} {# c {% endraw %}
+                    """)
+    void reasonOfAGapKeepsItsBraces(String task, String part) throws IOException {
+        write(TASKS, task);
+
+        assertThat(gaps(source())).singleElement().asString().contains(part);
+        assertThat(Suil.open(workspace).check().warnings())
+                .map(Problem::hint)
+                .singleElement()
+                .asString()
+                .contains(part);
+    }
+
     @Test
     void validateListsGapsAndMisspeltVariables() throws IOException {
         write(TASKS, "- apt: name={{ word }}\n- pip: name=a");

@@ -74,12 +74,8 @@ final class DraftModule {
         items.add(item);
     }
 
-    /** Without the braces that would make it a template. */
     private static String oneLine(String text) {
-        return text.replaceAll("[\\s\\p{Cntrl}]+", " ")
-                .replaceAll("\\{+[{%#] ?", "<")
-                .replaceAll(" [}%#]}", ">")
-                .strip();
+        return text.replaceAll("[\\s\\p{Cntrl}]+", " ").strip();
     }
 
     /** Adds an assertion that fails before any change, on each node that needs the task. */
@@ -106,7 +102,13 @@ final class DraftModule {
                 task,
                 scope.withClauses(
                         DraftVariable.ambiguous(Clause.reads(conditions)).isEmpty() ? conditions : List.of()),
-                Plain.fields("assert", Expressions.escaped(ModuleKeys.GAP + place), "that", false, "message", line),
+                Plain.fields(
+                        "assert",
+                        Expressions.escaped(ModuleKeys.GAP + place),
+                        "that",
+                        false,
+                        "message",
+                        Expressions.escaped(line)),
                 line));
     }
 

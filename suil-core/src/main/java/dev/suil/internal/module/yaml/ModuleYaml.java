@@ -5,6 +5,7 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
+import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
@@ -22,7 +23,8 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.template.Expression;
 import dev.suil.internal.template.TemplateException;
 import dev.suil.internal.template.Templates;
-import dev.suil.internal.template.Text;
+import dev.suil.internal.template.VariableNames;
+import dev.suil.internal.template.Variables;
 import dev.suil.internal.workspace.EarlierFiles;
 import dev.suil.internal.yaml.ReadFile;
 import dev.suil.internal.yaml.YamlReader;
@@ -280,10 +282,20 @@ record ModuleYaml(
         return gaps;
     }
 
+    /** The value of a single string that uses no variable; empty for anything else. */
     private static String literal(@Nullable Texts texts) {
-        return texts != null && texts.parts().size() == 1 && texts.parts().get(0) instanceof Text.Literal only
-                ? only.text()
-                : "";
+        if (texts == null
+                || texts.parts().size() != 1
+                || !texts.parts().get(0).names().isEmpty()) {
+            return "";
+        }
+        try {
+            return texts.parts()
+                    .get(0)
+                    .render(Variables.of(new VariableNames(Map.of()), reveal -> Map.of(), Secret::digest));
+        } catch (TemplateException e) {
+            return ""; // each node that declares the item reports it
+        }
     }
 
     static boolean isNull(Value value) {
