@@ -144,7 +144,7 @@ final class StartScriptTest {
     }
 
     @Test
-    void onlyAWorkspaceWithALargeFileGetsTheOptimizingCompiler() throws Exception {
+    void onlyAWorkspaceWithMuchContentGetsTheOptimizingCompiler() throws Exception {
         Files.createDirectories(folder.resolve("a site/data/nodes"));
         Path file = Files.createDirectories(folder.resolve("a site/modules/app/files"))
                 .resolve("app.tar");
@@ -155,6 +155,15 @@ final class StartScriptTest {
 
         assertThat(start(script, "-C", "a site/data/nodes", "apply").text()).doesNotContain("TieredStopAtLevel");
         assertThat(start(script, "-C", "a site", "nodes").lines()).contains("-XX:TieredStopAtLevel=1");
+
+        Files.delete(file);
+        for (int i = 0; i < 600; i++) {
+            Files.write(file.resolveSibling("page " + i), new byte[4096]);
+        }
+        // With another TypeProfileLevel, Java 25 ignores the class archive.
+        assertThat(start(script, "-C", "a site", "apply").text())
+                .contains("dontinline")
+                .doesNotContain("TieredStopAtLevel", "TypeProfileLevel");
     }
 
     @Test
