@@ -113,4 +113,26 @@ final class ShellPlanTest {
         }
         return process.getInputStream().readAllBytes();
     }
+
+    @Test
+    void endlessOsReleaseFailsTheNodeAtOnce() {
+        assertThatThrownBy(() -> Suil.open(folder.resolve("workspace"))
+                        .plan("a", script -> shell(script.replace("/etc/os-release", "/dev/zero"))))
+                .hasMessageContaining("/etc/os-release on the node is larger than 64 KiB");
+    }
+
+    @Test
+    void fullNameIsFoundAfterManyBlockedNames() throws IOException {
+        String own = new String(shell("uname -n"), StandardCharsets.UTF_8).strip();
+        Path hosts = Files.writeString(
+                folder.resolve("hosts"),
+                "0.0.0.0 ads.example.com\n".repeat(500_000) + "# old.example.com " + own
+                        + "\n127.0.1.1\tfull.example.com " + own + "\n");
+        workspace.file("modules/motd/module.yaml", "resources: [{file: " + root + "/a, content: '{{ host.fqdn }}'}]");
+
+        assertThat(Suil.open(folder.resolve("workspace"))
+                        .plan("a", script -> shell(script.replace("/etc/hosts", hosts.toString())))
+                        .toString())
+                .contains("+full.example.com");
+    }
 }

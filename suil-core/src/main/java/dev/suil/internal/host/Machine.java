@@ -2,6 +2,7 @@ package dev.suil.internal.host;
 
 import dev.suil.Node;
 import dev.suil.OsFacts;
+import dev.suil.SuilException;
 import dev.suil.internal.statefolder.StateFolder;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
@@ -37,6 +38,9 @@ public record Machine(
     private static final Set<String> LISTS = Set.of("addresses", "mounts");
     private static final String ARCH = "SUIL_ARCH";
 
+    /** The size at which {@code os.sh} stops reading. */
+    private static final int OS_RELEASE_KIB = 64;
+
     /** The scripts that read this data. {@link #parse} expects the answers in the same order. */
     public static List<Section> sections() {
         return List.of(
@@ -56,6 +60,11 @@ public record Machine(
      * @throws dev.suil.SuilException if the OS has a name that cannot be used
      */
     public static Machine parse(List<Answer> answers) {
+        if (answers.get(0).output().length() > OS_RELEASE_KIB << 10) {
+            throw new SuilException(List.of(Problem.of(
+                            ProblemCode.OS_BAD_VALUE, null, Messages.text("Machine.osReleaseTooLarge", OS_RELEASE_KIB))
+                    .withHint(Messages.text("Machine.osReleaseTooLargeHint"))));
+        }
         String os = answers.get(0).text();
         return new Machine(
                 OsRelease.facts(os, OsRelease.fields(os).get(ARCH)),

@@ -6,7 +6,8 @@ one() {
 
 own=$(uname -n)
 one hostname "$own"
-one kernel "$(uname -r)"
+read -r kernel 2>/dev/null </proc/sys/kernel/osrelease || kernel=$(uname -r)
+one kernel "$kernel"
 
 cpus=$(getconf _NPROCESSORS_ONLN 2>/dev/null) || cpus=$(grep -c '^processor' /proc/cpuinfo 2>/dev/null)
 one cpus "$cpus"
@@ -34,7 +35,11 @@ dotted() {
   return 1
 }
 # A name server that does not answer leaves the name unknown: a guess would change files.
-if ! dotted 2>/dev/null </etc/hosts; then
+# The shell would need minutes for a long list of blocked names.
+if ! dotted <<END
+$(exec grep -F -e "$own" /etc/hosts 2>/dev/null)
+END
+then
   case $own in
     *.*) one fqdn "$own" ;;
     *)
