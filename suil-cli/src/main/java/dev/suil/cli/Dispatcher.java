@@ -89,7 +89,7 @@ final class Dispatcher {
         boolean json = parsed.has(Options.JSON);
         @Nullable Invocation invocation = null;
         try {
-            invocation = new Invocation(parsed, context, out, err, directory(parsed), Main::run);
+            invocation = new Invocation(parsed, context, out, err, directory(parsed), Main::run, null);
             ChildEnvironment.hideSecretsOf(invocation.workspace());
             return command.run(invocation);
         } catch (CommandException e) {
@@ -149,7 +149,7 @@ final class Dispatcher {
             boolean isAction = words.size() == 2 && usage.get().contains(words.get(1));
             out.print(usage.get() + (isAction ? "" : "\n" + manual.search(words)));
         } else {
-            new Invocation(parsed, context, out, err, context.directory(), Main::run)
+            new Invocation(parsed, context, out, err, context.directory(), Main::run, null)
                     .pageData(text.orElseGet(() -> manual.search(words)));
         }
         return ExitCode.OK;

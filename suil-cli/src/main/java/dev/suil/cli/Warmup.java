@@ -94,10 +94,13 @@ final class Warmup {
                 resources:
                   - group: suil-rehearsal
                   - {user: suil-rehearsal, group: suil-rehearsal}
-                  - {directory: /suil-rehearsal, owner: root, group: root}
+                  - {directory: /suil-rehearsal, owner: root, group: root, source: site}
                   - {line: /suil-rehearsal/lines, text: one, create: true}
                   - {cron: suil-rehearsal, user: suil-rehearsal, minute: "0", command: /bin/true}
                 """);
+        for (int page = 0; page < 30; page++) {
+            write(workspace.resolve("modules/types/files/site/pages/" + page), "text\n");
+        }
         knowOs(workspace);
         int ignored = Main.run(List.of("apply", "--all", "--dry-run"), quiet.in(workspace));
     }

@@ -121,16 +121,17 @@ final class ApplyCommand implements Subcommand {
         if (invocation.has(TESTS)) {
             test(run, settings.modules(), invocation);
         }
+        Invocation open = invocation.withOpenWorkspace();
         if (!invocation.json() && invocation.verbosity() >= 0) {
             // The run has no events until its phases are known.
-            invocation.nix(run).plan().ifPresent(file -> {
+            open.nix(run).plan().ifPresent(file -> {
                 invocation.err().println(Messages.text("ApplyCommand.evaluatingPhases", file));
                 invocation.err().flush();
             });
         }
         RunResult result = dryRun && (document.isPresent() || out.isPresent())
-                ? planned(invocation, run, settings, diffs, document, out)
-                : HostCommands.run(invocation, run, settings, false, diffs);
+                ? planned(open, run, settings, diffs, document, out)
+                : HostCommands.run(open, run, settings, false, diffs);
         int exitCode = HostCommands.exitCode(result);
         boolean wouldChange = dryRun && invocation.has(DETAILED_EXIT_CODE) && result.changes();
         return exitCode == ExitCode.OK && wouldChange ? ExitCode.WOULD_CHANGE : exitCode;

@@ -42,9 +42,16 @@ import org.jspecify.annotations.Nullable;
  * @param directory the folder that suil was started in, or the folder given with {@code -C}; relative paths are
  *     resolved against it
  * @param suil runs other suil commands
+ * @param opened the workspace if it is open already
  */
 public record Invocation(
-        Arguments arguments, ProcessContext context, PrintStream out, PrintStream err, Path directory, Nested suil) {
+        Arguments arguments,
+        ProcessContext context,
+        PrintStream out,
+        PrintStream err,
+        Path directory,
+        Nested suil,
+        @Nullable OpenWorkspace opened) {
 
     /** Runs a complete suil command line inside this process. */
     public interface Nested {
@@ -103,10 +110,18 @@ public record Invocation(
 
     /** Opens the workspace. */
     public OpenWorkspace open() {
+        if (opened != null) {
+            return opened;
+        }
         Settings settings = settings();
         return Suil.open(
                 workspace(),
                 WorkspaceOptions.defaults().withCache(settings.cache()).withEnvironment(settings::secret));
+    }
+
+    /** Returns a copy whose steps all use the workspace as it is now. */
+    Invocation withOpenWorkspace() {
+        return new Invocation(arguments, context, out, err, directory, suil, open());
     }
 
     /** Opens the workspace, to ask Nix about {@code run}. */

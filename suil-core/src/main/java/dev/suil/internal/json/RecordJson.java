@@ -20,7 +20,10 @@ public final class RecordJson {
     private static final ClassValue<List<RecordComponent>> COMPONENTS = new ClassValue<>() {
         @Override
         protected List<RecordComponent> computeValue(Class<?> type) {
-            return List.of(type.getRecordComponents());
+            List<RecordComponent> all = List.of(type.getRecordComponents());
+            // Otherwise each call walks the stack to find its caller.
+            all.forEach(component -> component.getAccessor().trySetAccessible());
+            return all;
         }
     };
 

@@ -23,6 +23,11 @@ public interface FileTree {
      */
     Optional<Bytes> content(String path, long limit) throws IOException;
 
+    /** The content of a file, if this tree has read and kept it. */
+    default Optional<Bytes> known(String path) {
+        return Optional.empty();
+    }
+
     /** Where {@code path} is, for messages and for other programs; empty if it is on no file system. */
     Optional<Path> location(String path);
 

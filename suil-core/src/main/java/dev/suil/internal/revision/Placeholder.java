@@ -4,6 +4,7 @@ import dev.suil.data.Origin;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
+import dev.suil.resource.Bytes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -38,14 +39,22 @@ public enum Placeholder {
 
     /** Reads only the start of the file. */
     public static Optional<Placeholder> at(FileTree tree, String path) {
-        Optional<Path> file = tree.location(path).filter(any -> tree.isFile(path));
-        try (InputStream in = file.isPresent() ? Files.newInputStream(file.get()) : InputStream.nullInputStream()) {
+        try (InputStream in = open(tree, path)) {
             Optional<Placeholder> found = of(in.readNBytes(LONGEST + 1));
             found.ifPresent(any -> tree.stamp(path)); // so that a refresh sees the real file
             return found;
         } catch (IOException e) {
             return Optional.empty(); // reading the file reports it
         }
+    }
+
+    private static InputStream open(FileTree tree, String path) throws IOException {
+        Optional<Bytes> known = tree.known(path).filter(Bytes::isInMemory);
+        if (known.isPresent()) {
+            return known.get().open();
+        }
+        Optional<Path> file = tree.location(path).filter(any -> tree.isFile(path));
+        return file.isPresent() ? Files.newInputStream(file.get()) : InputStream.nullInputStream();
     }
 
     public static boolean isMessage(String text) {

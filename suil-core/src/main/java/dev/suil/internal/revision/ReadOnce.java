@@ -165,8 +165,8 @@ final class ReadOnce implements FileTree {
         return Collections.unmodifiableSet(entries.keySet());
     }
 
-    /** The content of a file, if it was read. */
-    Optional<Bytes> known(String path) {
+    @Override
+    public Optional<Bytes> known(String path) {
         Content content = contents.get(path);
         return Optional.ofNullable(content == null ? null : content.bytes);
     }

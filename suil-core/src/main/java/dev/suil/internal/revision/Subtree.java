@@ -43,4 +43,9 @@ record Subtree(FileTree whole, String top) implements FileTree {
     public String stamp(String path) {
         return whole.stamp(FileTree.join(top, path));
     }
+
+    @Override
+    public Optional<Bytes> known(String path) {
+        return whole.known(FileTree.join(top, path));
+    }
 }

@@ -26,11 +26,10 @@ public final class PlainSecretMask {
     /** It differs from {@link Redactor#MARK}, so that no reader takes the value for an encrypted one. */
     public static final String MARK = "[unencrypted]";
 
-    private static final int SEARCHED = 6;
+    /** Ends the first and the last line of a private key. */
+    public static final String PRIVATE_KEY = "PRIVATE KEY-----";
 
-    /** A text without any of these has nothing to hide. */
-    private static final Pattern CUES =
-            Pattern.compile("(?i)pass|pw|secret|token|key|credential|auth|://| -p|:(\\d{4}|\\*:)");
+    private static final int SEARCHED = 6;
 
     private static final Pattern NAME = Pattern.compile("(?<![\\w.-])([\\w.-]++)[\"']?(\\h*+(?:=>|[:=])\\h*+)");
     /** A line with a name and one value, as Redis, msmtp and keepalived have them. */
@@ -75,12 +74,13 @@ public final class PlainSecretMask {
     }
 
     private static boolean namesSecret(String name) {
-        return PlainSecrets.namesSecret(name) || MORE_NAMES.matcher(name).matches();
+        return Cues.areIn(name)
+                && (PlainSecrets.namesSecret(name) || MORE_NAMES.matcher(name).matches());
     }
 
     /** Hides the passwords in a value or in a unified diff. The lines stay. */
     public static String of(String text) {
-        if (!CUES.matcher(text).find()) {
+        if (!Cues.areIn(text)) {
             return text;
         }
         StringBuilder shown = new StringBuilder();
@@ -121,6 +121,9 @@ public final class PlainSecretMask {
 
     /** The name of a resource. That of an edit has a line after its path. */
     public static String ofName(String name) {
+        if (!Cues.areIn(name)) {
+            return name;
+        }
         Matcher path = PATH_OF_EDIT.matcher(name);
         return path.lookingAt() && !name.startsWith("command ")
                 ? path.group() + of(name.substring(path.end()))
@@ -141,7 +144,7 @@ public final class PlainSecretMask {
     }
 
     public static boolean hasPrivateKey(String content) {
-        return content.contains("PRIVATE KEY-----");
+        return content.contains(PRIVATE_KEY);
     }
 
     /**
@@ -152,7 +155,7 @@ public final class PlainSecretMask {
         Set<String> passwords = new HashSet<>();
         walk("", data, (key, text) -> {
             if (text.length() >= SEARCHED
-                    && CUES.matcher(key).find()
+                    && Cues.areIn(key)
                     && namesSecret(key)
                     && isPrivate(text)
                     && !text.matches("[a-z]+")) {

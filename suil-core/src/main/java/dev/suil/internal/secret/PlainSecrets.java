@@ -32,6 +32,9 @@ public final class PlainSecrets {
             + "|\\bAKIA[0-9A-Z]{16}\\b"
             + "|\\beyJ[A-Za-z0-9_-]{8,}\\.eyJ[A-Za-z0-9_-]{8,}\\.");
 
+    private static final Pattern CAMEL_CASE = Pattern.compile("([a-z0-9])([A-Z])");
+    private static final Pattern BETWEEN_WORDS = Pattern.compile("[^a-z0-9]+");
+
     private static final Pattern MISTYPED = Pattern.compile("!?ENC(\\[| YWdl)|!ENV \\w+\\s*$");
 
     private final List<Problem> found = new ArrayList<>();
@@ -125,9 +128,8 @@ public final class PlainSecrets {
     }
 
     static boolean namesSecret(String key) {
-        String[] words = key.replaceAll("([a-z0-9])([A-Z])", "$1_$2")
-                .toLowerCase(Locale.ROOT)
-                .split("[^a-z0-9]+");
+        String[] words =
+                BETWEEN_WORDS.split(CAMEL_CASE.matcher(key).replaceAll("$1_$2").toLowerCase(Locale.ROOT));
         String last = words.length == 0 ? "" : words[words.length - 1];
         String before = words.length < 2 ? "" : words[words.length - 2];
         return WORDS.contains(last) || (last.equals("key") && KEYS.contains(before));

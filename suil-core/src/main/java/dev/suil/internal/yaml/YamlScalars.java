@@ -12,8 +12,6 @@ import org.jspecify.annotations.Nullable;
 /** Writes strings as YAML scalars that both YAML 1.1 and 1.2 parsers read back unchanged. */
 public final class YamlScalars {
 
-    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9/_.][^\\p{Cntrl}]*");
-
     /** Text that would be read as another type: words, numbers in every notation of YAML 1.1 and 1.2, dates. */
     private static final Pattern OTHER_TYPE = Pattern.compile("(?i)~|null|true|false|yes|no|on|off|y|n|\\.inf|\\.nan"
             + "|[-+]?[0-9][0-9_]*(\\.[0-9_]*)?(e[-+]?[0-9]+)?|[-+]?\\.[0-9_]+(e[-+]?[0-9]+)?"
@@ -23,8 +21,8 @@ public final class YamlScalars {
 
     /** The string on one line, in double quotes if necessary. */
     public static String text(String text) {
-        boolean plain = PLAIN.matcher(text).matches()
-                && !OTHER_TYPE.matcher(text).matches()
+        boolean plain = startsPlain(text)
+                && !isOtherType(text)
                 && !text.contains(": ")
                 && !text.contains(" #")
                 && !text.endsWith(":")
@@ -62,6 +60,18 @@ public final class YamlScalars {
                 Messages.text("Run.invalidValue", path, value.getClass().getName()));
     }
 
+    private static boolean startsPlain(String text) {
+        char first = text.isEmpty() ? ' ' : text.charAt(0);
+        return first < 0x7F && (Character.isLetterOrDigit(first) || "/_.".indexOf(first) >= 0);
+    }
+
+    /** Only a number, a date or one of a few short words needs the pattern. */
+    private static boolean isOtherType(String text) {
+        char first = text.charAt(0);
+        return (first <= '9' || (text.length() <= "false".length() && "fnotyFNOTY".indexOf(first) >= 0))
+                && OTHER_TYPE.matcher(text).matches();
+    }
+
     private static boolean wantsBlock(String text) {
         return text.indexOf('\n') >= 0
                 && !text.isBlank()
@@ -81,8 +91,9 @@ public final class YamlScalars {
     }
 
     private static boolean isPrintable(String text) {
-        for (int at = 0; at < text.length(); at = text.offsetByCodePoints(at, 1)) {
-            if (!isPrintable(text.codePointAt(at))) {
+        for (int at = 0, point; at < text.length(); at += Character.charCount(point)) {
+            point = text.codePointAt(at);
+            if (!isPrintable(point)) {
                 return false;
             }
         }

@@ -2,6 +2,10 @@ package dev.suil.internal.secret;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.testing.RandomText;
+import java.util.Random;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -62,5 +66,16 @@ final class PlainSecretMaskTest {
     @ValueSource(strings = {"/etc/postfix/sasl_passwd: # relay", "line /etc/postfix/sasl_passwd: # relay"})
     void takesNoPathForTheNameOfAPassword(String name) {
         assertThat(PlainSecretMask.ofName(name)).isEqualTo(name);
+    }
+
+    @Test
+    void cuesEqualTheirPattern() {
+        Pattern plain = Pattern.compile("(?i)pass|pw|secret|token|key|credential|auth|://| -p|:(\\d{4}|\\*:)");
+        Random random = new Random(1);
+        for (int round = 0; round < 50_000; round++) {
+            String text = RandomText.of(
+                    random, 6, "p,P,aSs,w,Sec,ret,tok,EN,K,ey,Credent,ial,a,uth,:,//, ,-,12,3,*:,ü,😀".split(",", -1));
+            assertThat(Cues.areIn(text)).as(text).isEqualTo(plain.matcher(text).find());
+        }
     }
 }

@@ -11,6 +11,7 @@ import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -165,5 +166,16 @@ final class YamlWriterTest {
         ReadFile file = YamlReader.readPlain(text.getBytes(StandardCharsets.UTF_8), "shown");
         assertThat(file.problems()).as(text).isEmpty();
         return Objects.requireNonNull(file.root());
+    }
+
+    @Test
+    void quotesEveryWordOfAnotherTypeAndEveryOddStart() {
+        for (String word :
+                "~,null,true,false,yes,no,on,off,y,n,.inf,.nan,0x1f,9,1:30,2027-01-01,-a,ü,,a\u007f".split(",", -1)) {
+            assertThat(List.of(YamlScalars.text(word), YamlScalars.text(word.toUpperCase(Locale.ROOT))))
+                    .allMatch(text -> text.startsWith("\""));
+        }
+        assertThat(List.of("falsey", "note", "/a", "_a", ".a", "9z", "a😀"))
+                .allMatch(word -> YamlScalars.text(word).equals(word));
     }
 }

@@ -2,6 +2,7 @@ package dev.suil.internal.module.config;
 
 import dev.suil.SuilException;
 import dev.suil.internal.binding.RecordField;
+import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.IdleFields;
 import dev.suil.internal.types.base.RunAs;
@@ -158,7 +159,7 @@ public final class ItemFields extends AbstractMap<String, Object> {
      */
     private static void addParts(
             Object record, @Nullable String prefix, @Nullable String first, Map<String, Object> fields) {
-        RecordComponent[] parts = record.getClass().getRecordComponents();
+        RecordComponent[] parts = RecordJson.components((Record) record).toArray(RecordComponent[]::new);
         for (int i = 0; i < parts.length; i++) {
             String name = i == 0 && first != null
                     ? first

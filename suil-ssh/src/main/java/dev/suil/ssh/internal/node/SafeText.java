@@ -93,7 +93,9 @@ public final class SafeText {
         } else if (value instanceof Record record && !(value instanceof Origin)) {
             return (T) ofRecord(record);
         } else if (value instanceof List<?> list) {
-            return (T) list.stream().map(this::all).toList();
+            return list.isEmpty()
+                    ? (T) List.of()
+                    : (T) list.stream().map(this::all).toList();
         } else if (value instanceof Map<?, ?> map) {
             Map<Object, Object> safe = new LinkedHashMap<>();
             map.forEach((key, item) -> safe.put(key instanceof String text ? key(text) : key, all(item)));
@@ -158,7 +160,10 @@ public final class SafeText {
     }
 
     private synchronized Redactor redactor() {
-        int now = revealers.stream().mapToInt(Revealer::count).sum();
+        int now = 0;
+        for (Revealer revealer : revealers) {
+            now += revealer.count();
+        }
         if (now != known) {
             List<String> texts = new ArrayList<>();
             revealers.forEach(revealer -> texts.addAll(revealer.texts()));

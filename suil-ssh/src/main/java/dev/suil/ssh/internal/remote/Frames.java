@@ -24,9 +24,11 @@ final class Frames {
     static final int ANSWER = 16 << 20;
 
     private final InputStream in;
+    private final byte[] buffer = new byte[FRAME];
     private final byte[] mark;
     private int length;
 
+    /** @param in must support {@code mark}, because what follows a frame stays in it */
     Frames(InputStream in, Mark mark) {
         this.in = in;
         this.mark = (mark.text() + " ").getBytes(StandardCharsets.US_ASCII);
@@ -49,32 +51,37 @@ final class Frames {
         boolean newline = false;
         boolean start = true;
         while (true) {
-            int b = in.read();
-            if (++length > ANSWER) {
-                throw BadAnswerException.endless();
-            }
-            if (b >= 0 && b != '\n') {
-                line.write(b);
-                if (line.size() == FRAME && start && line.startsWith(mark)) {
-                    throw new BadAnswerException(Messages.text("Frames.statusLineTooLong", FRAME >> 10));
-                } else if (line.size() >= PIECE) {
+            in.mark(buffer.length);
+            int read = in.read(buffer);
+            if (read < 0) {
+                if (newline || line.size() > 0) {
                     hand(line, newline, sink);
-                    newline = false;
-                    start = false;
                 }
-                continue;
-            }
-            if (b >= 0 && start && line.startsWith(mark)) {
-                return Optional.of(line.text(mark.length));
-            }
-            if (b < 0 && line.size() == 0 && !newline) {
                 return Optional.empty();
             }
-            hand(line, newline, sink);
-            newline = b >= 0;
-            start = true;
-            if (b < 0) {
-                return Optional.empty();
+            for (int from = 0, next; from < read; from = next) {
+                int end = from;
+                while (end < read && buffer[end] != '\n') {
+                    end++;
+                }
+                boolean complete = end < read;
+                next = complete ? end + 1 : end;
+                length += next - from;
+                line.write(buffer, from, end - from);
+                boolean frame = start && line.startsWith(mark);
+                if (length > ANSWER) {
+                    throw BadAnswerException.endless();
+                } else if (frame && line.size() >= FRAME) {
+                    throw new BadAnswerException(Messages.text("Frames.statusLineTooLong", FRAME >> 10));
+                } else if (frame && complete) {
+                    in.reset();
+                    in.skipNBytes(next);
+                    return Optional.of(line.text(mark.length));
+                } else if (complete || line.size() >= PIECE) {
+                    hand(line, newline, sink);
+                    newline = complete;
+                    start = complete;
+                }
             }
         }
     }

@@ -93,8 +93,12 @@ final class DiffLines {
         if (!diff.startsWith("@@")) {
             return diff.lines().findFirst().orElse("differs");
         }
-        int added = signed(diff, '+').size();
-        int removed = signed(diff, '-').size();
+        int added = 0;
+        int removed = 0;
+        for (int end = diff.indexOf('\n'); end >= 0; end = diff.indexOf('\n', end + 1)) {
+            added += diff.startsWith("+", end + 1) ? 1 : 0;
+            removed += diff.startsWith("-", end + 1) ? 1 : 0;
+        }
         return (added == 0 ? "" : "+" + added)
                 + (added > 0 && removed > 0 ? " " : "")
                 + (removed == 0 ? "" : "-" + removed)

@@ -182,6 +182,9 @@ final class LoopRows {
 
     /** Replaces the words of the step's name. A bare number stays. */
     private static String withoutName(ReportedStep step, String text) {
+        if (text.isEmpty()) {
+            return text;
+        }
         List<String> own = WORD.matcher(step.path())
                 .results()
                 .map(MatchResult::group)

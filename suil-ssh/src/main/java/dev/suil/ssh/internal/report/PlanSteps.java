@@ -13,12 +13,17 @@ import dev.suil.ssh.internal.released.OlderSteps;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Joins the steps of a node's plan with their stored form. */
 final class PlanSteps {
+
+    private static final Pattern COLUMN = Pattern.compile("(:\\d+):\\d+$");
 
     private PlanSteps() {}
 
@@ -39,12 +44,14 @@ final class PlanSteps {
         List<ReportedStep> steps = new ArrayList<>(commands(node, "before"));
         Iterator<PlannedNode.Resource> resources = node.resources().iterator();
         List<ReportedStep> handlers = new ArrayList<>();
+        Map<String, List<PlannedLeftover>> leftovers =
+                node.leftovers().stream().collect(Collectors.groupingBy(PlannedLeftover::name));
         for (StepFacts step : facts.steps()) {
             if (step.role() == StepRole.HANDLER) {
                 handlers.add(ReportedStep.of(step, List.of()).withDoubt(doubt(step)));
             } else {
                 PlannedNode.Resource shown = resources.next();
-                steps.add(of(step, shown.changes(), shown.place(), node.leftovers())
+                steps.add(of(step, shown.changes(), shown.place(), leftovers.getOrDefault(step.subject(), List.of()))
                         .withTitle(shown.title())
                         .withDoubt(doubt(step))
                         .withNotes(
@@ -76,7 +83,7 @@ final class PlanSteps {
                 .withRemarks(pruned.map(LeftoverText::pruned)
                         .orElse(forced ? List.of(Messages.text("PlanSteps.forced")) : List.of()))
                 .withPlaces(Stream.ofNullable(place)
-                        .map(own -> own.replaceFirst("(:\\d+):\\d+$", "$1"))
+                        .map(own -> COLUMN.matcher(own).replaceFirst("$1"))
                         .toList());
     }
 

@@ -139,10 +139,11 @@ public final class PlanStream {
             return List.of();
         }
         end.leftovers(name, steps, node.leftovers());
-        return plans.sameAs(node, steps)
+        List<ReportedStep> reported = PlanSteps.of(node, steps, layout);
+        return plans.sameAs(node, reported)
                 .filter(earlier -> !quiet)
                 .map(earlier -> List.of(new Part(Kind.SAME, "", List.of(name), earlier)))
-                .orElseGet(() -> parts(plans.of(node, steps)));
+                .orElseGet(() -> parts(plans.of(node, steps, reported)));
     }
 
     private void ended(RunEvent.NodeEnded event) {

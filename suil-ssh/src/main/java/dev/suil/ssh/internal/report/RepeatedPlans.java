@@ -13,6 +13,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 
 /** Arranges the plans of an apply's nodes, one at a time. What an earlier node has shown is only counted. */
 final class RepeatedPlans {
@@ -27,23 +29,25 @@ final class RepeatedPlans {
     }
 
     /** The earlier node that has the same plan. */
-    Optional<String> sameAs(PlannedNode node, NodeFacts facts) {
-        List<?> steps = PlanSteps.of(node, facts, layout).stream()
-                .map(ReportedStep::identity)
-                .toList();
-        return node.isEmpty() ? Optional.empty() : earlier(List.of(steps, node.risks(), node.leftovers()), node);
+    Optional<String> sameAs(PlannedNode node, List<ReportedStep> steps) {
+        return node.isEmpty()
+                ? Optional.empty()
+                : earlier(
+                        () -> List.of(
+                                steps.stream().map(ReportedStep::identity).toList(), node.risks(), node.leftovers()),
+                        node);
     }
 
     /** Its blocks, without the leftovers that ask for nothing. */
-    List<Block> of(PlannedNode node, NodeFacts facts) {
+    List<Block> of(PlannedNode node, NodeFacts facts, List<ReportedStep> steps) {
         List<String> nodes = List.of(node.name());
-        List<ReportedStep> steps = PlanSteps.of(node, facts, layout);
+
         ReportBlocks blocks = new ReportBlocks(layout);
         blocks.dangers(node.name(), facts, steps, node.leftovers());
         Map<String, List<ReportedStep>> known = new LinkedHashMap<>();
         List<ReportedStep> own = new ArrayList<>();
         for (ReportedStep step : steps) {
-            Optional<String> other = earlier(step.identity(), node)
+            Optional<String> other = earlier(step::identity, node)
                     .filter(any -> !step.removes()
                             && !step.isIdle()
                             && (!step.is(StepRole.HANDLER)
@@ -69,7 +73,7 @@ final class RepeatedPlans {
         return blocks.list().stream()
                 .map(block ->
                         block.kind().isDanger() && block.groups().get(0).rows().size() > 1
-                                ? earlier(List.of(block.kind(), block.groups()), node)
+                                ? earlier(() -> List.of(block.kind(), block.groups()), node)
                                         .map(other -> new Block(
                                                 block.kind(),
                                                 block.heading() + ":",
@@ -82,8 +86,12 @@ final class RepeatedPlans {
                 .toList();
     }
 
-    private Optional<String> earlier(List<?> identity, PlannedNode node) {
-        return Optional.of(first.computeIfAbsent(Bytes.of(identity.toString()).sha256(), any -> node.name()))
-                .filter(other -> !layout.verbose() && !other.equals(node.name()));
+    private Optional<String> earlier(Supplier<List<?>> identity, PlannedNode node) {
+        if (layout.verbose() || layout.groups().keySet().equals(Set.of(node.name()))) {
+            return Optional.empty();
+        }
+        return Optional.of(first.computeIfAbsent(
+                        Bytes.of(identity.get().toString()).sha256(), any -> node.name()))
+                .filter(other -> !other.equals(node.name()));
     }
 }

@@ -1,6 +1,7 @@
 package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.step.NodeFacts;
+import dev.suil.internal.step.StepFacts;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.PlannedLeftover;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -74,12 +76,15 @@ final class ReportBlocks {
 
     /** Adds the leftovers that no step removes. One that stays on purpose is listed until an apply has done so. */
     void leftovers(String node, NodeFacts facts, List<PlannedLeftover> left) {
+        Map<String, List<StepFacts>> bySubject =
+                left.isEmpty() ? Map.of() : facts.steps().stream().collect(Collectors.groupingBy(StepFacts::subject));
+        Set<String> noted = new HashSet<>(facts.noted());
         List<PlannedLeftover> staying = left.stream()
                 .filter(one -> !LeftoverText.isUrgent(one)
-                        && facts.steps().stream().noneMatch(step -> PlanSteps.prunes(step, one)))
-                .filter(one -> !layout.folds()
-                        || !one.fate().equals(PlannedLeftover.KEPT)
-                        || !facts.noted().contains(one.name()))
+                        && bySubject.getOrDefault(one.name(), List.of()).stream()
+                                .noneMatch(step -> PlanSteps.prunes(step, one)))
+                .filter(one ->
+                        !layout.folds() || !one.fate().equals(PlannedLeftover.KEPT) || !noted.contains(one.name()))
                 .toList();
         LoopRows.groups(
                         staying,
