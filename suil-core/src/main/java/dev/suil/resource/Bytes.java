@@ -13,7 +13,10 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Iterator;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,25 +32,32 @@ public final class Bytes {
 
     private final @Nullable DigestedFile file;
 
-    /** The content of {@link #joining}, which leaves {@link #bytes} empty. */
-    private final List<byte[]> more;
+    /** The arrays of {@link #joining} and {@link #computed}, which leave {@link #bytes} empty. */
+    private final @Nullable Consumer<List<byte[]>> parts;
+
+    private final long length;
 
     /** Computed lazily and cached, because a resource is planned several times, and its content may be large. */
     private @Nullable String sha256;
 
     private Bytes(byte[] bytes) {
-        this(bytes, List.of());
+        this.bytes = bytes;
+        this.length = bytes.length;
+        this.parts = null;
+        this.file = null;
     }
 
-    private Bytes(byte[] bytes, List<byte[]> more) {
-        this.bytes = bytes;
-        this.more = more;
+    private Bytes(long length, Consumer<List<byte[]>> parts) {
+        this.bytes = new byte[0];
+        this.length = length;
+        this.parts = parts;
         this.file = null;
     }
 
     private Bytes(DigestedFile file) {
         this.bytes = file.head;
-        this.more = List.of();
+        this.length = file.length;
+        this.parts = null;
         this.file = file;
         this.sha256 = file.sha256;
     }
@@ -72,21 +82,52 @@ public final class Bytes {
      * @since 0.4.0
      */
     public static Bytes joining(List<Bytes> parts) {
-        List<byte[]> arrays = new ArrayList<>();
+        List<Bytes> all = new ArrayList<>(parts.size());
+        long length = 0;
         for (Bytes part : parts) {
-            arrays.add(part.file == null ? part.bytes : part.toArray());
-            arrays.addAll(part.more);
+            all.add(part.file == null ? part : new Bytes(part.toArray()));
+            length += part.length;
         }
-        return new Bytes(new byte[0], arrays);
+        return new Bytes(length, arrays -> all.forEach(part -> part.addTo(arrays)));
+    }
+
+    /**
+     * Bytes that are computed only when they are read, such as the input of an operation that a dry run never sends.
+     *
+     * @param content must return the same {@code length} bytes at each call
+     * @since 0.6.0
+     */
+    public static Bytes computed(int length, Supplier<Bytes> content) {
+        return new Bytes(length, arrays -> {
+            Bytes result = joining(List.of(content.get()));
+            if (result.length != length) {
+                throw new IllegalStateException("computed " + result + " instead of " + length);
+            }
+            result.addTo(arrays);
+        });
+    }
+
+    private void addTo(List<byte[]> arrays) {
+        if (parts != null) {
+            parts.accept(arrays);
+        } else if (length > 0) {
+            arrays.add(bytes);
+        }
+    }
+
+    private List<byte[]> arrays() {
+        List<byte[]> arrays = new ArrayList<>();
+        addTo(arrays);
+        return arrays;
     }
 
     /** The bytes in memory. The caller must not change them. */
     private byte[] array() {
-        if (more.isEmpty()) {
+        if (parts == null) {
             return bytes;
         }
         ByteBuffer all = ByteBuffer.allocate(size());
-        more.forEach(all::put);
+        arrays().forEach(all::put);
         return all.array();
     }
 
@@ -102,7 +143,7 @@ public final class Bytes {
      */
     public byte[] toArray() {
         try {
-            return file == null ? array().clone() : file.whole();
+            return file != null ? file.whole() : parts == null ? bytes.clone() : array();
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
         }
@@ -125,10 +166,6 @@ public final class Bytes {
 
     /** The number of bytes. */
     public long length() {
-        long length = file == null ? bytes.length : file.length;
-        for (int i = 0; i < more.size(); i++) {
-            length += more.get(i).length;
-        }
         return length;
     }
 
@@ -152,10 +189,32 @@ public final class Bytes {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof Bytes that
-                && (file == null && that.file == null
-                        ? Arrays.equals(array(), that.array())
-                        : length() == that.length() && sha256().equals(that.sha256()));
+        return this == other
+                || (other instanceof Bytes that
+                        && length == that.length
+                        && (file == null && that.file == null
+                                ? areSame(arrays(), that.arrays())
+                                : sha256().equals(that.sha256())));
+    }
+
+    /** Compares equally many bytes without joining them, and skips the arrays that both sides share. */
+    private static boolean areSame(List<byte[]> left, List<byte[]> right) {
+        Iterator<byte[]> others = right.iterator();
+        byte[] other = {};
+        int at = 0;
+        for (byte[] own : left) {
+            for (int from = 0, count; from < own.length; from += count, at += count) {
+                if (at == other.length) {
+                    other = others.next();
+                    at = 0;
+                }
+                count = Math.min(own.length - from, other.length - at);
+                if ((own != other || from != at) && !Arrays.equals(own, from, from + count, other, at, at + count)) {
+                    return false;
+                }
+            }
+        }
+        return true;
     }
 
     @Override

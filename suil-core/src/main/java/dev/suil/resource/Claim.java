@@ -186,14 +186,18 @@ public final class Claim {
     }
 
     private static boolean isPath(String path) {
-        String parts = path + "/";
-        return path.equals("/")
-                || (parts.startsWith("/") || parts.startsWith("~") && !parts.startsWith("~/"))
-                        && !path.isEmpty()
-                        && !parts.contains("//")
-                        && !parts.contains("/./")
-                        && !parts.contains("/../")
-                        && path.indexOf('\0') < 0;
+        if (!(path.startsWith("/") || (path.startsWith("~") && path.length() > 1 && !path.startsWith("~/")))
+                || path.indexOf('\0') >= 0) {
+            return false;
+        }
+        for (int slash = path.indexOf('/'), next; slash >= 0; slash = next) {
+            next = path.indexOf('/', slash + 1);
+            int length = (next < 0 ? path.length() : next) - slash - 1;
+            if (length <= 2 && path.regionMatches(slash + 1, "..", 0, length)) {
+                return path.equals("/");
+            }
+        }
+        return true;
     }
 
     @Override

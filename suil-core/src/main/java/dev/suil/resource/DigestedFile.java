@@ -36,16 +36,16 @@ final class DigestedFile {
         this.path = path;
         BasicFileAttributes before = attributes();
         CRC32C sum = new CRC32C();
-        byte[] buffer = new byte[BUFFER];
+        byte[] buffer = new byte[(int) Math.min(BUFFER, before.size() + 1)];
         long count = 0;
         try (InputStream in = Files.newInputStream(path)) {
-            int read = in.readNBytes(buffer, 0, BUFFER);
+            int read = in.readNBytes(buffer, 0, buffer.length);
             head = Arrays.copyOf(buffer, Math.min(read, headLength));
             while (read > 0 && count <= before.size()) {
                 digest.update(buffer, 0, read);
                 sum.update(buffer, 0, read);
                 count += read;
-                read = in.readNBytes(buffer, 0, BUFFER);
+                read = in.readNBytes(buffer, 0, buffer.length);
             }
         }
         if (count != before.size() || !isAs(before)) {

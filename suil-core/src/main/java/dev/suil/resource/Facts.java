@@ -5,8 +5,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +21,9 @@ public final class Facts {
     private final Map<Fact<?, ?>, Object> known;
     /** The fallback for facts that are not in {@link #known}; null for none. */
     private final @Nullable Facts below;
+
+    /** The facts in {@link #known} by the text of their keys, for each source that {@link #from} was asked about. */
+    private final Map<FactSource<?, ?>, NavigableMap<String, List<Fact<?, ?>>>> sorted = new ConcurrentHashMap<>();
 
     private Facts(Map<Fact<?, ?>, Object> known, @Nullable Facts below) {
         this.known = known;
@@ -77,6 +84,33 @@ public final class Facts {
             all.addAll(at.known.keySet());
         }
         return all;
+    }
+
+    /**
+     * The facts of one source whose keys, as text, start with {@code prefix}. Unlike {@link #all}, it is cheap enough to
+     * call for each of thousands of resources.
+     *
+     * @since 0.6.0
+     */
+    @SuppressWarnings("unchecked") // a fact has the types of its source
+    public <K, V> Set<Fact<K, V>> from(FactSource<K, V> source, String prefix) {
+        Set<Fact<K, V>> found = new HashSet<>();
+        for (Facts at = this; at != null; at = at.below) {
+            for (Map.Entry<String, List<Fact<?, ?>>> same :
+                    at.sorted.computeIfAbsent(source, at::sort).tailMap(prefix).entrySet()) {
+                if (!same.getKey().startsWith(prefix)) {
+                    break;
+                }
+                same.getValue().forEach(fact -> found.add((Fact<K, V>) fact));
+            }
+        }
+        return found;
+    }
+
+    private NavigableMap<String, List<Fact<?, ?>>> sort(FactSource<?, ?> source) {
+        return known.keySet().stream()
+                .filter(fact -> fact.source().equals(source))
+                .collect(Collectors.groupingBy(fact -> fact.key().toString(), TreeMap::new, Collectors.toList()));
     }
 
     /**

@@ -1,7 +1,7 @@
 package dev.suil.resource;
 
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.StringJoiner;
 
 /** Quotes strings for a POSIX shell. */
 public final class Sh {
@@ -30,6 +30,10 @@ public final class Sh {
 
     /** Quotes each word, and joins them with spaces. */
     public static String words(List<String> words) {
-        return words.stream().map(Sh::quote).collect(Collectors.joining(" "));
+        StringJoiner line = new StringJoiner(" ");
+        for (String word : words) {
+            line.add(quote(word));
+        }
+        return line.toString();
     }
 }

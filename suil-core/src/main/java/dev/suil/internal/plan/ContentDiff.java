@@ -8,6 +8,8 @@ import com.github.difflib.patch.Patch;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.TextFiles;
+import dev.suil.internal.types.base.TextChange;
+import dev.suil.internal.types.base.TextLines;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
 import java.nio.ByteBuffer;
@@ -18,7 +20,9 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Formats the difference between two versions of a file for the user. */
@@ -31,6 +35,7 @@ public final class ContentDiff {
     private static final int SHOWN_LINES = 400;
     private static final int SHOWN_CHARACTERS = 1 << 16;
     private static final int CONTEXT = 3;
+    private static final Pattern FIRST_LINE = Pattern.compile("[0-9]+(?=,)");
     private static final String MIXED = "mixed";
     private static final String NO_NEWLINE = "\\ No newline at end of file";
 
@@ -82,11 +87,50 @@ public final class ContentDiff {
             return Message.join(
                     Message.of("ContentDiff.tooLong", about(from), about(to)), note.isEmpty() ? "" : ";", note, "\n");
         }
+        return hunks(old, fresh, 0);
+    }
+
+    /** Compares only the lines around an edit. The result is that for the whole file, unless that is too long to compare. */
+    public static Message of(TextChange edit) {
+        TextLines old = edit.from().lines();
+        TextLines fresh = edit.to().lines();
+        if (!edit.from().isRegular() || !edit.to().isRegular() || !old.end().equals(fresh.end())) {
+            return of(edit.view());
+        }
+        int head = old.commonStart(fresh);
+        int tail = old.commonEnd(fresh, head);
+        List<String> changed = new ArrayList<>(old.lines().subList(head, old.size() - tail));
+        changed.addAll(fresh.lines().subList(head, fresh.size() - tail));
+        // A difference can move down through lines that repeat. Each new line that it passes makes the diff longer.
+        Set<String> seen = new HashSet<>(changed);
+        for (int enough = seen.size() + changed.size() + 1; tail > 0 && seen.size() < enough; tail--) {
+            seen.add(old.lines().get(old.size() - tail));
+        }
+        head = Math.max(0, head - CONTEXT);
+        tail = Math.max(0, tail - CONTEXT);
+        return changed.size() > COMPARED_LINES
+                        || edit.from().bytes().length() + edit.to().bytes().length() > COMPARED_BYTES
+                ? of(edit.view())
+                : hunks(middle(old, head, tail), middle(fresh, head, tail), head);
+    }
+
+    private static List<String> middle(TextLines file, int head, int tail) {
+        String text = String.join(file.end(), file.lines().subList(head, file.size() - tail)) + file.end();
+        return Objects.requireNonNull(lines(text.getBytes(StandardCharsets.ISO_8859_1)));
+    }
+
+    /** @param skipped the number of lines that precede both lists in their files */
+    private static Message hunks(List<String> old, List<String> fresh, int skipped) {
         List<String> diff = UnifiedDiffUtils.generateUnifiedDiff("", "", old, patch(old, fresh), CONTEXT);
         StringBuilder text = new StringBuilder();
         for (String raw : diff.subList(Math.min(2, diff.size()), diff.size())) {
             // The library starts the range of an empty side at line 1; diff starts it at line 0.
             String line = raw.startsWith("@@ ") ? raw.replace("-1,0 ", "-0,0 ").replace("+1,0 ", "+0,0 ") : raw;
+            if (skipped > 0 && raw.startsWith("@@ ")) {
+                line = FIRST_LINE
+                        .matcher(raw)
+                        .replaceAll(number -> Integer.toString(Integer.parseInt(number.group()) + skipped));
+            }
             // Only a last line without a newline contains "\n" here, see lines(). It is shown as diff shows it.
             text.append(line.replace("\n", "\n" + NO_NEWLINE)).append('\n');
         }

@@ -63,6 +63,7 @@ public final class Planner {
     private final ClaimedPaths claimed;
     private final LaterModes laterModes;
     private final Lazy<PathFacts> paths;
+    private final Lazy<Set<String>> withSecrets;
     private final Rechecks rechecks = new Rechecks();
     private final UndoneEdits edits = new UndoneEdits();
     private final List<Problem> problems = new ArrayList<>();
@@ -115,6 +116,7 @@ public final class Planner {
         this.parts = parts;
         this.laterModes = new LaterModes(desired);
         this.paths = new Lazy<>(() -> new PathFacts(facts, Desired.resources(desired)));
+        this.withSecrets = new Lazy<>(() -> SecretChanges.paths(desired));
         this.handlers = new HandlerSchedule(desired, parts, pending);
         this.claimed = only == null ? new ClaimedPaths(desired) : ClaimedPaths.neededBy(only, desired);
         this.known = facts;
@@ -321,8 +323,9 @@ public final class Planner {
                 known);
         Resource publicly = adapted.apply(shown.resource());
         Resource privately = secret ? adapted.apply(item.applied()) : publicly;
-        Resource wanted =
-                secret || SecretChanges.createsSecretFile(privately, desired) ? privately.confidential() : privately;
+        Resource wanted = secret || SecretChanges.createsSecretFile(privately, withSecrets)
+                ? privately.confidential()
+                : privately;
         refuse(publicly.reads());
         boolean settled = shown.resource().reads().stream().allMatch(fact -> isKnown(fact, open));
         Work other = BuiltInResource.workOf(wanted, open, force);
@@ -348,16 +351,16 @@ public final class Planner {
         otherCandidates |= isDue && AptForecast.choosesVersions(publicly);
         if (plan.isNothing()) {
             return Optional.empty();
-        } else if (isDue) {
-            publicly.needs().forEach(need -> refuse(need.reads()));
         }
+        List<Need> required = isDue ? publicly.needs() : List.of();
+        required.forEach(need -> refuse(need.reads()));
         if (secret && !SecretChanges.scripts(privately, facts).equals(SecretChanges.scripts(publicly, facts))) {
             problems.add(SecretChanges.visible(shown));
             return Optional.empty();
         }
         Work visible = secret ? BuiltInResource.workOf(publicly.confidential(), facts, force) : plan;
-        List<StepChange> changes = SecretChanges.changes(plan, visible);
-        List<String> missing = isDue ? missing(publicly, privately) : List.of();
+        List<StepChange> changes = secret ? SecretChanges.changes(plan, visible) : plan.changes();
+        List<String> missing = missing(required, privately);
         otherPackages |= AptTrials.mayChangeRepositories(publicly, plan);
         Set<Fact<?, ?>> replaced = replaced(publicly, plan.changes());
         plan = PathFacts.forgetting(replaced, plan, open);
@@ -429,11 +432,11 @@ public final class Planner {
     }
 
     /** The unmet needs of the operations. Needs that depend on a secret were not read, and must not be shown. */
-    private List<String> missing(Resource publicly, Resource privately) {
-        Set<Set<Fact<?, ?>>> read = privately.needs().stream().map(Need::reads).collect(Collectors.toSet());
-        return publicly.needs().stream()
+    private List<String> missing(List<Need> needs, Resource privately) {
+        return needs.stream()
                 .filter(need -> AptTrials.decides(need) ? !otherPackages : !unforeseen)
-                .filter(need -> read.contains(need.reads()) && !need.isMet(open, changed))
+                .filter(need -> !need.isMet(open, changed))
+                .filter(need -> privately.needs().stream().map(Need::reads).anyMatch(need.reads()::equals))
                 .map(need -> need.message(open))
                 .distinct()
                 .toList();

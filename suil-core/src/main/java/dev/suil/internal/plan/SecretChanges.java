@@ -19,7 +19,10 @@ import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Resource;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the plans of both renderings of a resource, to keep its secrets out of what is shown. */
@@ -78,22 +81,29 @@ final class SecretChanges {
     }
 
     /** Whether {@code resource} may create a file into which another declaration writes a secret. */
-    static boolean createsSecretFile(Resource resource, List<Desired> desired) {
+    static boolean createsSecretFile(Resource resource, Supplier<Set<String>> withSecrets) {
         Resource own = BuiltInResource.innermost(resource);
         @Nullable
         String path = own instanceof EditResource edit && edit.file().create()
                 ? edit.file().path()
                 : own instanceof FileResource file && file.wanted() == null ? file.path() : null;
-        return path != null
-                && desired.stream()
-                        .anyMatch(module -> module.resources().stream()
-                                .anyMatch(item -> (BuiltInResource.innermost(item.applied())
-                                                                .id()
-                                                                .name() + ": ")
-                                                .startsWith(path + ": ")
-                                        && (item.hasSecret()
-                                                || module.late(item.id())
-                                                        .filter(LateItem::hasSecret)
-                                                        .isPresent())));
+        return path != null && withSecrets.get().contains(path);
+    }
+
+    /** The paths into which a declaration may write a secret. The name of an edit has more text after its path. */
+    static Set<String> paths(List<Desired> desired) {
+        Set<String> paths = new HashSet<>();
+        for (Desired module : desired) {
+            for (Desired.Item item : module.resources()) {
+                if (item.hasSecret()
+                        || module.late(item.id()).filter(LateItem::hasSecret).isPresent()) {
+                    String name = BuiltInResource.innermost(item.applied()).id().name() + ": ";
+                    for (int end = name.indexOf(": "); end >= 0; end = name.indexOf(": ", end + 1)) {
+                        paths.add(name.substring(0, end));
+                    }
+                }
+            }
+        }
+        return paths;
     }
 }

@@ -135,7 +135,7 @@ public final class StepDescriptions {
                 .with(
                         Trait.COPY,
                         change.content() != null
-                                && change.content().from() == null
+                                && change.content().isNew()
                                 && step.declared().fields().containsKey("source"));
         return own instanceof BuiltInResource builtIn ? builtIn.describe(change, usual, step.changes()) : usual;
     }

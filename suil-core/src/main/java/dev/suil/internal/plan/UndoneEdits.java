@@ -6,9 +6,9 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.TextFile;
 import dev.suil.internal.types.edit.EditResource;
 import dev.suil.problem.Problem;
-import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.PlanException;
@@ -28,7 +28,7 @@ final class UndoneEdits {
     private final Map<String, List<Edit>> edits = new LinkedHashMap<>();
 
     /** The predicted content of the files that an edit changes. */
-    private final Map<String, Bytes> changed = new LinkedHashMap<>();
+    private final Map<String, TextFile> changed = new LinkedHashMap<>();
 
     /**
      * Notes an item that was just planned.
@@ -59,15 +59,15 @@ final class UndoneEdits {
         return problems;
     }
 
-    private static @Nullable Bytes content(String path, Facts facts) {
+    private static @Nullable TextFile content(String path, Facts facts) {
         Fact<?, FileState> file = FilesSource.content(path, null);
-        return facts.has(file) ? facts.get(file).content() : null;
+        return facts.has(file) ? facts.get(file).text() : null;
     }
 
     /** Makes the edits once more, as the next apply would. Some settle only then. */
-    private static Optional<Problem> conflict(List<Edit> edits, Bytes first) {
+    private static Optional<Problem> conflict(List<Edit> edits, TextFile first) {
         try {
-            Bytes second = made(edits, first);
+            TextFile second = made(edits, first);
             for (int undone = 0; undone < edits.size(); undone++) {
                 if (!edits.get(undone).resource.holdsIn(second)) {
                     return undoing(edits.subList(undone, edits.size()), made(edits.subList(0, undone), first));
@@ -79,8 +79,8 @@ final class UndoneEdits {
         return Optional.empty();
     }
 
-    private static Bytes made(List<Edit> edits, Bytes before) {
-        Bytes content = before;
+    private static TextFile made(List<Edit> edits, TextFile before) {
+        TextFile content = before;
         for (Edit edit : edits) {
             content = edit.resource.edit().apply(content);
         }
@@ -88,9 +88,9 @@ final class UndoneEdits {
     }
 
     /** Names the first of the edits, and the one after which it no longer holds. */
-    private static Optional<Problem> undoing(List<Edit> edits, Bytes before) {
+    private static Optional<Problem> undoing(List<Edit> edits, TextFile before) {
         Edit undone = edits.get(0);
-        Bytes content = undone.resource.edit().apply(before);
+        TextFile content = undone.resource.edit().apply(before);
         for (Edit later : edits.subList(1, edits.size())) {
             content = later.resource.edit().apply(content);
             if (!undone.resource.holdsIn(content)) {

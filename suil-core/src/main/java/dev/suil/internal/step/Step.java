@@ -1,5 +1,6 @@
 package dev.suil.internal.step;
 
+import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.support.text.Message;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.PlannedChange;
@@ -37,23 +38,23 @@ public record Step(
     /** The changes of a view. A released record can get no further component, so they hold the step. */
     public static final class Changes extends AbstractList<PlannedChange> {
         private final Step step;
-        private final List<PlannedChange> views;
+        private final Lazy<List<PlannedChange>> views;
 
         private Changes(Step step) {
             this.step = step;
-            this.views = step.changes.stream()
+            this.views = new Lazy<>(() -> step.changes.stream()
                     .map(change -> new PlannedChange(change.view(), change.secret()))
-                    .toList();
+                    .toList());
         }
 
         @Override
         public PlannedChange get(int index) {
-            return views.get(index);
+            return views.get().get(index);
         }
 
         @Override
         public int size() {
-            return views.size();
+            return step.changes.size();
         }
     }
 

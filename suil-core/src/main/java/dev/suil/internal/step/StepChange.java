@@ -21,7 +21,7 @@ public record StepChange(
         Message what,
         @Nullable Message from,
         @Nullable Message to,
-        Change.@Nullable Content content,
+        @Nullable ContentChange content,
         @Nullable ListChange items,
         boolean secret) {
     public enum Aspect {
@@ -77,10 +77,21 @@ public record StepChange(
         return of(Change.Content.of("content", from, to));
     }
 
+    public static StepChange content(ContentChange content) {
+        return new StepChange(Aspect.CONTENT, Message.from("content"), null, null, content, null, false);
+    }
+
     /** The change of a custom type, which names the attributes of a file as their fields do. */
     public static StepChange of(Change change) {
         if (change instanceof Change.Content content) {
-            return new StepChange(Aspect.CONTENT, Message.from(change.what()), null, null, content, null, false);
+            return new StepChange(
+                    Aspect.CONTENT,
+                    Message.from(change.what()),
+                    null,
+                    null,
+                    new ContentChange.Whole(content),
+                    null,
+                    false);
         }
         Change.Attribute value = (Change.Attribute) change;
         Aspect aspect = switch (value.what()) {
@@ -130,12 +141,10 @@ public record StepChange(
             return new Change.Attribute(
                     name, from == null ? null : from.in(wording), to == null ? null : to.in(wording));
         }
-        return Objects.equals(name, content.what())
-                ? content
+        Change.Content whole = content.view();
+        return Objects.equals(name, whole.what())
+                ? whole
                 : new Change.Content(
-                        name,
-                        content.from(),
-                        content.toBytes() == null ? content.to() : new byte[0],
-                        content.toBytes());
+                        name, whole.from(), whole.toBytes() == null ? whole.to() : new byte[0], whole.toBytes());
     }
 }

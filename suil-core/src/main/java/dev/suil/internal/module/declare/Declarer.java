@@ -199,7 +199,7 @@ public final class Declarer {
         each(node, context, module -> {
             // The reads of a resource go to the host, which must never get an unknown value.
             boolean known = !ResolvedNode.of(node).hasUnknownFacts(module.name()) || module.isOnlyPrepared();
-            if (known && context.facts().all().containsAll(probes(module, node, context))) {
+            if (known && probes(module, node, context).stream().allMatch(context.facts()::has)) {
                 boolean touched = isTouched(module.name());
                 Function<Secret, String> how = reveal == null ? StandInSecrets::otherDigest : reveal;
                 Desired declared = declare(module, node, context, touched ? how : null, force);

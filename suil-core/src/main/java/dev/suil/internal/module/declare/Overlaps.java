@@ -4,6 +4,7 @@ import dev.suil.internal.declared.Desired;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.TextFile;
 import dev.suil.internal.types.command.CommandResource;
 import dev.suil.internal.types.edit.EditResource;
 import dev.suil.internal.types.file.DirectoryResource;
@@ -37,6 +38,8 @@ public final class Overlaps {
 
     private final Map<String, DeclaredResource> filled = new HashMap<>();
     private final Map<String, DeclaredResource> edited = new HashMap<>();
+
+    private final Map<String, TextFile> texts = new HashMap<>();
 
     Overlaps(List<Desired> modules) {
         for (Desired module : modules) {
@@ -97,7 +100,11 @@ public final class Overlaps {
             return false;
         }
         @Nullable Bytes content = file.content();
-        return file.absent() ? edit.edit().removes() : content != null && content.isInMemory() && edit.holdsIn(content);
+        return file.absent()
+                ? edit.edit().removes()
+                : content != null
+                        && content.isInMemory()
+                        && edit.holdsIn(texts.computeIfAbsent(file.path(), path -> new TextFile(content)));
     }
 
     private static String hint(Claim claim) {

@@ -212,7 +212,8 @@ public final class ShellPlanner {
         for (int i = 0; i < batches.size(); i++) {
             known.putAll(batches.get(i).parse(answers.get(i)));
         }
-        return Facts.of(known);
+        Set<Fact<?, ?>> rest = FilesSource.leftOut(wanted, known);
+        return rest.isEmpty() ? Facts.of(known) : facts(rest);
     }
 
     private List<Answer> read(List<Section> sections) throws IOException {

@@ -1,6 +1,7 @@
 package dev.suil.internal.state.prune;
 
 import dev.suil.internal.declared.Desired;
+import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.internal.types.removal.Removable;
@@ -13,7 +14,10 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What the declared resources of a node claim, and what that means for a thing that the host remembers. */
@@ -44,6 +48,13 @@ final class Claims {
 
     /** The things that are only used or removed. */
     private final Set<String> untracked = new HashSet<>();
+
+    /** The claimed paths that no resource removes. */
+    private final Lazy<NavigableSet<String>> staying = new Lazy<>(() ->
+            paths().filter(claim -> !clears(claim)).map(Claim::name).collect(Collectors.toCollection(TreeSet::new)));
+
+    private final Lazy<Map<String, List<String>>> byLastPart =
+            new Lazy<>(() -> paths().map(Claim::name).collect(Collectors.groupingBy(Claims::lastPart)));
 
     Claims(List<Desired> desired) {
         for (Desired module : desired) {
@@ -109,6 +120,10 @@ final class Claims {
         return keys;
     }
 
+    boolean clearsAnything() {
+        return byThing.values().stream().flatMap(List::stream).anyMatch(Claims::clears);
+    }
+
     boolean declares(String resource) {
         return resources.contains(resource);
     }
@@ -155,8 +170,8 @@ final class Claims {
                                     OF_ONE_TYPE.contains(claim.removal().kind()));
             return otherType ? Cover.IN_THE_WAY : Cover.HIDDEN;
         }
-        boolean below = paths().anyMatch(claim ->
-                !clears(claim) && (content ? claim.name() : claim.name() + "/").startsWith(path + "/"));
+        boolean below = !staying.get().subSet(path + "/", path + "0").isEmpty()
+                || (!content && staying.get().contains(path));
         if (below) {
             boolean folder =
                     removal.kind().equals("directory") || removal.kind().equals(Claim.PATH);
@@ -181,12 +196,15 @@ final class Claims {
 
     /** The declared paths that can be other names of {@code path}, through a link above them. */
     List<String> namesakes(String path) {
-        String last = path.substring(path.lastIndexOf('/'));
-        return paths().map(Claim::name)
-                .filter(name -> name.endsWith(last) && !name.equals(path))
+        return byLastPart.get().getOrDefault(lastPart(path), List.of()).stream()
+                .filter(name -> !name.equals(path))
                 .distinct()
                 .sorted()
                 .toList();
+    }
+
+    private static String lastPart(String path) {
+        return path.substring(Math.max(0, path.lastIndexOf('/')));
     }
 
     private Stream<Claim> paths() {

@@ -2,9 +2,11 @@ package dev.suil.internal.state.prune;
 
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.state.prune.LedgerChange.Before;
+import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.internal.types.removal.ScriptedThing;
 import dev.suil.plan.PlannedResource;
+import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactException;
 import dev.suil.resource.Facts;
@@ -13,6 +15,7 @@ import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,14 +27,15 @@ import java.util.stream.Stream;
 /** Works out what each change of a plan means for the ledger. */
 public final class LedgerChanges {
     private final Bookkeeper bookkeeper;
-    private final Leftovers leftovers;
+    private final EndedThings ended;
     private final List<Desired> desired;
     private final Map<String, Claims.Tracked> declared;
     private final Map<ResourceId, Resource> applied = new HashMap<>();
+    private final IdentityHashMap<DeclaredResource, List<Claims.Tracked>> tracked = new IdentityHashMap<>();
 
     public LedgerChanges(Bookkeeper bookkeeper, Leftovers leftovers, List<Desired> desired) {
         this.bookkeeper = bookkeeper;
-        this.leftovers = leftovers;
+        this.ended = leftovers.endedThings();
         this.desired = desired;
         this.declared = new Claims(desired).tracked();
         desired.forEach(module -> module.resources().forEach(item -> applied.putIfAbsent(item.id(), item.applied())));
@@ -87,7 +91,7 @@ public final class LedgerChanges {
                     resource.id(),
                     new LedgerChange(
                             added(resource, before, then),
-                            leftovers.endedBy(resource.declared().resource(), claims(resource)),
+                            ended.by(resource.declared().resource(), claims(resource)),
                             before,
                             after));
         }
@@ -128,7 +132,10 @@ public final class LedgerChanges {
                 applied.getOrDefault(resource.id(), resource.declared().resource());
         Map<Fact<?, ?>, Object> predicted = new HashMap<>();
         try {
-            predicted.putAll(wanted.plan(facts, false).predicted());
+            predicted.putAll(
+                    wanted instanceof BuiltInResource own
+                            ? own.work(facts, false).predicted()
+                            : wanted.plan(facts, false).predicted());
         } catch (PlanException | FactException e) {
             // Without a prediction, the thing does not look as suil left it, so pruning only lists it.
         }
@@ -138,9 +145,11 @@ public final class LedgerChanges {
 
     /** Of several resources that claim one thing, the same one speaks for it as at the end of an apply. */
     private List<Claims.Tracked> tracked(PlannedResource resource) {
-        return claims(resource).tracked().keySet().stream()
-                .flatMap(key -> Stream.ofNullable(declared.get(key)))
-                .toList();
+        return tracked.computeIfAbsent(
+                resource.declared(),
+                any -> claims(resource).tracked().keySet().stream()
+                        .flatMap(key -> Stream.ofNullable(declared.get(key)))
+                        .toList());
     }
 
     private static Claims claims(PlannedResource resource) {

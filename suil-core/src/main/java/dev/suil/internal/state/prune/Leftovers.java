@@ -16,7 +16,6 @@ import dev.suil.resource.FactException;
 import dev.suil.resource.Facts;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.Removal;
-import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -306,19 +305,17 @@ public final class Leftovers {
                                         .equals(holding.applied().module()));
     }
 
-    /** The keys of the things that are gone once {@code resource}, which makes the claims {@code own}, is done. */
-    Set<String> endedBy(Resource resource, Claims own) {
-        Stream<LedgerEntry> ended = resource instanceof Removing removal
-                ? judged.stream()
+    /** Call this after {@link #judge}. */
+    EndedThings endedThings() {
+        return new EndedThings(
+                judged.stream()
                         .filter(Leftover::ends)
-                        .map(Leftover::holding)
-                        .filter(holding ->
-                                holding.key().equals(removal.holding().key()))
-                : ledger.holdings().stream()
-                        .filter(holding -> cleared.contains(holding.key())
-                                && own.cover(holding, Removables.of(holding.removal(), run.host()))
-                                        == Claims.Cover.CLEARED);
-        return ended.map(LedgerEntry::key).collect(Collectors.toSet());
+                        .map(one -> one.holding().key())
+                        .collect(Collectors.toSet()),
+                ledger.holdings().stream()
+                        .filter(holding -> cleared.contains(holding.key()))
+                        .toList(),
+                run.host());
     }
 
     /** Whether a declared resource deals with the thing, also under another spelling. */

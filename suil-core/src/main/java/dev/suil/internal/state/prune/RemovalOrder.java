@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Puts the removals of a run among the declared resources, at their {@link RemovalPlaces}, with their handlers. */
 public final class RemovalOrder {
@@ -125,38 +126,34 @@ public final class RemovalOrder {
 
     /** A removal waits for those that must go before it. If it cannot wait, they come forward. */
     private Map<String, Integer> placed(RemovalPlaces places) {
-        Map<String, Integer> at = new HashMap<>();
+        List<Removing> all = List.copyOf(removals);
         Set<String> urgent = new HashSet<>(inTheWay);
-        for (Removing removal : removals) {
-            LedgerEntry holding = removal.holding();
-            at.put(
-                    holding.key(),
-                    places.of(
-                            removal,
-                            inTheWay.contains(holding.key()),
-                            dismantled.contains(holding.applied().module())));
-        }
+        int[] at = all.stream()
+                .mapToInt(removal -> places.of(
+                        removal,
+                        inTheWay.contains(removal.holding().key()),
+                        dismantled.contains(removal.holding().applied().module())))
+                .toArray();
         for (boolean moved = true; moved; ) {
             moved = false;
-            for (Removing later : removals) {
-                for (Removing earlier : removals) {
-                    String own = later.holding().key();
-                    String other = earlier.holding().key();
-                    int limit = at.getOrDefault(own, 0);
-                    int wanted = at.getOrDefault(other, 0);
-                    if (limit < wanted && later.thing().goesAfter(earlier.thing(), facts)) {
+            for (int later = 0; later < at.length; later++) {
+                for (int earlier = 0; earlier < at.length; earlier++) {
+                    if (at[later] < at[earlier]
+                            && all.get(later).thing().goesAfter(all.get(earlier).thing(), facts)) {
                         moved = true;
-                        if (urgent.contains(own)) {
-                            at.put(other, limit);
-                            urgent.add(other);
+                        if (urgent.contains(all.get(later).holding().key())) {
+                            at[earlier] = at[later];
+                            urgent.add(all.get(earlier).holding().key());
                         } else {
-                            at.put(own, wanted);
+                            at[later] = at[earlier];
                         }
                     }
                 }
             }
         }
-        return at;
+        return IntStream.range(0, at.length)
+                .boxed()
+                .collect(Collectors.toMap(i -> all.get(i).holding().key(), i -> at[i]));
     }
 
     private void add(Removing removal, boolean notifying, Part part, Map<String, Part> parts) {

@@ -12,7 +12,10 @@ import dev.suil.resource.Claim;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -34,6 +37,23 @@ final class RemovalPlaces {
     private final Set<ResourceId> changing;
     private final Set<String> known;
 
+    /** The first place of each module, and of each resource. */
+    private final Map<String, Integer> ofModule = new HashMap<>();
+
+    private final Map<String, Integer> ofResource = new HashMap<>();
+
+    /** The first place that needs some paths. Thousands of lines can have the same. */
+    private final Map<List<String>, Optional<Integer>> byPaths = new HashMap<>();
+
+    private final Map<List<String>, Sharing> byHandlers = new HashMap<>();
+
+    /**
+     * The changes that notify one of some handlers.
+     *
+     * @param firstNew by folder, the place of the first one that makes a new path in it
+     */
+    private record Sharing(Map<String, Integer> firstNew, Set<String> types, Optional<Integer> last) {}
+
     /**
      * @param changing the declared resources that the apply may change
      * @param known the keys of the things that the host has from earlier applies
@@ -42,7 +62,11 @@ final class RemovalPlaces {
         this.changing = changing;
         this.known = known;
         for (Desired module : desired) {
-            module.resources().forEach(item -> slots.add(new Slot(module, item)));
+            ofModule.putIfAbsent(module.module(), slots.size());
+            for (Desired.Item item : module.resources()) {
+                ofResource.putIfAbsent(item.id().toString(), slots.size());
+                slots.add(new Slot(module, item));
+            }
             slots.add(new Slot(module, null));
         }
     }
@@ -57,17 +81,20 @@ final class RemovalPlaces {
         LedgerEntry holding = removal.holding();
         Removable thing = removal.thing();
         String module = holding.applied().module();
-        Optional<Integer> start = first(slot -> slot.module().module().equals(module));
+        Optional<Integer> start = Optional.ofNullable(ofModule.get(module));
         // A part of a resource that is still declared goes just before it, when its server runs.
-        Optional<Integer> whole = first(item(item -> item.id().toString().equals(holding.resource())));
+        Optional<Integer> whole = Optional.ofNullable(ofResource.get(holding.resource()));
         if (whole.isPresent() && !inTheWay && !thing.serves()) {
             return whole.get();
         } else if (removal.endsAccess()) {
             return FIRST;
         } else if (inTheWay) {
             List<String> paths = paths(removal.footprint()).toList();
-            return first(item(item -> paths(footprint(item))
-                            .anyMatch(path -> paths.stream().anyMatch(own -> (path + "/").startsWith(own + "/")))))
+            return byPaths.computeIfAbsent(
+                            paths,
+                            any -> first(item(item -> paths(footprint(item))
+                                    .anyMatch(path ->
+                                            paths.stream().anyMatch(own -> (path + "/").startsWith(own + "/"))))))
                     .orElse(FIRST);
         } else if (goesLast(removal)) {
             return LAST;
@@ -110,29 +137,45 @@ final class RemovalPlaces {
      * A new file in the same folder may be the same one under another name, so the old one goes before it.
      */
     private Optional<Integer> withItsHandlers(Removing removal) {
-        List<String> folders = paths(removal.footprint()).map(Check::parent).toList();
-        Predicate<Slot> sharing = sharing(removal.holding());
-        Optional<Integer> renamed = first(sharing.and(item(item -> paths(footprint(item))
-                .anyMatch(path -> folders.contains(Check.parent(path))
-                        && Claims.OF_ONE_TYPE.stream().noneMatch(kind -> known.contains(kind + " " + path))))));
-        return renamed.or(() -> all(sharing).reduce((earlier, later) -> later));
+        Sharing sharing = sharing(removal.holding());
+        return paths(removal.footprint())
+                .map(Check::parent)
+                .flatMap(folder -> Stream.ofNullable(sharing.firstNew().get(folder)))
+                .min(Integer::compare)
+                .or(sharing::last);
     }
 
     /** Whether a change of the same type has notified its handlers already, as a new release does. */
     boolean isReplaced(LedgerEntry holding) {
-        return first(sharing(holding)
-                        .and(item(
-                                item -> holding.resource().startsWith(item.id().type() + " "))))
-                .isPresent();
+        return sharing(holding).types().stream()
+                .anyMatch(type -> holding.resource().startsWith(type + " "));
     }
 
-    private Predicate<Slot> sharing(LedgerEntry holding) {
+    private Sharing sharing(LedgerEntry holding) {
         List<String> own = holding.notifies().stream()
                 .map(notify -> handler(holding.applied().module(), notify))
                 .toList();
-        return slot -> changed(item -> item.declared().notifies().stream()
-                        .anyMatch(notify -> own.contains(handler(slot.module().module(), notify))))
-                .test(slot);
+        return byHandlers.computeIfAbsent(own, this::sharing);
+    }
+
+    private Sharing sharing(List<String> handlers) {
+        Map<String, Integer> firstNew = new HashMap<>();
+        Set<String> types = new HashSet<>();
+        Optional<Integer> last = Optional.empty();
+        for (int at : all(changed(item -> true)).toList()) {
+            Slot slot = slots.get(at);
+            Desired.Item item = Objects.requireNonNull(slot.item());
+            if (item.declared().notifies().stream()
+                    .anyMatch(notify -> handlers.contains(handler(slot.module().module(), notify)))) {
+                paths(footprint(item))
+                        .filter(path ->
+                                Claims.OF_ONE_TYPE.stream().noneMatch(kind -> known.contains(kind + " " + path)))
+                        .forEach(path -> firstNew.putIfAbsent(Check.parent(path), at));
+                types.add(item.id().type());
+                last = Optional.of(at);
+            }
+        }
+        return new Sharing(firstNew, types, last);
     }
 
     /** Every reload and restart of a service counts as one handler, whichever module has it. */

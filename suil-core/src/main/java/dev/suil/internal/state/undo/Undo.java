@@ -3,6 +3,7 @@ package dev.suil.internal.state.undo;
 import dev.suil.internal.host.HostPrograms;
 import dev.suil.internal.statefolder.StateFolder;
 import dev.suil.internal.step.Step;
+import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepChange.Aspect;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
@@ -15,7 +16,6 @@ import dev.suil.internal.types.base.Trees;
 import dev.suil.internal.types.service.SystemdScripts;
 import dev.suil.internal.types.source.OwnFiles;
 import dev.suil.internal.types.source.TreeMerge;
-import dev.suil.plan.PlannedChange;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Bytes;
@@ -95,7 +95,7 @@ public final class Undo {
                 saving(claim).forEach(call -> calls.add(isFile(claim) ? ofFile + call : call));
             }
         }
-        if (!calls.isEmpty() && change.changes().stream().anyMatch(PlannedChange::secret)) {
+        if (!calls.isEmpty() && Step.of(change).changes().stream().anyMatch(StepChange::secret)) {
             calls.add("secret");
         }
         return calls;

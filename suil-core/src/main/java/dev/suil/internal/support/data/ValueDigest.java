@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record ValueDigest(UnaryOperator<String> strings, Predicate<RecordComponent> skipped) {
     public static final ValueDigest EXACT = new ValueDigest(UnaryOperator.identity(), component -> false);
+
+    private static final Pattern IDENTITY = Pattern.compile("(\\$\\$Lambda.*|@[0-9a-f]+)$");
 
     public String of(@Nullable Object value) {
         String text;
@@ -49,7 +52,7 @@ public record ValueDigest(UnaryOperator<String> strings, Predicate<RecordCompone
     }
 
     private static String withoutIdentity(@Nullable Object value) {
-        return String.valueOf(value).replaceFirst("(\\$\\$Lambda.*|@[0-9a-f]+)$", "");
+        return IDENTITY.matcher(String.valueOf(value)).replaceFirst("");
     }
 
     private List<@Nullable Object> components(Record record) {

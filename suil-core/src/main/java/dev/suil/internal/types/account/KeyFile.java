@@ -92,7 +92,7 @@ public record KeyFile(String user, String path) {
     }
 
     private static List<String> lines(Bytes content) {
-        return TextLines.of(content).all().stream()
+        return TextLines.of(content).lines().stream()
                 .filter(line -> !KeysEdit.isComment(line))
                 .toList();
     }

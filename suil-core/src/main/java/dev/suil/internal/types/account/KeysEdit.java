@@ -3,6 +3,7 @@ package dev.suil.internal.types.account;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.FileEdit;
+import dev.suil.internal.types.base.TextFile;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.resource.Bytes;
 import java.nio.charset.StandardCharsets;
@@ -30,10 +31,10 @@ public record KeysEdit(List<String> removed, List<String> added, boolean exact) 
 
     /** For sshd, a byte order mark is part of the first line. */
     @Override
-    public Bytes apply(Bytes old) {
-        TextLines lines = TextLines.of(old);
+    public TextFile apply(TextFile old) {
+        TextLines lines = TextLines.of(old.bytes());
         TextLines then = apply(lines);
-        return then.equals(lines) ? old : then.bytes();
+        return then.equals(lines) ? old : new TextFile(then.bytes());
     }
 
     private boolean isUnwanted(String line) {
@@ -46,8 +47,8 @@ public record KeysEdit(List<String> removed, List<String> added, boolean exact) 
 
     /** The differences between {@code old} and the result, key by key. */
     List<StepChange> changes(Bytes old) {
-        List<String> before = TextLines.of(old).all();
-        List<String> after = TextLines.of(apply(old)).all();
+        List<String> before = TextLines.of(old).lines();
+        List<String> after = TextLines.of(apply(old)).lines();
         List<String> more = new ArrayList<>(after);
         more.removeAll(before);
         List<StepChange> changes = new ArrayList<>();

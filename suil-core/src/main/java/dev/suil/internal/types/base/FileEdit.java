@@ -16,9 +16,13 @@ public interface FileEdit {
      * @throws dev.suil.resource.PlanException if the file cannot be edited
      */
     default Bytes apply(Bytes old) {
-        TextFile file = new TextFile(old);
-        TextLines then = apply(file.lines());
-        return then.equals(file.lines()) ? old : file.with(then);
+        return apply(new TextFile(old)).bytes();
+    }
+
+    /** Like {@link #apply(Bytes)}, for a file that many edits share. */
+    default TextFile apply(TextFile old) {
+        TextLines then = apply(old.lines());
+        return then.equals(old.lines()) ? old : old.with(then);
     }
 
     /** Applies the edit to the file's lines. */

@@ -6,6 +6,7 @@ import dev.suil.internal.support.text.Message;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.HostFile;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  *     {@link FilesSource#CONTENT_LIMIT}, or the total limit was reached
  * @param target the target of a link, as written in it; for a followed path, where it leads; for a refused path, the
  *     reason; otherwise null
+ * @param text the content for edits, which so parse it only once
  */
 public record FileState(
         Type type,
@@ -28,7 +30,8 @@ public record FileState(
         long size,
         @Nullable String sha256,
         @Nullable Bytes content,
-        @Nullable String target)
+        @Nullable String target,
+        @Nullable TextFile text)
         implements HostFile {
 
     /** The state of a path that does not exist. */
@@ -66,6 +69,42 @@ public record FileState(
                     : this == ABSENT || this == UNKNOWN ? Aspect.CREATION : Aspect.OTHER;
             return StepChange.of(aspect, "type", shown(), wanted.shown());
         }
+    }
+
+    public FileState(
+            Type type,
+            int mode,
+            Ident owner,
+            Ident group,
+            long size,
+            @Nullable String sha256,
+            @Nullable Bytes content,
+            @Nullable String target) {
+        this(type, mode, owner, group, size, sha256, content, target, content == null ? null : new TextFile(content));
+    }
+
+    /** The result of an edit is digested only on demand. */
+    @Override
+    public @Nullable String sha256() {
+        return sha256 == null && content != null ? content.sha256() : sha256;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof FileState that
+                && type == that.type
+                && mode == that.mode
+                && owner.equals(that.owner)
+                && group.equals(that.group)
+                && size == that.size
+                && Objects.equals(target, that.target)
+                && Objects.equals(content, that.content)
+                && (Objects.equals(sha256, that.sha256) || Objects.equals(sha256(), that.sha256()));
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(type, mode, size, target);
     }
 
     /** A path that was not read because it leads through a link that another user can change. */
@@ -117,7 +156,7 @@ public record FileState(
 
     @Override
     public boolean holds(Bytes bytes) {
-        return bytes.sha256().equals(sha256);
+        return bytes.sha256().equals(sha256());
     }
 
     @Override
@@ -132,8 +171,14 @@ public record FileState(
 
     /** Returns a copy with the given content. */
     public FileState withContent(Bytes bytes) {
-        Bytes sent = bytes.size() > FilesSource.CONTENT_LIMIT ? null : bytes;
-        return new FileState(type, mode, owner, group, bytes.size(), bytes.sha256(), sent, target);
+        return withContent(new TextFile(bytes));
+    }
+
+    public FileState withContent(TextFile file) {
+        Bytes bytes = file.bytes();
+        return bytes.size() > FilesSource.CONTENT_LIMIT
+                ? new FileState(type, mode, owner, group, bytes.size(), bytes.sha256(), null, target)
+                : new FileState(type, mode, owner, group, bytes.size(), null, bytes, target, file);
     }
 
     /** The mode as four octal digits. */

@@ -2,6 +2,7 @@ package dev.suil.internal.types.base;
 
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.support.text.Bundled;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.FileState.Type;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
@@ -12,14 +13,16 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * content. A path through a link that another user can change is refused, as for writing. Otherwise a diff could show
  * one of root's private files.
  *
- * <p>One {@code stat} and one {@code sha256sum} read up to a hundred paths. Their answers are matched by order, not by
+ * <p>One {@code stat} and one {@code sha256sum} read up to 200 paths. Their answers are matched by order, not by
  * name: a name may contain a line break, and {@code sha256sum} escapes some names. The script first prints the numbers
  * of the existing paths, and the answers follow in that order.
  */
@@ -39,10 +42,15 @@ public final class FilesSource extends BuiltInSource<FileKey, FileState> {
     /** The largest content that is sent, in bytes. */
     public static final int CONTENT_LIMIT = 256 * 1024;
 
-    /** The total limit in bytes for content that is sent only for diffs. A host's answer has a maximum size. */
-    private static final int DIFF_LIMIT = 8 << 20;
+    /** The total limit in bytes for the content in one answer, which has a maximum size. */
+    private static final int ANSWER_LIMIT = 8 << 20;
 
-    private static final int CHUNK = 100;
+    private static final int CHUNK = 200;
+
+    private static final Pattern HEX = Pattern.compile("[0-9a-f]+");
+
+    /** Stands for a file whose content is needed, and did not fit into the answer. */
+    private static final FileState LEFT_OUT = FileState.refused(Messages.text("FilesSource.leftOut"));
 
     private FilesSource() {
         super("file");
@@ -90,8 +98,16 @@ public final class FilesSource extends BuiltInSource<FileKey, FileState> {
     /** Whether an earlier answer is enough for any fact. A read leaves out content that it expects to be right. */
     public static boolean answers(@Nullable Object answer, Fact<?, ?> fact) {
         return fact.key() instanceof FileKey key && answer instanceof FileState file
-                ? key.isAnsweredBy(file)
+                ? key.isAnsweredBy(file) && !LEFT_OUT.equals(file)
                 : answer != null;
+    }
+
+    /** The facts to ask again, because the answer had no room for them. None if it has left out all, which would never end. */
+    public static Set<Fact<?, ?>> leftOut(Set<Fact<?, ?>> asked, Map<Fact<?, ?>, Object> answers) {
+        Set<Fact<?, ?>> rest = asked.stream()
+                .filter(fact -> LEFT_OUT.equals(answers.get(fact)))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+        return rest.size() < asked.size() ? rest : Set.of();
     }
 
     /** The known facts for {@code path}, each changed by {@code change}. */
@@ -101,15 +117,7 @@ public final class FilesSource extends BuiltInSource<FileKey, FileState> {
 
     /** The known facts for paths under {@code path}, except facts that follow links. */
     public static Set<Fact<FileKey, FileState>> below(String path, Facts facts) {
-        Set<Fact<FileKey, FileState>> below = new HashSet<>();
-        for (Fact<?, ?> fact : facts.all()) {
-            if (fact.source() == INSTANCE
-                    && fact.key() instanceof FileKey key
-                    && key.path().startsWith(path + "/")) {
-                below.add(new Fact<>(INSTANCE, key));
-            }
-        }
-        return below;
+        return facts.from(INSTANCE, path + "/");
     }
 
     @Override
@@ -131,8 +139,14 @@ public final class FilesSource extends BuiltInSource<FileKey, FileState> {
      * @param paths the paths of the keys, as shell words
      */
     static String printDigests(List<FileKey> keys, String program, String paths) {
-        return "suil_known() { case $1 in " + known(keys) + " esac; return 1; }\nsuil_digests " + program + " " + paths
-                + "\n";
+        StringBuilder script = new StringBuilder();
+        for (int i = 0; i < keys.size(); i++) {
+            script.append(" known")
+                    .append(i)
+                    .append('=')
+                    .append(Sh.quote(Objects.requireNonNullElse(keys.get(i).known(), "")));
+        }
+        return script + "\nsuil_digests " + program + " " + paths + "\n";
     }
 
     /** The parent folders of the paths in {@code keys}. */
@@ -266,42 +280,52 @@ public final class FilesSource extends BuiltInSource<FileKey, FileState> {
     static void readDigests(AnswerReader answer, List<FileKey> chunk, Map<FileKey, FileState> states) {
         states.putAll(readRefused(answer, "unreadable ", chunk));
         List<FileKey> files = numbered(answer, answer.next("files"), chunk);
-        Map<FileKey, Bytes> joined = readContents(answer, chunk);
+        Map<FileKey, String> sums = new HashMap<>();
         for (FileKey key : files) {
             String sum = answer.next();
-            String following = answer.peek();
-            // If files changed while they were read, a part may belong to its neighbour.
-            Bytes content = joined.get(key);
-            content = content != null && content.sha256().equals(sum) ? content : null;
-            if (following != null && following.startsWith("content ")) {
-                content = Bytes.of(decode(answer.next("content ")));
-            } else if (following != null && following.startsWith("refused ")) {
-                states.put(key, FileState.refused(text(decode(answer.next("refused ")))));
-                continue;
-            }
             FileState state = states.get(key);
-            if (!sum.matches("[0-9a-f]{64}") || state == null || state.type() != Type.FILE) {
+            if (!isDigest(sum, key) || state == null || state.type() != Type.FILE) {
                 throw answer.wrong();
             }
-            states.put(
-                    key,
-                    new FileState(
-                            state.type(),
-                            state.mode(),
-                            state.owner(),
-                            state.group(),
-                            state.size(),
-                            sum,
-                            content,
-                            null));
+            sums.put(key, sum);
         }
+        Map<FileKey, Bytes> contents = readContents(answer, chunk);
+        // If files changed while they were read, a part may belong to its neighbour.
+        contents.entrySet().removeIf(part -> !part.getValue().sha256().equals(sums.get(part.getKey())));
+        Map<FileKey, FileState> refused = readRefused(answer, "refused ", chunk);
+        for (String line = answer.peek(); line != null && line.startsWith("content "); line = answer.peek()) {
+            String[] words = answer.next().split(" ", -1);
+            try {
+                contents.put(chunk.get(Integer.parseInt(words[1])), Bytes.of(decode(words[2])));
+            } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+                throw answer.wrong();
+            }
+            refused.putAll(readRefused(answer, "refused ", chunk));
+        }
+        sums.forEach((key, sum) -> states.computeIfPresent(
+                key,
+                (same, is) -> new FileState(
+                        is.type(), is.mode(), is.owner(), is.group(), is.size(), sum, contents.get(key), null)));
+        states.putAll(refused);
+        for (String line = answer.peek(); line != null && line.startsWith("later "); line = answer.peek()) {
+            for (FileKey key : numbered(answer, answer.next("later"), chunk)) {
+                // With a known digest, the content is only for a diff.
+                states.computeIfPresent(
+                        key, (same, is) -> key.known() == null && is.size() <= CONTENT_LIMIT ? LEFT_OUT : is);
+            }
+        }
+    }
+
+    private static boolean isDigest(String text, FileKey key) {
+        return text.length() == 64
+                && (text.equals(key.known()) || HEX.matcher(text).matches());
     }
 
     /** Reads lines with the number and size of several files, and then all their bytes. */
     private static Map<FileKey, Bytes> readContents(AnswerReader answer, List<FileKey> chunk) {
         Map<FileKey, Bytes> contents = new HashMap<>();
         for (String line = answer.peek(); line != null && line.startsWith("contents "); line = answer.peek()) {
-            String[] words = answer.next("contents ").split("[ :]", -1);
+            String[] words = answer.next("contents ").replace(':', ' ').split(" ", -1);
             try {
                 byte[] all = decode(words[words.length - 1]);
                 for (int i = 0, at = 0; i < words.length - 1; i += 2) {
@@ -360,22 +384,6 @@ public final class FilesSource extends BuiltInSource<FileKey, FileState> {
         return Sh.words(chunk.stream().map(FileKey::path).toList());
     }
 
-    /**
-     * The cases in which content is not sent: it is already correct, or it is only for a diff and the limit was
-     * reached.
-     */
-    private static String known(List<FileKey> chunk) {
-        StringBuilder cases = new StringBuilder();
-        for (int i = 0; i < chunk.size(); i++) {
-            String known = chunk.get(i).known();
-            if (known != null) {
-                cases.append(i).append(':').append(known).append(") return 0;; ");
-                cases.append(i).append(":*) [ \"$left\" -le 0 ]; return;; ");
-            }
-        }
-        return cases.append("none) ;;").toString();
-    }
-
     /** The keys that need a digest: first those with names that sha256sum prints unchanged, then the others. */
     private static List<List<FileKey>> digests(List<FileKey> keys) {
         Map<Boolean, List<FileKey>> byOdd = new HashMap<>(
@@ -398,7 +406,7 @@ public final class FilesSource extends BuiltInSource<FileKey, FileState> {
     }
 
     static String functions() {
-        return OtherUsers.ENTER + "content_limit=" + CONTENT_LIMIT + " left=" + DIFF_LIMIT + "\n"
+        return OtherUsers.ENTER + "content_limit=" + CONTENT_LIMIT + " left=" + ANSWER_LIMIT + "\n"
                 + Bundled.script(FilesSource.class, "files.sh");
     }
 

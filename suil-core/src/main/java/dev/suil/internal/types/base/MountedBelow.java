@@ -18,7 +18,7 @@ public final class MountedBelow {
     /** The mount points at {@code path} or under it, after the operations planned so far. */
     public static Set<String> points(String path, Facts facts) {
         Set<String> points = new TreeSet<>(facts.get(MountPoints.in(path)));
-        for (Fact<?, ?> fact : facts.all()) {
+        for (Fact<?, ?> fact : points.isEmpty() ? Set.<Fact<?, ?>>of() : facts.all()) {
             if (fact.key() instanceof Mounts.Key mount && facts.get(fact) == Mounts.State.NOTHING) {
                 points.remove(mount.path());
             }

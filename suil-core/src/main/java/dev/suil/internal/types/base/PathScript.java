@@ -48,6 +48,8 @@ public final class PathScript {
     /** 0755, but a folder that has inherited the setgid bit keeps it. */
     private static final String FOLDER_MODE = "u+rwx,go+rx,go-w";
 
+    private static final int DIGEST_LENGTH = 64;
+
     private final List<? extends Placed> paths;
     private final String top;
     private final StringBuilder calls = new StringBuilder();
@@ -174,8 +176,13 @@ public final class PathScript {
             if (one instanceof PlacedFile file && file.content() instanceof NewContent.Edited edited) {
                 // A digest can give away a secret, so it is no part of the script.
                 Bytes before = edited.before();
-                String digest = edited.after() == null ? "unknown" : before == null ? "none" : before.sha256();
-                input.add(Bytes.of(digest + (edited.isDone() ? " done\n" : "\n")));
+                input.add(
+                        edited.after() == null
+                                ? Bytes.of("unknown")
+                                : before == null
+                                        ? Bytes.of("none")
+                                        : Bytes.computed(DIGEST_LENGTH, () -> Bytes.of(before.sha256())));
+                input.add(Bytes.of(edited.isDone() ? " done\n" : "\n"));
                 call("suil_unchanged", staged(one.path()), one.path());
             }
         }

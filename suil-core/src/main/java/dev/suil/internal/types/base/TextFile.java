@@ -1,5 +1,6 @@
 package dev.suil.internal.types.base;
 
+import dev.suil.internal.resolve.Lazy;
 import dev.suil.resource.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -14,17 +15,40 @@ public final class TextFile {
 
     private static final String ORDER_MARK = TextLines.bytesOf("\uFEFF");
 
-    private final String mark;
-    private final TextLines stored;
-    private final TextLines lines;
+    private final Bytes bytes;
+    private final Lazy<Parsed> parsed;
 
+    /** @param stored the lines with the carriage returns that only some of them have */
+    private record Parsed(String mark, TextLines stored, TextLines lines, boolean regular) {}
+
+    /** It is parsed once, when its lines are first needed. */
     public TextFile(Bytes bytes) {
+        this.bytes = bytes;
+        this.parsed = new Lazy<>(this::parse);
+    }
+
+    private TextFile(TextLines regular) {
+        this.bytes = regular.bytes();
+        this.parsed = new Lazy<>(() -> new Parsed("", regular, regular, true));
+    }
+
+    private Parsed parse() {
         String text = new String(bytes.toArray(), StandardCharsets.ISO_8859_1);
-        mark = text.startsWith(ORDER_MARK) ? ORDER_MARK : "";
-        stored = TextLines.of(Bytes.of(text.substring(mark.length()).getBytes(StandardCharsets.ISO_8859_1)));
-        lines = stored.end().equals("\n") && text.contains("\r\n")
+        String mark = text.startsWith(ORDER_MARK) ? ORDER_MARK : "";
+        TextLines stored = TextLines.of(Bytes.of(text.substring(mark.length()).getBytes(StandardCharsets.ISO_8859_1)));
+        TextLines lines = stored.end().equals("\n") && text.contains("\r\n")
                 ? new TextLines(stored.lines().stream().map(TextFile::bare).toList(), "\n")
                 : stored;
+        return new Parsed(mark, stored, lines, mark.isEmpty() && text.endsWith("\n") && stored.arePlain());
+    }
+
+    public Bytes bytes() {
+        return bytes;
+    }
+
+    /** Whether it is nothing but lines of UTF-8 that all end alike. An edit of such a file looks only at the lines around it. */
+    public boolean isRegular() {
+        return parsed.get().regular();
     }
 
     private static String bare(String line) {
@@ -32,24 +56,31 @@ public final class TextFile {
     }
 
     public TextLines lines() {
-        return lines;
+        return parsed.get().lines();
     }
 
     /** Whether it has no byte order mark, and one kind of line ending. */
     public boolean isPlain() {
-        return mark.isEmpty() && lines.equals(stored);
+        return parsed.get().mark().isEmpty() && lines().equals(parsed.get().stored());
     }
 
     /** The file with these lines in place of its own. */
-    public Bytes with(TextLines edited) {
-        TextLines all = lines.equals(stored) ? edited : new TextLines(withEndings(edited.lines()), "\n");
+    public TextFile with(TextLines edited) {
+        if (isRegular() && edited.size() > 0 && edited.arePlain()) {
+            return new TextFile(edited);
+        }
+        String mark = parsed.get().mark();
+        TextLines all =
+                lines().equals(parsed.get().stored()) ? edited : new TextLines(withEndings(edited.lines()), "\n");
         String text = new String(all.bytes().toArray(), StandardCharsets.ISO_8859_1);
-        return Bytes.of((text.startsWith(mark) ? text : mark + text).getBytes(StandardCharsets.ISO_8859_1));
+        return new TextFile(
+                Bytes.of((text.startsWith(mark) ? text : mark + text).getBytes(StandardCharsets.ISO_8859_1)));
     }
 
     /** Gives the lines that stay, or are replaced one by one, their carriage returns back. */
     private List<String> withEndings(List<String> edited) {
-        List<String> old = lines.lines();
+        List<String> old = lines().lines();
+        TextLines stored = parsed.get().stored();
         int shift = edited.size() - old.size();
         int end = edited.size();
         List<String> result = new ArrayList<>(edited);

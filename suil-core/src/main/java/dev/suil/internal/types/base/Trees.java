@@ -130,7 +130,7 @@ public final class Trees extends BuiltInSource<Trees.Key, Trees.Entries> {
     /** Predicts directories after content that only the node knows is put at {@code path}. */
     public static Map<Fact<?, ?>, Object> unsettled(String path, Facts facts) {
         Map<Fact<?, ?>, Object> unsettled = new HashMap<>();
-        for (Fact<?, ?> fact : facts.all()) {
+        for (Fact<?, ?> fact : facts.from(INSTANCE, "")) {
             if (fact.key() instanceof Key tree
                     && overlap(tree.path(), path)
                     && facts.get(fact) instanceof Entries entries) {

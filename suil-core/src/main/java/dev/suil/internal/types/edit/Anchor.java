@@ -51,7 +51,10 @@ public record Anchor(@Nullable String after, @Nullable String before) {
             return 0;
         }
         String anchor = after != null ? after : before;
-        Predicate<String> matching = anchor == null ? line -> false : Ere.finding("anchor", anchor);
+        if (anchor == null) {
+            return lines.size();
+        }
+        Predicate<String> matching = Ere.finding("anchor", anchor);
         int found = first ? lines.first(0, matching) : lines.last(matching);
         return found < 0 ? lines.size() : after != null ? found + 1 : found;
     }

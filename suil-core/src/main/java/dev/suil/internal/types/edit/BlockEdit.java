@@ -2,6 +2,7 @@ package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.FileEdit;
+import dev.suil.internal.types.base.LineSearch;
 import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.resource.Bytes;
@@ -44,11 +45,11 @@ public record BlockEdit(String marker, @Nullable Bytes content, Anchor anchor, b
 
     @Override
     public TextLines apply(TextLines old) {
-        String begin = line(marker, "BEGIN");
-        String end = line(marker, "END");
-        int from = old.last(begin::equals);
-        int to = old.last(end::equals);
-        if (old.count(begin::equals) > 1 || old.count(end::equals) > 1 || from < 0 != to < 0 || to < from) {
+        LineSearch begin = LineSearch.equalTo(line(marker, "BEGIN"));
+        LineSearch end = LineSearch.equalTo(line(marker, "END"));
+        int from = old.last(begin);
+        int to = old.last(end);
+        if (old.count(begin) > 1 || old.count(end) > 1 || from < 0 != to < 0 || to < from) {
             throw new PlanException(Messages.text(
                     "BlockEdit.misplacedMarkers", marker.replace(MARK, "BEGIN"), marker.replace(MARK, "END")));
         }

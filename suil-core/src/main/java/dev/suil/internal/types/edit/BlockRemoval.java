@@ -2,7 +2,7 @@ package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AccessFiles;
-import dev.suil.internal.types.base.TextFile;
+import dev.suil.internal.types.base.TextLines;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Precious;
 import dev.suil.internal.types.removal.SuilLogin;
@@ -21,14 +21,10 @@ import java.util.stream.Collectors;
 record BlockRemoval(String path, BlockEdit absent) implements EditRemoval {
 
     private List<String> lines(Facts facts) {
-        Bytes content = content(facts);
-        List<String> all = new TextFile(content).lines().all();
-        List<String> others = new TextFile(absent.apply(content)).lines().all();
-        int from = 0;
-        while (from < others.size() && all.get(from).equals(others.get(from))) {
-            from++;
-        }
-        return all.subList(from, from + all.size() - others.size());
+        TextLines all = content(facts).lines();
+        TextLines others = absent.apply(content(facts)).lines();
+        int from = all.commonStart(others);
+        return all.lines().subList(from, from + all.size() - others.size());
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.suil.internal.types.base.FileEdit;
 import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.TextFile;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.resource.Bytes;
@@ -78,12 +79,12 @@ public interface EditRemoval extends Removable {
     }
 
     /** The content of the file; empty if there is none. */
-    default Bytes content(Facts facts) {
+    default TextFile content(Facts facts) {
         FileState is = facts.get(fact());
         if (is.exists() && is.content() == null) {
             throw new PlanException(Messages.text("Leftovers.unreadable"));
         }
-        return is.bytes().orElse(Bytes.of(""));
+        return Objects.requireNonNullElseGet(is.text(), () -> new TextFile(Bytes.of("")));
     }
 
     /** The identity of the line with this mark. */

@@ -12,6 +12,7 @@ import dev.suil.internal.types.base.LineAccess;
 import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.Partial;
 import dev.suil.internal.types.base.PredictedAccess;
+import dev.suil.internal.types.base.TextFile;
 import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
@@ -109,9 +110,9 @@ public interface EditResource extends BuiltInResource, Partial {
     }
 
     /** Whether it has nothing to do in a file with this content. */
-    default boolean holdsIn(Bytes content) {
+    default boolean holdsIn(TextFile content) {
         try {
-            return edit().apply(content).equals(content);
+            return edit().apply(content).bytes().equals(content.bytes());
         } catch (PlanException e) {
             return false;
         }

@@ -16,10 +16,11 @@ import dev.suil.internal.types.base.Locks;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.NewContent;
 import dev.suil.internal.types.base.OpenSecret;
+import dev.suil.internal.types.base.TextChange;
+import dev.suil.internal.types.base.TextFile;
 import dev.suil.internal.types.base.Validators;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.Change;
 import dev.suil.resource.Command;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -81,7 +82,8 @@ public record EditedFile(
                     StepChange.of(edit.type(), Message.of("Change.unknown"), Check.presence(!edit.removes()));
             return new Work(List.of(change), operations(edit, null, null), Map.of());
         }
-        Bytes old = content(is);
+        TextFile before = content(is);
+        Bytes old = before.bytes();
         if (!is.exists() && edit.removes()) {
             return force ? new Work(List.of(), operations(edit, null, old), Map.of()) : Work.nothing();
         } else if (!is.exists() && !create) {
@@ -89,19 +91,20 @@ public record EditedFile(
             throw new PlanException(
                     Messages.text("EditedFile.missing", path, adds ? Messages.text("EditedFile.createNotSet") : ""));
         }
-        Bytes then = edit.apply(old);
+        TextFile edited = edit.apply(before);
+        Bytes then = edited.bytes();
         if (is.exists() && then.equals(old)) {
             return force ? new Work(List.of(), operations(edit, old, old), Map.of()) : Work.nothing();
         }
-        if (!edit.apply(then).equals(then)) {
+        if (!edit.apply(edited).bytes().equals(then)) {
             throw new PlanException(FileEdit.AGAIN);
         }
-        FileState after = (is.exists() ? is : owners.predict(Type.FILE, is, newMode())).withContent(then);
+        FileState after = (is.exists() ? is : owners.predict(Type.FILE, is, newMode())).withContent(edited);
         List<StepChange> changes = new ArrayList<>();
         if (!is.exists()) {
             changes.add(StepChange.of(Aspect.MODE, "mode", null, after.modeText()));
         }
-        changes.add(StepChange.of(new Change.Content("content", is.exists() ? old.toArray() : null, then.toArray())));
+        changes.add(is.exists() ? StepChange.content(new TextChange(before, edited)) : StepChange.content(null, then));
         return new Work(
                 changes,
                 operations(edit, is.exists() ? old : null, then),
@@ -110,25 +113,28 @@ public record EditedFile(
                 secret && !edit.removes() ? OpenSecret.in(path, after, facts) : List.of());
     }
 
-    private Bytes content(FileState is) {
+    private TextFile content(FileState is) {
+        TextFile file = is.text();
         if (!is.exists()) {
-            return Bytes.of("");
+            return new TextFile(Bytes.of(""));
         } else if (is.type() != Type.FILE) {
             throw new PlanException(Messages.text(
                     "EditedFile.notRegularFile",
                     path,
                     is.type(),
                     is.type() == Type.LINK ? Messages.text("EditedFile.useTarget", is.target()) : ""));
-        } else if (is.content() == null) {
+        } else if (file == null) {
             throw new PlanException(Messages.text("EditedFile.tooLarge", path, FilesSource.CONTENT_LIMIT / 1024));
+        } else if (file.isRegular()) {
+            return file;
         }
-        String text = new String(is.content().toArray(), StandardCharsets.ISO_8859_1);
+        String text = new String(file.bytes().toArray(), StandardCharsets.ISO_8859_1);
         if (text.contains("\0")) {
             throw new PlanException(Messages.text("EditedFile.binary", path));
         } else if (text.contains("\r") && !text.contains("\n")) {
             throw new PlanException(Messages.text("EditedFile.onlyReturns", path));
         }
-        return is.content();
+        return file;
     }
 
     private List<Operation> operations(FileEdit edit, @Nullable Bytes before, @Nullable Bytes after) {

@@ -1,7 +1,9 @@
 package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.LineSearch;
 import dev.suil.resource.ResourceType.BadResource;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -33,6 +35,12 @@ public final class Ere {
     private final StringBuilder translated = new StringBuilder();
     private int at;
     private boolean repeatable;
+    private int depth;
+
+    /** The runs of characters that every match has, with line breaks between them. */
+    private final StringBuilder required = new StringBuilder();
+
+    private boolean hasAlternatives;
 
     private Ere(String field, String text) {
         this.field = field;
@@ -50,15 +58,24 @@ public final class Ere {
 
     /** Tests whether the expression matches anywhere in a line in which each character is a byte. */
     public static Predicate<String> finding(String field, String text) {
-        Predicate<String> finds = compile(field, text).asPredicate();
-        return line -> LargeStack.ifNeeded(() -> finds.test(Characters.of(line)));
+        Ere expression = new Ere(field, text);
+        Predicate<String> finds = expression.compile().asPredicate();
+        String longest = expression.hasAlternatives
+                ? ""
+                : expression
+                        .required
+                        .toString()
+                        .lines()
+                        .max(Comparator.comparingInt(String::length))
+                        .orElse("");
+        return new LineSearch(longest, line -> LargeStack.ifNeeded(() -> finds.test(Characters.of(line))));
     }
 
     private Pattern compile() {
         if (text.chars().anyMatch(c -> c < ' ' && c != '\t')) {
             throw new BadResource(Messages.text("Ere.controlCharacter", field));
         }
-        int depth = 0;
+
         while (at < text.length()) {
             char c = text.charAt(at++);
             switch (c) {
@@ -76,11 +93,14 @@ public final class Ere {
                     }
                     plain(")", true);
                 }
-                case '|' -> plain("|", false);
+                case '|' -> {
+                    hasAlternatives |= depth == 0;
+                    plain("|", false);
+                }
                 case '^' -> plain("\\A", false);
                 case '$' -> plain("\\z", false);
                 case '.' -> plain(".", true);
-                default -> plain(literal(c), true);
+                default -> character(c);
             }
         }
         if (depth > 0) {
@@ -95,7 +115,15 @@ public final class Ere {
 
     private void plain(String part, boolean canBeRepeated) {
         translated.append(part);
+        required.append('\n');
         repeatable = canBeRepeated;
+    }
+
+    private void character(char c) {
+        plain(literal(c), true);
+        if (depth == 0 && c <= '~') {
+            required.setCharAt(required.length() - 1, c);
+        }
     }
 
     private void escaped() {
@@ -106,13 +134,14 @@ public final class Ere {
         if (Character.isLetterOrDigit(c) || c == '<' || c == '>' || c == '`' || c == '\'' || c > '~') {
             throw unknown(c);
         }
-        plain(literal(c), true);
+        character(c);
     }
 
     private void repeat(String quantifier) {
         if (!repeatable) {
             throw wrong(Messages.text("Ere.nothingToRepeat", quantifier));
         }
+        required.setLength(required.length() - 1);
         plain(quantifier, false);
     }
 

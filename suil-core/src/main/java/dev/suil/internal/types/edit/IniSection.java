@@ -1,6 +1,7 @@
 package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.LineSearch;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.ArrayList;
@@ -15,13 +16,13 @@ public record IniSection(String name) {
     /** An {@link Ere} for the header of any section. */
     public static final String ANY = START + "[[]+[^]]+[]]+" + END;
 
-    static final Predicate<String> IS_HEADER = Ere.finding("section", ANY);
+    static final Predicate<String> IS_HEADER = new LineSearch("[", Ere.finding("section", ANY));
     static final Predicate<String> HAS_TEXT = Ere.finding("section", "[^[:space:]]");
 
     /** The lines after a header, without the blank ones at the end. It excludes the line at {@code to}. */
     record SectionBody(int from, int to) {
         TextLines of(TextLines file) {
-            return new TextLines(file.lines().subList(from, to), file.end());
+            return file.part(from, to);
         }
     }
 
@@ -57,8 +58,12 @@ public record IniSection(String name) {
 
     /** The lines of all its bodies. */
     TextLines lines(TextLines file) {
+        List<SectionBody> bodies = bodies(file);
+        if (bodies.size() == 1) {
+            return bodies.get(0).of(file);
+        }
         List<String> lines = new ArrayList<>();
-        bodies(file).forEach(body -> lines.addAll(0, body.of(file).lines()));
+        bodies.forEach(body -> lines.addAll(0, body.of(file).lines()));
         return new TextLines(lines, file.end());
     }
 }

@@ -1,6 +1,7 @@
 package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.LineSearch;
 import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.resource.ResourceType.BadResource;
@@ -35,8 +36,7 @@ public record LineEdit(@Nullable String text, @Nullable String match, Search sea
             if (!plain) {
                 return Ere.finding("match", match);
             }
-            String part = TextLines.bytesOf(checked(field(), match));
-            return line -> line.contains(part);
+            return LineSearch.containing(TextLines.bytesOf(checked(field(), match)));
         }
 
         String field() {
@@ -75,17 +75,16 @@ public record LineEdit(@Nullable String text, @Nullable String match, Search sea
 
     @Override
     public TextLines apply(TextLines old) {
-        Predicate<String> equal = line -> text != null && line.equals(TextLines.bytesOf(text));
-        Predicate<String> matching = match == null ? line -> false : search.matching(match);
         if (absent) {
             return old.without(finding());
         }
-        int at = search.first() ? old.first(0, matching) : old.last(matching);
-        if (at < 0 && old.last(equal) >= 0) {
+        String line = TextLines.bytesOf(Objects.requireNonNull(text));
+        int at = match == null ? -1 : search.first() ? old.first(0, finding()) : old.last(finding());
+        if (at < 0 && old.last(LineSearch.equalTo(line)) >= 0) {
             return old;
         }
         int position = at < 0 ? anchor.position(old, search.first()) : at;
-        return old.replace(position, at < 0 ? position : at + 1, List.of(TextLines.bytesOf(text == null ? "" : text)));
+        return old.replace(position, at < 0 ? position : at + 1, List.of(line));
     }
 
     @Override

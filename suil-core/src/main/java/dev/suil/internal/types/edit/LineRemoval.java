@@ -3,6 +3,7 @@ package dev.suil.internal.types.edit;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AccessFiles;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.LineSearch;
 import dev.suil.internal.types.base.TextFile;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.internal.types.file.Originals;
@@ -11,7 +12,6 @@ import dev.suil.internal.types.removal.Precious;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.SuilLogin;
 import dev.suil.internal.types.removal.Verdict;
-import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import java.nio.charset.StandardCharsets;
@@ -41,52 +41,43 @@ record LineRemoval(
         implements EditRemoval {
     private static final String NO_SECTION = "no section";
 
-    private TextLines lines(Bytes content) {
-        return section == null ? new TextFile(content).lines() : section.lines(new TextFile(content).lines());
+    private TextLines lines(TextFile content) {
+        return section == null ? content.lines() : section.lines(content.lines());
     }
 
-    private Optional<String> marked(Bytes content, String mark) {
-        return lines(content).all().stream()
-                .filter(line -> AccessFiles.mark(line).equals(mark))
-                .findFirst();
+    private Optional<String> marked(TextFile content, String mark) {
+        return lines(content).marked(mark).stream().findFirst();
     }
 
-    private Optional<String> matching(Bytes content) {
+    private Optional<String> matching(TextFile content) {
         if (how.equals("none")) {
             return Optional.empty();
         }
         String plain = TextLines.bytesOf(match);
-        Predicate<String> matches = how.equals("plain") ? line -> line.contains(plain) : Ere.finding("match", match);
+        Predicate<String> matches = how.equals("plain") ? LineSearch.containing(plain) : Ere.finding("match", match);
         TextLines lines = lines(content);
         int at = first ? lines.first(0, matches) : lines.last(matches);
-        return at < 0 ? Optional.empty() : Optional.of(lines.all().get(at));
+        return at < 0 ? Optional.empty() : Optional.of(lines.lines().get(at));
     }
 
     @Override
     public Optional<String> note(Facts facts) {
-        Bytes content = content(facts);
+        TextFile content = content(facts);
         return matching(content).or(() -> marked(content, written)).map(AccessFiles::mark);
     }
 
     @Override
     public Optional<String> identity(Facts facts) {
         return note(facts)
-                .map(mark -> section == null
-                                || new TextFile(content(facts))
-                                                .lines()
-                                                .count(line ->
-                                                        AccessFiles.mark(line).equals(mark))
-                                        == 1
-                        ? line(mark)
-                        : line(mark) + " " + section.header());
+                .map(mark ->
+                        section == null || content(facts).lines().marked(mark).size() == 1
+                                ? line(mark)
+                                : line(mark) + " " + section.header());
     }
 
     @Override
     public String absence(Facts facts) {
-        return section != null
-                        && section.bodies(new TextFile(content(facts)).lines()).isEmpty()
-                ? NO_SECTION
-                : "";
+        return section != null && section.bodies(content(facts).lines()).isEmpty() ? NO_SECTION : "";
     }
 
     @Override
@@ -114,7 +105,7 @@ record LineRemoval(
 
     @Override
     public Verdict prune(Past past, Facts facts) {
-        Bytes content = content(facts);
+        TextFile content = content(facts);
         String line = marked(content, written)
                 .or(() -> marked(content, past.left()))
                 .map(LineRemoval::text)
@@ -129,9 +120,10 @@ record LineRemoval(
         } else if (Precious.mounts(path, line)) {
             return Verdict.keep(Messages.text("Precious.mount"));
         } else if (!AccessFiles.isGrant(path, line)
-                && lines(content).all().stream()
-                                .filter(other -> text(other).strip().equals(line.strip()))
-                                .count()
+                && lines(content)
+                                .count(new LineSearch(
+                                        line.indexOf(0xFFFD) < 0 ? TextLines.bytesOf(line.strip()) : "",
+                                        other -> text(other).strip().equals(line.strip())))
                         > 1) {
             return Verdict.keep(Messages.text("LineRemoval.several"));
         } else if (found == null || AccessFiles.isGrant(path, line) || how.equals("none")) {
@@ -141,6 +133,7 @@ record LineRemoval(
             return Verdict.keep(Messages.text("FileRemoval.changed"));
         }
         return Optional.ofNullable(facts.get(Originals.of(path)).content())
+                .map(TextFile::new)
                 .flatMap(original -> marked(original, found))
                 .map(LineRemoval::text)
                 .map(old -> AccessFiles.limits(path, old) || AccessFiles.grants(path)

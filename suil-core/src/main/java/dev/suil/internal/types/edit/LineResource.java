@@ -5,7 +5,6 @@ import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.TextFile;
-import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Resource;
@@ -34,12 +33,12 @@ public record LineResource(EditedFile file, FileEdit edit) implements EditResour
     @Override
     public List<String> warnings(Facts facts) {
         Fact<FileKey, FileState> fact = FilesSource.content(file.path(), null);
-        Bytes content = facts.has(fact) ? facts.get(fact).content() : null;
+        TextFile content = facts.has(fact) ? facts.get(fact).text() : null;
         if (content != null && edit instanceof SectionEdit confined) {
-            return LineMatches.warnings(confined, new TextFile(content).lines());
+            return LineMatches.warnings(confined, content.lines());
         }
         return content != null && edit instanceof LineEdit line
-                ? LineMatches.warnings(line, new TextFile(content).lines())
+                ? LineMatches.warnings(line, content.lines())
                 : List.of();
     }
 }

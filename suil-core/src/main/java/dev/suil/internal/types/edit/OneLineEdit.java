@@ -1,6 +1,7 @@
 package dev.suil.internal.types.edit;
 
 import dev.suil.internal.types.base.FileEdit;
+import dev.suil.internal.types.base.LineSearch;
 import dev.suil.internal.types.base.TextLines;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -19,6 +20,8 @@ public interface OneLineEdit extends FileEdit {
     /** Tests whether the edit is about a line. */
     default Predicate<String> finding() {
         String match = match();
-        return match == null ? TextLines.bytesOf(Objects.requireNonNull(text()))::equals : search().matching(match);
+        return match == null
+                ? LineSearch.equalTo(TextLines.bytesOf(Objects.requireNonNull(text())))
+                : search().matching(match);
     }
 }

@@ -5,7 +5,6 @@ import dev.suil.internal.types.base.FileEdit;
 import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.resource.ResourceType.BadResource;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -55,10 +54,8 @@ public record ReplaceEdit(
         int found = before == null ? -1 : old.first(from, Ere.finding("before", before));
         int to = found < 0 ? old.size() : found;
         Substitution substitution = new Substitution(match, text);
-        List<String> changed = old.lines().subList(from, to).stream()
-                .flatMap(line -> lines(substitution.all(line)))
-                .toList();
-        return old.replace(from, to, changed);
+        return old.editPart(
+                from, to, part -> part.replaceEach(Ere.finding("match", match), line -> lines(substitution.all(line))));
     }
 
     @Override

@@ -40,7 +40,7 @@ record ReplaceRemoval(String path) implements EditRemoval {
     @Override
     public Verdict prune(Past past, Facts facts) {
         String found = past.found();
-        String content = new String(content(facts).toArray(), StandardCharsets.ISO_8859_1);
+        String content = new String(content(facts).bytes().toArray(), StandardCharsets.ISO_8859_1);
         if (AccessFiles.grants(path) || AccessFiles.limits(path, content)) {
             return Verdict.keep(AccessFiles.whyKept(path));
         } else if (Precious.mounts(path, content)) {

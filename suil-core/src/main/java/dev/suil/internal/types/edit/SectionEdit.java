@@ -49,12 +49,13 @@ public record SectionEdit(IniSection section, OneLineEdit line, boolean dropsHea
         }
         TextLines file = old;
         for (SectionBody body : found) {
-            List<String> lines = line.apply(body.of(file)).lines();
-            int from = body.from();
-            if (dropsHeader && lines.isEmpty()) {
-                from -= from > 1 && file.lines().get(from - 2).isEmpty() ? 2 : 1;
+            int others = file.size() - (body.to() - body.from());
+            file = file.editPart(body.from(), body.to(), line::apply);
+            if (dropsHeader && file.size() == others) {
+                int header = body.from() - 1;
+                boolean gap = header > 0 && file.lines().get(header - 1).isEmpty();
+                file = file.replace(gap ? header - 1 : header, body.from(), List.of());
             }
-            file = file.replace(from, body.to(), lines);
         }
         return file;
     }

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -40,7 +41,7 @@ public final class DirectoryPurge {
             List<Operation> operations,
             Map<Fact<?, ?>, Object> predicted) {
         Trees.Entries is = facts.get(all(directory.path()));
-        Set<String> kept = new TreeSet<>(directory.kept());
+        NavigableSet<String> kept = new TreeSet<>(directory.kept());
         Set<String> mounted = MountedBelow.points(directory.path(), facts);
         mounted.stream().filter(point -> !point.equals(directory.path())).forEach(kept::add);
         List<String> unwanted =
@@ -55,16 +56,20 @@ public final class DirectoryPurge {
         operations.add(Operation.of(
                 Messages.text("DirectoryPurge.purge", directory.path()), script(directory.path(), mounted, kept)));
         List<String> left =
-                is.paths().stream().filter(path -> !unwanted.contains(path)).toList();
+                is.paths().stream().filter(path -> !isUnwanted(path, kept)).toList();
         predicted.put(all(directory.path()), new Trees.Entries(left, true));
         return unwanted.isEmpty()
                 ? List.of()
                 : List.of(Message.of("DirectoryPurge.deleted", directory.path(), shown(directory.path(), unwanted)));
     }
 
-    private static boolean isUnwanted(String path, Set<String> kept) {
-        return kept.stream()
-                .noneMatch(keep -> keep.equals(path) || keep.startsWith(path + "/") || path.startsWith(keep + "/"));
+    private static boolean isUnwanted(String path, NavigableSet<String> kept) {
+        for (String at = path; !at.equals("/"); at = Check.parent(at)) {
+            if (kept.contains(at)) {
+                return false;
+            }
+        }
+        return kept.subSet(path + "/", path + "0").isEmpty();
     }
 
     /** All {@code paths}, relative to {@code path}. A change names everything that it removes. */

@@ -165,9 +165,11 @@ public record FileRemoval(String path, Part part, String written, List<String> m
         }
         String now = PathNote.digest(is.sha256());
         boolean asWritten = part == Part.ATTRIBUTES ? is.size() == 0 : now.equals(written) || now.equals(past.left());
-        List<String> own = AccessFiles.rules(content).stream()
-                .filter(rule -> SuilLogin.needsRule(path, rule, facts))
-                .toList();
+        List<String> own = SuilLogin.readsFor(path).isEmpty()
+                ? List.of()
+                : AccessFiles.rules(content).stream()
+                        .filter(rule -> SuilLogin.needsRule(path, rule, facts))
+                        .toList();
         boolean forbids = AccessFiles.grants(path)
                 && AccessFiles.rules(content).stream().anyMatch(rule -> AccessFiles.isLimit(path, rule));
         if (AccessFiles.grants(path) && (found != null || !asWritten || !own.isEmpty() || forbids)) {

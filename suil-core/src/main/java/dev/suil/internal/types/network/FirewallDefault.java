@@ -297,7 +297,7 @@ public record FirewallDefault(@Nullable String policy, DeclaredRules items) impl
     @Override
     public boolean isCreatedBy(List<StepChange> changes) {
         return changes.stream()
-                .anyMatch(change -> change.content() != null && change.content().from() == null);
+                .anyMatch(change -> change.content() != null && change.content().isNew());
     }
 
     @Override

@@ -86,7 +86,8 @@ public final class AptForecast {
     /** Whether a change of it can give packages other candidates. */
     public static boolean choosesVersions(Resource resource) {
         return resource.footprint().claims().stream()
-                .anyMatch(claim -> claim.name().matches("/etc/apt/(sources|preferences).*"));
+                .anyMatch(claim -> claim.name().startsWith("/etc/apt/sources")
+                        || claim.name().startsWith("/etc/apt/preferences"));
     }
 
     /** Whether it wants the candidates of its packages, whatever they are. */

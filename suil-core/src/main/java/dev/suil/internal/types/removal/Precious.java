@@ -1,5 +1,6 @@
 package dev.suil.internal.types.removal;
 
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** Knows what pruning must leave in place, because data would be lost or out of reach without it. */
@@ -17,8 +18,8 @@ public final class Precious {
 
     private static final Pattern KEY_STORE = Pattern.compile(".*\\.(p12|pfx|jks|keystore)");
 
-    private static final Pattern KEY =
-            Pattern.compile("PRIVATE KEY( BLOCK)?-----|AGE-SECRET-KEY-|PuTTY-User-Key-File-");
+    private static final List<String> KEY =
+            List.of("PRIVATE KEY-----", "PRIVATE KEY BLOCK-----", "AGE-SECRET-KEY-", "PuTTY-User-Key-File-");
 
     private Precious() {}
 
@@ -38,6 +39,6 @@ public final class Precious {
     }
 
     public static boolean holdsPrivateKey(String path, String content) {
-        return KEY_STORE.matcher(path).matches() || KEY.matcher(content).find();
+        return KEY_STORE.matcher(path).matches() || KEY.stream().anyMatch(content::contains);
     }
 }

@@ -1,7 +1,9 @@
 # Functions that print the state, digest and content of files. $content_limit is the size of the largest file to print,
-# and $left counts down the bytes that remain for diffs.
+# and $left counts down the bytes that remain in this answer. A file that finds no room is
+# named as 'later'.
 # shellcheck shell=sh
 LC_ALL=C; export LC_ALL
+set -f
 only_root=yes
 # shellcheck disable=SC2046 # joins the lines
 suil_line() { printf %s $(base64); }
@@ -23,15 +25,20 @@ suil_content() {
   suil_line <&9
 }
 suil_stat() { stat -c '%f:%u:%g:%s:%U:%G' "$@" 2>/dev/null; }
+# Sets $words to the code for the caller's arguments with these numbers, which start at 0.
+suil_words() {
+  words=
+  for k in $1; do words="$words \"\${$((k + 1))}\""; done
+}
 suil_states() {
-  k=0; there=
+  k=0 there='' words='"$@"'
   for f do
-    shift
-    if [ -e "$f" ] || [ -L "$f" ]; then set -- "$@" "$f"; there="$there $k"; fi
+    if [ -e "$f" ] || [ -L "$f" ]; then there="$there $k"; else words=; fi
     k=$((k + 1))
   done
   echo "there$there"
-  [ $# -gt 0 ] || return 0
+  [ -n "$there" ] || return 0
+  [ -n "$words" ] || { suil_words "$there"; eval "set -- $words"; }
   # A path that vanished since then leaves a gap, so the answers are given once more, one by one.
   suil_stat "$@" || {
     echo again
@@ -60,26 +67,17 @@ suil_run() {
   echo "contents$run $text"
   sent=$sent$run
 }
-# Sends the content of many files with few processes. Adds " NUMBER:SIZE" to $sent for each.
+# Sends the $wanted files with few processes. Adds " NUMBER:SIZE" to $sent for each.
 suil_contents() {
-  sent='' wanted=0 run='' run_size=0 run_folder=''
-  for k in $there; do
-    read -r sum
-    suil_known "$k:${sum%% *}" || wanted=$((wanted + 1))
-  done <<EOF
-$sums
-EOF
-  [ "$wanted" -ge 2 ] && sizes=$(stat -c %s "$@" 2>/dev/null) || return 0
-  numbers="$there " sizes="$sizes
-" first=yes
+  sent='' run='' run_size=0 run_folder=''
+  [ $# -ge 2 ] && [ "$left" -gt 0 ] && sizes=$(stat -c %s "$@" 2>/dev/null) || return 0
+  numbers="${wanted# } " first=yes
   for f do
     [ -z "$first" ] || set --
-    numbers=${numbers# }
-    first='' k=${numbers%% *} size=${sizes%%[!0-9]*}
-    numbers=${numbers#"$k"} sizes=${sizes#"$size"?}
-    read -r sum
+    first='' k=${numbers%% *} numbers=${numbers#* }
+    read -r size
     # shellcheck disable=SC2154 # set earlier: $content_limit
-    if suil_known "$k:${sum%% *}" || [ "$size" -gt "$content_limit" ]; then continue; fi
+    if [ "$left" -le 0 ] || [ "$size" -gt "$content_limit" ]; then continue; fi
     if [ "$run_size" -gt 1000000 ] || { [ -z "$only_root" ] && [ "${f%/*}" != "$run_folder" ]; }; then
       suil_run "$@"
       run='' run_size=0 run_folder=${f%/*}
@@ -88,40 +86,56 @@ EOF
     run="$run $k:$size" run_size=$((run_size + size)) left=$((left - size))
     if [ -n "$only_root" ]; then set -- "$@" "$f"; else set -- "$@" "./${f##*/}"; fi
   done <<EOF
-$sums
+$sizes
 EOF
   suil_run "$@"
 }
+# Prints the digests in $sums, and sets $wanted to the files that differ from $known0, $known1 and so on.
+suil_compare() {
+  IFS='
+'
+  # shellcheck disable=SC2086 # split into lines
+  set -- $sums
+  unset IFS
+  printf '%.64s\n' "$@"
+  wanted=
+  for k in $there; do
+    eval "known=\$known$k"
+    case $1 in ${known:-none}*) ;; *) wanted="$wanted $k" ;; esac
+    shift
+  done
+}
 suil_digests() {
   sum=$1; shift
-  k=0; there=
+  k=0 there='' words='"$@"'
   for f do
-    shift
-    if [ ! -f "$f" ] || [ -L "$f" ]; then :
-    elif [ -r "$f" ]; then set -- "$@" "$f"; there="$there $k"
-    else suil_unreadable "unreadable $k" "$f"
+    if [ ! -f "$f" ] || [ -L "$f" ]; then words=
+    elif [ -r "$f" ]; then there="$there $k"
+    else words=; suil_unreadable "unreadable $k" "$f"
     fi
     k=$((k + 1))
   done
   echo "files$there"
-  [ $# -gt 0 ] || return 0
-  sums=$($sum "$@") || exit 1
+  [ -n "$there" ] || return 0
+  [ -n "$words" ] || suil_words "$there"
+  sums=
+  eval "sums=\$($sum $words)" || exit 1
+  suil_compare
+  suil_words "$wanted"
+  eval "set -- $words"
   suil_contents "$@"
-  for k in $there; do
-    read -r sum
-    sum=${sum%% *}
-    echo "$sum"
+  for k in $wanted; do
     case $sent in *" $k:"*) shift; continue ;; esac
-    if ! suil_known "$k:$sum" && size=$(wc -c < "$1") && [ "$size" -le "$content_limit" ]; then
+    if [ "$left" -le 0 ]; then
+      echo "later $k"
+    elif size=$(wc -c < "$1") && [ "$size" -le "$content_limit" ]; then
       if text=$(suil_content "$1" 2>&1); then
-        echo "content $text"
+        echo "content $k $text"
         left=$((left - size))
       elif [ $? = 3 ]; then
-        suil_refused refused "$text"
+        suil_refused "refused $k" "$text"
       fi
     fi
     shift
-  done <<EOF
-$sums
-EOF
+  done
 }

@@ -8,6 +8,7 @@ import dev.suil.internal.types.file.FileResource;
 import dev.suil.resource.Batch;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Command;
+import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Sh;
@@ -16,8 +17,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -212,5 +216,35 @@ class FileBatchTest {
             }
         }
         return operations;
+    }
+
+    @OnEveryNode
+    void joinedReadGivesTheSameStatesAsSeparateReads(LocalNode node) throws IOException {
+        List<Fact<FileKey, FileState>> asked = new ArrayList<>();
+        for (int i = 0; i < 30; i++) {
+            Path file = folder.resolve(
+                    i + List.of("", " *", "$(x)'", "\n", "\\", "ü", "\"").get(i % 7));
+            switch (i % 5) {
+                case 0 -> Files.createSymbolicLink(file, Path.of("nowhere"));
+                case 1 -> {}
+                default -> Files.writeString(file, "text " + i);
+            }
+            asked.add(FilesSource.content(
+                    file.toString(),
+                    Arrays.asList(
+                                    null,
+                                    "*",
+                                    Bytes.of("text " + i).sha256(),
+                                    Bytes.of("").sha256())
+                            .get(i % 4)));
+        }
+        Facts joined = node.read(new LinkedHashSet<>(asked));
+
+        for (int i = 0; i < asked.size(); i++) {
+            Fact<FileKey, FileState> fact = asked.get(i);
+            assertThat(joined.get(fact)).isEqualTo(node.read(Set.of(fact)).get(fact));
+            assertThat(joined.get(fact).content())
+                    .isEqualTo(i % 5 > 1 && i % 4 % 3 == 0 ? Bytes.of("text " + i) : null);
+        }
     }
 }

@@ -39,7 +39,7 @@ final class FileFactCases implements TypeCases {
                         FilesSource.INSTANCE,
                         List.of(motd, missing, link),
                         "there 0 2\n81a4:0:4242:3:root:UNKNOWN\na1ff:0:0:2:root:root\nlink L3kK\nfiles 0\n" + SUM
-                                + "\ncontent YWJj\nend\n",
+                                + "\ncontent 0 YWJj\nend\n",
                         Map.of(
                                 motd,
                                 new FileState(

@@ -117,6 +117,6 @@ record LocalEdits(Revision revision, GitProgram git) {
 
     private static boolean isCrlfText(Bytes content) {
         String text = content.isInMemory() ? new String(content.toArray(), StandardCharsets.ISO_8859_1) : "";
-        return text.indexOf('\0') < 0 && text.contains("\r\n");
+        return text.indexOf('\r') >= 0 && text.indexOf('\0') < 0 && text.contains("\r\n");
     }
 }

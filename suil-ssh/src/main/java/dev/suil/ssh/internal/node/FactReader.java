@@ -155,6 +155,7 @@ public final class FactReader {
                     parse(came.batch(), came.answer());
                 }
                 asked.removeAll(likely);
+                asked.addAll(FilesSource.leftOut(likely, known));
             }
             ahead = List.of();
             return again(asked);
@@ -191,6 +192,7 @@ public final class FactReader {
                 readAhead.add(new Unread<>(all.get(i), answers.get(i)));
             }
         }
+        readNow(FilesSource.leftOut(wanted, known), reader);
     }
 
     public List<Answer> read(List<Section> sections) throws TransportException {

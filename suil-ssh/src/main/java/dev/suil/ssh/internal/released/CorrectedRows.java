@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rows in which today's plan of a node is more exact than that of a release up to 0.5.0. The apply does the same, so
@@ -26,7 +27,7 @@ public record CorrectedRows(SavedPlan plan, NodePlan planned, UnaryOperator<Stri
 
     /** Returns {@code now} without these risks, and without the upgrades that a new pin or source of apt may bring. */
     public PlannedNode asSaved(PlannedNode now, PlannedNode saved) {
-        if (!isOlder()) {
+        if (!isOlder(plan)) {
             return now;
         }
         Set<String> upgrades = planned.resources().stream()
@@ -54,7 +55,7 @@ public record CorrectedRows(SavedPlan plan, NodePlan planned, UnaryOperator<Stri
 
     /** Returns {@code saved} without the restart of a service whose unit file is pruned. That restart did nothing. */
     public PlannedNode withoutIdleHandlers(PlannedNode saved, PlannedNode now) {
-        if (!isOlder()) {
+        if (!isOlder(plan)) {
             return saved;
         }
         Set<String> stopped = planned.resources().stream()
@@ -73,8 +74,9 @@ public record CorrectedRows(SavedPlan plan, NodePlan planned, UnaryOperator<Stri
                 saved.risks());
     }
 
-    private boolean isOlder() {
-        return ReleasedPlan.version(plan).matches("0\\.[1-5]\\..*");
+    /** Whether a release up to 0.5.0 has saved it. */
+    public static boolean isOlder(@Nullable SavedPlan plan) {
+        return plan != null && ReleasedPlan.version(plan).matches("0\\.[1-5]\\..*");
     }
 
     private boolean isOnlyFor(Set<String> steps, PlannedNode.Handler handler) {

@@ -252,7 +252,7 @@ final class Applier {
                 || goesAlone(resource)
                 || goesAlone(first)
                 || !turns.moduleOf(resource).equals(turns.moduleOf(first))
-                || !Collections.disjoint(resource.reads(), unsettled)
+                || !Collections.disjoint(unsettled, resource.reads())
                 || turns.reopens(last)) {
             return false;
         } else if (!isSettled(first)) {

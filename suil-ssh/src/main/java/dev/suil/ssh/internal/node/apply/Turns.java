@@ -199,8 +199,8 @@ final class Turns {
      */
     boolean isInDoubt(PlannedResource look, Set<Fact<?, ?>> more, BooleanSupplier handlersDue) {
         if (!afterHandler
-                && Collections.disjoint(look.reads(), unsettled)
-                && Collections.disjoint(look.reads(), more)) {
+                && Collections.disjoint(unsettled, look.reads())
+                && Collections.disjoint(more, look.reads())) {
             return false;
         }
         Footprint footprint = look.declared().resource().footprint();

@@ -7,12 +7,14 @@ import dev.suil.internal.plan.node.MaskedDiff;
 import dev.suil.internal.plan.node.OldSecrets;
 import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.step.AccessChange;
+import dev.suil.internal.step.ContentChange;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepFacts;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.account.AuthorizedKeyResource;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.TextChange;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedResource;
 import dev.suil.plan.StepInfo;
@@ -24,6 +26,7 @@ import dev.suil.resource.ResourceId;
 import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.internal.node.RunContext;
 import dev.suil.ssh.internal.node.SafeText;
+import dev.suil.ssh.internal.released.CorrectedRows;
 import dev.suil.ssh.internal.released.ReleasedPlan;
 import dev.suil.ssh.internal.text.ChangeMask;
 import java.nio.charset.StandardCharsets;
@@ -47,6 +50,10 @@ final class ShownChanges {
     private final Set<String> hadSecret;
     private final Set<ResourceId> due;
     private final boolean allDiffs;
+
+    /** Such a plan has sizes and digests for an edit of a long file. */
+    private final boolean olderPlan;
+
     private final UnaryOperator<String> wording;
     private final Map<String, Long> spent = new HashMap<>();
 
@@ -66,6 +73,7 @@ final class ShownChanges {
                 ? hadSecret
                 : OldSecrets.withNeighbours(hadSecret, desired, plan);
         this.due = due.resources().stream().map(PlannedResource::id).collect(Collectors.toSet());
+        this.olderPlan = CorrectedRows.isOlder(context.settings().plan());
         this.allDiffs = context.settings().allDiffs() || context.settings().plan() != null;
     }
 
@@ -75,7 +83,7 @@ final class ShownChanges {
         List<ShownChange> reported = new ArrayList<>();
         List<ShownChange> recorded = new ArrayList<>();
         for (StepChange planned : Step.of(resource).changes()) {
-            ShownChange one = ChangeMask.of(shown(resource, planned, room || allDiffs));
+            ShownChange one = shown(resource, planned, room || allDiffs);
             String diff = one.diff() == null
                     ? null
                     : room ? ContentDiff.cut(one.diff()) : Messages.text("ShownChanges.leftOut");
@@ -89,20 +97,19 @@ final class ShownChanges {
 
     private ShownChange shown(PlannedResource resource, StepChange planned, boolean withDiff) {
         Resource declared = resource.declared().resource();
-        Change change = planned.view(wording);
-        if (change instanceof Change.Content content) {
+        ContentChange content = planned.content();
+        if (content != null) {
+            String what = planned.what().in(wording);
             if (planned.secret() || hadSecret.contains(resource.id().toString())) {
-                return new ShownChange(content.what(), null, null, null, true, MaskedDiff.of(declared, content));
+                return ChangeMask.of(
+                        new ShownChange(what, null, null, null, true, MaskedDiff.of(declared, content.view())));
             }
-            // Redact now. The record may truncate the diff in the middle of a secret, which redaction would then miss.
-            String diff = withDiff
-                    ? PlainSecretMask.ofDiff(safe.of(ContentDiff.of(content).in(wording)), hasPrivateKey(content))
-                    : Messages.text("ShownChanges.leftOut");
-            Object source = resource.declared().fields().get("source");
-            String copy = source != null && content.from() == null ? Messages.text("ShownChanges.copy", source) : null;
-            return new ShownChange(content.what(), null, null, diff, false, copy);
+            String diff = withDiff ? diff(content) : Messages.text("ShownChanges.leftOut");
+            Object source = content.isNew() ? resource.declared().fields().get("source") : null;
+            String copy = source == null ? null : PlainSecretMask.of(Messages.text("ShownChanges.copy", source));
+            return new ShownChange(what, null, null, diff, false, copy);
         }
-        Change.Attribute attribute = (Change.Attribute) change;
+        Change.Attribute attribute = (Change.Attribute) planned.view(wording);
         if (planned.secret()) {
             return new ShownChange(attribute.what(), null, null, null, true);
         }
@@ -114,7 +121,17 @@ final class ShownChanges {
                     .map(options -> "@@\n+" + options + "\n")
                     .orElse(preview);
         }
-        return new ShownChange(attribute.what(), attribute.from(), attribute.to(), null, false, preview);
+        return ChangeMask.of(new ShownChange(attribute.what(), attribute.from(), attribute.to(), null, false, preview));
+    }
+
+    /** Redacts at once. The record may truncate the diff in the middle of a secret, which redaction would then miss. */
+    private String diff(ContentChange content) {
+        if (content instanceof TextChange edit && !olderPlan) {
+            return PlainSecretMask.ofDiff(
+                    safe.of(ContentDiff.of(edit).in(wording)), edit.contains(PlainSecretMask.PRIVATE_KEY));
+        }
+        Change.Content whole = content.view();
+        return PlainSecretMask.ofDiff(safe.of(ContentDiff.of(whole).in(wording)), hasPrivateKey(whole));
     }
 
     private static boolean hasPrivateKey(Change.Content content) {
