@@ -258,7 +258,11 @@ public final class TextLines {
                 || (other instanceof TextLines that
                         && end.equals(that.end)
                         && size() == that.size()
-                        && commonStart(that) == size());
+                        && isStartOf(that));
+    }
+
+    private boolean isStartOf(TextLines other) {
+        return commonStart(other) == size();
     }
 
     @Override
