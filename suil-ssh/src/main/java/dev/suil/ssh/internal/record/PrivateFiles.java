@@ -18,13 +18,22 @@ final class PrivateFiles {
 
     private PrivateFiles() {}
 
-    /** Writes a temporary file and renames it to {@code file}, so readers never see a partial file. */
+    /** Writes the content of a file. */
+    interface Content {
+        void writeTo(Path file) throws IOException;
+    }
+
     static void write(Path file, String text) throws IOException {
+        write(file, temporary -> Files.writeString(temporary, text, StandardCharsets.UTF_8));
+    }
+
+    /** Writes a temporary file and renames it to {@code file}, so readers never see a partial file. */
+    static void write(Path file, Content content) throws IOException {
         Path folder = parent(file);
         folders(folder);
         Path temporary = Files.createTempFile(folder, "." + file.getFileName(), ".new", permissions(file, "rw-------"));
         try {
-            Files.writeString(temporary, text, StandardCharsets.UTF_8);
+            content.writeTo(temporary);
             move(temporary, file);
         } finally {
             Files.deleteIfExists(temporary);

@@ -10,9 +10,8 @@ import dev.suil.internal.workspace.FileTrees;
 import dev.suil.internal.yaml.YamlWriter;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.RunRecord;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -74,7 +73,7 @@ public final class RunFolder implements AutoCloseable {
     }
 
     public void write(RunRecord record) throws IOException {
-        PrivateFiles.write(folder.resolve("run.json"), text(record, null));
+        PrivateFiles.write(folder.resolve("run.json"), file -> writeJson(record, null, file));
     }
 
     /** Writes a node's folder atomically. */
@@ -83,7 +82,7 @@ public final class RunFolder implements AutoCloseable {
         PrivateFiles.newFolder(temporary);
         try {
             PrivateFiles.write(temporary.resolve("config.yaml"), YamlWriter.write(config));
-            PrivateFiles.write(temporary.resolve("record.json"), text(record, outcomes));
+            PrivateFiles.write(temporary.resolve("record.json"), file -> writeJson(record, outcomes, file));
             Files.move(temporary, folder.resolve(record.node()));
         } catch (IOException e) {
             FileTrees.delete(temporary);
@@ -91,19 +90,20 @@ public final class RunFolder implements AutoCloseable {
         }
     }
 
-    private static String text(Record record, @Nullable NodeFacts outcomes) throws IOException {
-        ByteArrayOutputStream text = new ByteArrayOutputStream();
-        JsonOutput.document(text, json -> {
-            json.writeStartObject();
-            json.writeNumberField("format", StoredFormat.NUMBER);
-            json.writeStringField("suil", StoredFormat.VERSION);
-            RecordJson.fields(record, json);
-            if (outcomes != null) {
-                json.writeFieldName(StoredSteps.OUTCOMES);
-                RecordJson.write(outcomes, json);
-            }
-            json.writeEndObject();
-        });
-        return text.toString(StandardCharsets.UTF_8);
+    /** The record of many files is too large to build in memory first. */
+    private static void writeJson(Record record, @Nullable NodeFacts outcomes, Path file) throws IOException {
+        try (OutputStream out = Files.newOutputStream(file)) {
+            JsonOutput.document(out, json -> {
+                json.writeStartObject();
+                json.writeNumberField("format", StoredFormat.NUMBER);
+                json.writeStringField("suil", StoredFormat.VERSION);
+                RecordJson.fields(record, json);
+                if (outcomes != null) {
+                    json.writeFieldName(StoredSteps.OUTCOMES);
+                    RecordJson.write(outcomes, json);
+                }
+                json.writeEndObject();
+            });
+        }
     }
 }
