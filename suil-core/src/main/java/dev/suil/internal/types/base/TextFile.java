@@ -24,15 +24,15 @@ public final class TextFile {
     /** It is parsed once, when its lines are first needed. */
     public TextFile(Bytes bytes) {
         this.bytes = bytes;
-        this.parsed = new Lazy<>(this::parse);
+        this.parsed = new Lazy<>(() -> parse(bytes));
     }
 
-    private TextFile(TextLines regular) {
-        this.bytes = regular.bytes();
-        this.parsed = new Lazy<>(() -> new Parsed("", regular, regular, true));
+    private TextFile(Bytes bytes, Parsed parsed) {
+        this.bytes = bytes;
+        this.parsed = new Lazy<>(() -> parsed);
     }
 
-    private Parsed parse() {
+    private static Parsed parse(Bytes bytes) {
         String text = new String(bytes.toArray(), StandardCharsets.ISO_8859_1);
         String mark = text.startsWith(ORDER_MARK) ? ORDER_MARK : "";
         TextLines stored = TextLines.of(Bytes.of(text.substring(mark.length()).getBytes(StandardCharsets.ISO_8859_1)));
@@ -67,14 +67,26 @@ public final class TextFile {
     /** The file with these lines in place of its own. */
     public TextFile with(TextLines edited) {
         if (isRegular() && edited.size() > 0 && edited.arePlain()) {
-            return new TextFile(edited);
+            return new TextFile(edited.bytes(), new Parsed("", edited, edited, true));
         }
         String mark = parsed.get().mark();
         TextLines all =
                 lines().equals(parsed.get().stored()) ? edited : new TextLines(withEndings(edited.lines()), "\n");
         String text = new String(all.bytes().toArray(), StandardCharsets.ISO_8859_1);
+        Bytes result = Bytes.of((text.startsWith(mark) ? text : mark + text).getBytes(StandardCharsets.ISO_8859_1));
+        Parsed fresh = parse(result);
         return new TextFile(
-                Bytes.of((text.startsWith(mark) ? text : mark + text).getBytes(StandardCharsets.ISO_8859_1)));
+                result,
+                new Parsed(
+                        fresh.mark(),
+                        sharing(parsed.get().stored(), fresh.stored()),
+                        sharing(lines(), fresh.lines()),
+                        fresh.regular()));
+    }
+
+    /** Returns {@code fresh} with the unchanged lines of {@code old}, because a plan holds every version of the file. */
+    private static TextLines sharing(TextLines old, TextLines fresh) {
+        return old.end().equals(fresh.end()) ? old.editPart(0, old.size(), all -> fresh) : fresh;
     }
 
     /** Gives the lines that stay, or are replaced one by one, their carriage returns back. */
