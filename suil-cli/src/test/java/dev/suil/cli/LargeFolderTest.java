@@ -54,4 +54,22 @@ final class LargeFolderTest extends PruningHost {
 
         assertThat(host.resolve("site").toFile().list()).containsExactlyInAnyOrder("f10", "f33", "f56", "f79");
     }
+
+    @Test
+    void editThatWouldOutgrowTheLimitIsRefusedBeforeItWrites() throws IOException {
+        Path file = Files.writeString(host.resolve("f"), "old\n".repeat(65_535));
+        resources("{line: HOST/f, text: more}");
+        assertThat(suil(1, "apply --all --dry-run")).contains("HOST/f would grow above 256 KiB");
+        resources("{line: HOST/f, text: new}");
+        apply();
+        assertThat(file).hasSize(256 << 10);
+    }
+
+    @Test
+    void prunedFileWithASpaceAtItsEndIsReportedOnce() throws IOException {
+        resources("{file: 'HOST/a ', content: text}", "{file: HOST/b}");
+        apply();
+        resources("{file: HOST/b}");
+        assertThat(prune()).contains("no longer declared").doesNotContain("to be pruned");
+    }
 }

@@ -236,11 +236,14 @@ class TemplateFilesTest {
                         tuple(
                                 ProblemCode.MODULE_RESOURCE,
                                 1,
-                                "'" + name + "' is not a valid file name in templates/ of the module"),
+                                "'" + name
+                                        + "' is not a valid file name in templates/ of the module: use a relative path"
+                                        + " without a backslash, a part . or .., or a slash at its end"),
                         tuple(
                                 ProblemCode.MODULE_RESOURCE,
                                 1,
-                                "'" + name + "' is not a valid file name in files/ of the module"));
+                                "'" + name + "' is not a valid file name in files/ of the module: use a relative path"
+                                        + " without a backslash, a part . or .., or a slash at its end"));
     }
 
     @Test

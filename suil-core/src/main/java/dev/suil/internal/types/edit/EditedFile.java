@@ -98,6 +98,9 @@ public record EditedFile(
         }
         if (!edit.apply(edited).bytes().equals(then)) {
             throw new PlanException(FileEdit.AGAIN);
+        } else if (then.length() > FilesSource.CONTENT_LIMIT) {
+            throw new PlanException(
+                    Messages.text("EditedFile.wouldBeTooLarge", path, FilesSource.CONTENT_LIMIT / 1024));
         }
         FileState after = (is.exists() ? is : owners.predict(Type.FILE, is, newMode())).withContent(edited);
         List<StepChange> changes = new ArrayList<>();

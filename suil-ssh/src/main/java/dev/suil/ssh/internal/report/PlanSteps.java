@@ -44,8 +44,8 @@ final class PlanSteps {
         List<ReportedStep> steps = new ArrayList<>(commands(node, "before"));
         Iterator<PlannedNode.Resource> resources = node.resources().iterator();
         List<ReportedStep> handlers = new ArrayList<>();
-        Map<String, List<PlannedLeftover>> leftovers =
-                node.leftovers().stream().collect(Collectors.groupingBy(PlannedLeftover::name));
+        Map<String, List<PlannedLeftover>> leftovers = node.leftovers().stream()
+                .collect(Collectors.groupingBy(one -> one.name().strip()));
         for (StepFacts step : facts.steps()) {
             if (step.role() == StepRole.HANDLER) {
                 handlers.add(ReportedStep.of(step, List.of()).withDoubt(doubt(step)));
@@ -90,7 +90,7 @@ final class PlanSteps {
     static boolean prunes(StepFacts step, PlannedLeftover leftover) {
         return step.kind() == Kind.REMOVE
                 && !step.resource().equals(step.subject())
-                && step.subject().equals(leftover.name());
+                && step.subject().equals(leftover.name().strip());
     }
 
     private static ReportedStep.@Nullable Doubt doubt(StepFacts step) {

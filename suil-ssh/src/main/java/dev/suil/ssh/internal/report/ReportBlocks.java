@@ -81,7 +81,7 @@ final class ReportBlocks {
         Set<String> noted = new HashSet<>(facts.noted());
         List<PlannedLeftover> staying = left.stream()
                 .filter(one -> !LeftoverText.isUrgent(one)
-                        && bySubject.getOrDefault(one.name(), List.of()).stream()
+                        && bySubject.getOrDefault(one.name().strip(), List.of()).stream()
                                 .noneMatch(step -> PlanSteps.prunes(step, one)))
                 .filter(one ->
                         !layout.folds() || !one.fate().equals(PlannedLeftover.KEPT) || !noted.contains(one.name()))
