@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Ten times the work may cost twelve times as much. It counts the bytes that this process allocates, and those that it
  * and the scripts of its host read. Neither depends on the machine's speed.
  *
- * <p>The cost of a run with one item is left out, so that it cannot hide any growth.
+ * <p>What a run with one item allocates is left out, so that it cannot hide any growth.
  */
 @Tag(Tier.CI)
 @Tag(Subject.APPLY)
@@ -33,9 +34,6 @@ final class GrowthTest extends PruningHost {
 
     private static final String DRY_RUN = "apply --all --dry-run";
     private static final String APPLY = "apply --all --confirm";
-
-    /** A step that hardly depends on the size has only noise to compare. */
-    private static final Cost NOISE = new Cost(2 << 20, 64 << 10);
 
     private final Map<String, List<Cost>> costs = new LinkedHashMap<>();
 
@@ -152,8 +150,15 @@ final class GrowthTest extends PruningHost {
     }
 
     private void measure(String step, String command, String expected) throws Exception {
+        List<ProcessHandle> others = ProcessHandle.current().children().toList();
         Cost before = Cost.soFar();
         String output = suil(0, command);
+        // Linux adds the reads of a child when it has ended, and the host's shell can outlive the run.
+        for (ProcessHandle child : ProcessHandle.current().children().toList()) {
+            if (!others.contains(child)) {
+                child.onExit().get(1, TimeUnit.MINUTES);
+            }
+        }
         costs.computeIfAbsent(step, any -> new ArrayList<>()).add(Cost.soFar().minus(before));
         assertThat(output).contains(expected);
     }
@@ -168,13 +173,11 @@ final class GrowthTest extends PruningHost {
             scenario.run(size);
         }
         assertThat(costs.entrySet()).isNotEmpty().allSatisfy(step -> {
-            Cost small = step.getValue().get(2).minus(step.getValue().get(1));
-            Cost large = step.getValue().get(3).minus(step.getValue().get(1));
-
-            assertThat(large.allocated())
-                    .as("bytes allocated")
-                    .isLessThan(12 * Math.max(small.allocated(), NOISE.allocated()));
-            assertThat(large.read()).as("bytes read").isLessThan(12 * Math.max(small.read(), NOISE.read()));
+            long fixed = step.getValue().get(1).allocated();
+            Cost small = step.getValue().get(2);
+            Cost large = step.getValue().get(3);
+            assertThat(large.allocated() - fixed).as("bytes allocated").isLessThan(12 * (small.allocated() - fixed));
+            assertThat(large.read()).as("bytes read").isLessThan(12 * small.read());
         });
     }
 }

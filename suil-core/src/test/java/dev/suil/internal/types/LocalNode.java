@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.internal.host.LinuxTools;
+import dev.suil.internal.types.base.FilesSource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
 import dev.suil.resource.Facts;
@@ -78,6 +79,11 @@ public record LocalNode(String name, List<String> shell, String searchPath) {
                 .add(fact.key()));
         Map<Fact<?, ?>, Object> known = new HashMap<>();
         bySource.forEach((source, keys) -> read(source, keys, known));
+        Set<Fact<?, ?>> rest = FilesSource.leftOut(new LinkedHashSet<>(facts), known);
+        if (!rest.isEmpty()) {
+            Facts more = read(rest);
+            rest.forEach(fact -> known.put(fact, more.get(fact)));
+        }
         return Facts.of(known);
     }
 
