@@ -165,7 +165,7 @@ final class GrowthTest extends PruningHost {
 
     private void check(int usual, Scenario scenario) throws Exception {
         // The first round loads the classes.
-        for (int size : List.of(20, 1, 1 + usual, 1 + 10 * usual)) {
+        for (int size : List.of(20, 1, 1 + usual, 1 + 10 * usual, 1 + usual)) {
             stop();
             FileTrees.delete(folder);
             Files.createDirectory(folder);
@@ -177,7 +177,9 @@ final class GrowthTest extends PruningHost {
             Cost small = step.getValue().get(2);
             Cost large = step.getValue().get(3);
             assertThat(large.allocated() - fixed).as("bytes allocated").isLessThan(12 * (small.allocated() - fixed));
-            assertThat(large.read()).as("bytes read").isLessThan(12 * small.read());
+            // The count of a shell that is killed at the end of a run is sometimes lost, so the usual size runs twice.
+            long read = Math.max(small.read(), step.getValue().get(4).read());
+            assertThat(large.read()).as("bytes read").isLessThan(12 * read);
         });
     }
 }

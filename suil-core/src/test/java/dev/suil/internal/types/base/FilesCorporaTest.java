@@ -200,13 +200,13 @@ class FilesCorporaTest extends FactsCorpora {
                             .append('\n');
                 }
             }
-            // The script reports paths in batches of 100.
+            // The script reports paths in batches of 200.
             List<String> stated = states.toString().lines().toList();
             List<String> targets = links.toString().lines().toList();
             StringBuilder answer = new StringBuilder();
             int link = 0;
-            for (int from = 0; from < stated.size(); from += 100) {
-                int to = Math.min(stated.size(), from + 100);
+            for (int from = 0; from < stated.size(); from += 200) {
+                int to = Math.min(stated.size(), from + 200);
                 answer.append("there");
                 for (int i = from; i < to; i++) {
                     answer.append(' ').append(i - from);
