@@ -75,4 +75,13 @@ final class ResourceValuesTest {
         assertThatThrownBy(() -> new Command(List.of("'".repeat(24_999)), true))
                 .isInstanceOf(ResourceType.BadResource.class);
     }
+
+    @Test
+    void bytesCanBeJoinedInALoop() {
+        Bytes all = Bytes.of("");
+        for (int i = 0; i < 20_000; i++) {
+            all = Bytes.joining(List.of(all, Bytes.of("a")));
+        }
+        assertThat(all).isEqualTo(Bytes.of("a".repeat(20_000)));
+    }
 }

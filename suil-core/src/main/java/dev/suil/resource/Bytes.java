@@ -15,7 +15,6 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +32,7 @@ public final class Bytes {
     private final @Nullable DigestedFile file;
 
     /** The arrays of {@link #joining} and {@link #computed}, which leave {@link #bytes} empty. */
-    private final @Nullable Consumer<List<byte[]>> parts;
+    private final @Nullable List<Supplier<byte[]>> parts;
 
     private final long length;
 
@@ -47,7 +46,7 @@ public final class Bytes {
         this.file = null;
     }
 
-    private Bytes(long length, Consumer<List<byte[]>> parts) {
+    private Bytes(long length, List<Supplier<byte[]>> parts) {
         this.bytes = new byte[0];
         this.length = length;
         this.parts = parts;
@@ -82,13 +81,18 @@ public final class Bytes {
      * @since 0.4.0
      */
     public static Bytes joining(List<Bytes> parts) {
-        List<Bytes> all = new ArrayList<>(parts.size());
+        List<Supplier<byte[]>> all = new ArrayList<>(parts.size());
         long length = 0;
         for (Bytes part : parts) {
-            all.add(part.file == null ? part : new Bytes(part.toArray()));
+            if (part.parts != null) {
+                all.addAll(part.parts);
+            } else {
+                byte[] array = part.file == null ? part.bytes : part.toArray();
+                all.add(() -> array);
+            }
             length += part.length;
         }
-        return new Bytes(length, arrays -> all.forEach(part -> part.addTo(arrays)));
+        return new Bytes(length, all);
     }
 
     /**
@@ -98,27 +102,19 @@ public final class Bytes {
      * @since 0.6.0
      */
     public static Bytes computed(int length, Supplier<Bytes> content) {
-        return new Bytes(length, arrays -> {
-            Bytes result = joining(List.of(content.get()));
+        return new Bytes(length, List.of(() -> {
+            Bytes result = content.get();
             if (result.length != length) {
                 throw new IllegalStateException("computed " + result + " instead of " + length);
             }
-            result.addTo(arrays);
-        });
-    }
-
-    private void addTo(List<byte[]> arrays) {
-        if (parts != null) {
-            parts.accept(arrays);
-        } else if (length > 0) {
-            arrays.add(bytes);
-        }
+            return result.toArray();
+        }));
     }
 
     private List<byte[]> arrays() {
-        List<byte[]> arrays = new ArrayList<>();
-        addTo(arrays);
-        return arrays;
+        return parts == null
+                ? List.of(bytes)
+                : parts.stream().map(Supplier::get).toList();
     }
 
     /** The bytes in memory. The caller must not change them. */

@@ -63,7 +63,7 @@ public final class DirectoryPurge {
                 : List.of(Message.of("DirectoryPurge.deleted", directory.path(), shown(directory.path(), unwanted)));
     }
 
-    private static boolean isUnwanted(String path, NavigableSet<String> kept) {
+    static boolean isUnwanted(String path, NavigableSet<String> kept) {
         for (String at = path; !at.equals("/"); at = Check.parent(at)) {
             if (kept.contains(at)) {
                 return false;
