@@ -270,4 +270,18 @@ final class RealNodesRemovalTest {
         apply(0);
         assertThat(nodes.shell(HOST, state)).isEqualTo(found);
     }
+
+    /** A mount cannot roll back, so the file that has its line must not either. */
+    @Test
+    void mountKeepsItsLineBesideAPrunedOne() {
+        String mount = "{mount: /mnt/cache, device: tmpfs, type: tmpfs, mounted: yes}";
+        String found = nodes.shell(HOST, "touch /etc/fstab; cat /etc/fstab");
+        apply(0, "{line: /etc/fstab, text: 'tmpfs /mnt/old tmpfs noauto 0 0'}");
+
+        String failure = apply(1, mount, FAILS);
+
+        assertThat(nodes.shell(HOST, "cat /etc/fstab")).as(failure).contains("/mnt/cache");
+        apply(0);
+        assertThat(nodes.shell(HOST, "cat /etc/fstab")).isEqualTo(found);
+    }
 }

@@ -82,6 +82,13 @@ record Blame(Journal journal, HandlerUnits units, Node node, List<StepItem> irre
 
     /** What pruning has stopped or taken away, and the host can bring back. Ended access stays ended. */
     List<JournalEntry> pruned() {
+        // A file is restored whole, which would undo half of a change that cannot roll back, such as a mount.
+        List<String> staying = changed()
+                .filter(entry -> !hasBackups(entry))
+                .flatMap(entry -> entry.footprint().claims().stream())
+                .filter(claim -> claim.backup() == Backup.Copy.PATH)
+                .map(Claim::name)
+                .toList();
         return journal.restorable().stream()
                 .filter(entry -> entry.removal()
                         .filter(removal -> !removal.endsAccess())
@@ -93,10 +100,13 @@ record Blame(Journal journal, HandlerUnits units, Node node, List<StepItem> irre
                 .filter(entry -> entry.isDone()
                         || HandlerUnits.units(entry.footprint()).findAny().isPresent())
                 // If only a part returned, such as the entry of a mount, the host would not remember it.
-                .filter(entry -> !entry.footprint().claims().isEmpty()
-                        && entry.footprint().claims().stream()
-                                .noneMatch(claim -> claim.backup() instanceof Backup.Impossible))
+                .filter(entry -> !entry.footprint().claims().isEmpty() && hasBackups(entry))
+                .filter(entry -> Collections.disjoint(paths(entry), staying))
                 .toList();
+    }
+
+    private static boolean hasBackups(JournalEntry entry) {
+        return entry.footprint().claims().stream().noneMatch(claim -> claim.backup() instanceof Backup.Impossible);
     }
 
     /**
