@@ -5,8 +5,10 @@ import dev.suil.OpenWorkspace.Checked;
 import dev.suil.SuilException;
 import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.revision.CheckoutGaps;
+import dev.suil.internal.revision.GitFromFiles;
 import dev.suil.ssh.internal.git.GitFromProgram;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Checks a workspace as {@code suil validate} does. It runs {@code git}, which {@link OpenWorkspace#check} never does. */
@@ -23,9 +25,8 @@ public final class GitCheck {
         ChildEnvironment.hideSecretsOf(workspace.root());
         CheckoutGaps gaps =
                 new CheckoutGaps(WorkspaceFacade.layered(workspace).data().revision(), new GitFromProgram());
-        // A wrapper may add checks of its own.
         Checked checked =
-                gaps.after(() -> workspace instanceof WorkspaceFacade own ? own.checkFiles() : workspace.check());
+                gaps.after(() -> workspace instanceof WorkspaceFacade own ? own.checkFiles() : ofWrapper(workspace));
         return new Checked(
                 checked.nodes(),
                 checked.modules(),
@@ -34,5 +35,24 @@ public final class GitCheck {
                 Stream.concat(gaps.warnings().stream(), checked.warnings().stream())
                         .distinct()
                         .toList());
+    }
+
+    /** A wrapper may add checks of its own. Git's answers replace what its check could not tell without Git. */
+    private static Checked ofWrapper(OpenWorkspace workspace) {
+        Checked checked = workspace.check();
+        GitFromFiles files = new GitFromFiles();
+        CheckoutGaps gaps =
+                new CheckoutGaps(WorkspaceFacade.layered(workspace).data().revision(), files);
+        gaps.require();
+        return new Checked(
+                checked.nodes(),
+                checked.modules(),
+                without(checked.unchecked(), files.unchecked()),
+                checked.problems(),
+                without(checked.warnings(), gaps.warnings()));
+    }
+
+    private static <T> List<T> without(List<T> all, List<T> dropped) {
+        return all.stream().filter(one -> !dropped.contains(one)).toList();
     }
 }

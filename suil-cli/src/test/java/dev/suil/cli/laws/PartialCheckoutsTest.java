@@ -17,6 +17,7 @@ import dev.suil.testing.Needs;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -426,5 +427,34 @@ final class PartialCheckoutsTest {
     @Needs(programs = "git-crypt")
     void lockedFileThatTheRunDoesNotNeed() throws IOException {
         lockedClone("modules/site/files/unused/file").apply();
+    }
+
+    @Test
+    void wrappedWorkspaceGetsTheAnswersOfGit() throws IOException {
+        Checkout mine = withSite();
+        submodule(mine.repository(), "modules/site");
+        publish(mine).git("-C modules/site commit -q --allow-empty -m Own");
+        mine.repository().file(".gitattributes", "*.png filter=images\n");
+        OpenWorkspace own = Suil.open(mine.repository().folder());
+        OpenWorkspace wrapped = (OpenWorkspace) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {OpenWorkspace.class},
+                (self, method, arguments) -> method.invoke(own, arguments));
+
+        assertThat(GitCheck.of(wrapped)).isEqualTo(GitCheck.of(own));
+        assertThat(gaps(GitCheck.of(wrapped).warnings())).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 4})
+    void missingSubmoduleThatOnlyTheIndexKnows(int indexVersion) throws IOException {
+        Checkout mine = withSite();
+        submodule(mine.repository(), "modules/site/files/www/theme");
+        mine.git("rm -qf .gitmodules");
+        publish(mine);
+        Checkout clone = team().checkout();
+        clone.git("update-index --index-version " + indexVersion);
+
+        refused(clone, "modules/site/files/www/theme", "git rm --cached");
     }
 }

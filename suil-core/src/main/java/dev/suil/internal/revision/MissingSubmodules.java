@@ -22,16 +22,11 @@ public final class MissingSubmodules {
     /** What a folder can contain after a failed checkout, or after it was opened on a Mac. */
     private static final Set<String> NO_CONTENT = Set.of(GIT, ".DS_Store");
 
-    /** The mode 160000 in Git's index. */
-    private static final String GITLINK = "\0\0\340\0";
-
-    /** The distance from an entry's mode to its path, with SHA-1 and with SHA-256. */
-    private static final Set<Integer> MODE_TO_PATH = Set.of(38, 50);
-
     private final FileTree tree;
     private final String shown;
     private final Map<String, Optional<Problem>> folders = new ConcurrentHashMap<>();
     private final Map<Path, String> gitFiles = new ConcurrentHashMap<>();
+    private final Map<Path, GitIndex> indexes = new ConcurrentHashMap<>();
 
     /** @param shown the top of {@code tree} as shown in messages */
     public MissingSubmodules(FileTree tree, String shown) {
@@ -72,7 +67,7 @@ public final class MissingSubmodules {
 
     /** How to fill an empty folder; empty if it is not a missing submodule. */
     private Optional<String> hint(Path folder) {
-        if (Files.exists(folder.resolve(GIT)) && !index(folder).isEmpty()) {
+        if (Files.exists(folder.resolve(GIT)) && hasIndex(folder)) {
             return Optional.empty(); // it is checked out, and has no files
         }
         for (Path top = folder.getParent(); top != null; top = top.getParent()) {
@@ -83,7 +78,8 @@ public final class MissingSubmodules {
             if (isListed(read(top.resolve(".gitmodules")), path)) {
                 return Optional.of(Messages.text("MissingSubmodules.hint"));
             } else if (Files.exists(top.resolve(GIT))) {
-                return isGitlink(index(top), path)
+                // 'git add' of a folder with its own repository makes a submodule that only the index knows.
+                return indexes.computeIfAbsent(top, GitIndex::of).submodules().containsKey(relative)
                         ? Optional.of(Messages.text("MissingSubmodules.unlistedHint"))
                         : Optional.empty();
             }
@@ -98,20 +94,8 @@ public final class MissingSubmodules {
                         .find();
     }
 
-    /** {@code git add} of a folder with its own repository makes a submodule that only the index knows. */
-    private static boolean isGitlink(String index, String path) {
-        for (int at = index.indexOf(path + '\0'); at >= 0; at = index.indexOf(path + '\0', at + 1)) {
-            for (int distance : MODE_TO_PATH) {
-                if (index.startsWith(GITLINK, at - distance) && index.charAt(at - 1) == path.length() % 256) {
-                    return true;
-                }
-            }
-        }
-        return false;
-    }
-
-    private String index(Path top) {
-        return GitFolder.of(top).map(git -> read(git.folder().resolve("index"))).orElse("");
+    private static boolean hasIndex(Path repository) {
+        return GitFolder.of(repository).filter(git -> git.index().exists()).isPresent();
     }
 
     private String read(Path file) {
