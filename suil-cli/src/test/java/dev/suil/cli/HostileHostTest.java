@@ -52,14 +52,19 @@ final class HostileHostTest {
         // Valid responses with many lines, which take ten times as much memory once parsed.
         String manyLines =
                 "for i in 1 2 3 4 5 6; do printf '%s begin\\n' $m; yes a | head -c 2500000; printf '\\n%s end 0\\n' $m; done";
+        String os = "printf '%s begin\\nID=debian\\nVERSION_ID=12\\n\\n%s end 0\\n' $m $m; ";
+        String answered = "the host answered with ";
         return Stream.of(
-                Arguments.of("head", endless, "more than 16 MiB"),
-                Arguments.of("head", endless + " >&2", "more than 16 MiB"),
-                Arguments.of("head", "yes", "more than 16 MiB"),
-                Arguments.of("sudo", endless, "more than 16 MiB"),
-                Arguments.of("sudo", "printf '%s ' $m; " + endless, "a status line of more than 4 KiB"),
-                Arguments.of("sudo", "printf '%s begin\\n%s end 99999999999\\n' $m $m", "the invalid status"),
-                Arguments.of("sudo", manyLines, "more than 2 MiB while reading the OS"));
+                Arguments.of("head", endless, answered + "more than 16 MiB"),
+                Arguments.of("head", endless + " >&2", answered + "more than 16 MiB"),
+                Arguments.of("head", "yes", answered + "more than 16 MiB"),
+                Arguments.of("sudo", endless, answered + "more than 16 MiB"),
+                Arguments.of("sudo", "printf '%s ' $m; " + endless, answered + "a status line of more than 4 KiB"),
+                Arguments.of(
+                        "sudo", "printf '%s begin\\n%s end 99999999999\\n' $m $m", answered + "the invalid status"),
+                Arguments.of("sudo", manyLines, "/etc/os-release on the node is larger than 64 KiB"),
+                Arguments.of(
+                        "sudo", os + manyLines.replace("in 1 ", "in "), answered + "more than 2 MiB while reading"));
     }
 
     @ParameterizedTest
@@ -77,7 +82,7 @@ final class HostileHostTest {
         assertThat(suil.waitFor(5, TimeUnit.MINUTES)).isTrue();
         String text = Files.readString(printed);
         assertThat(suil.exitValue()).as(text).isEqualTo(1);
-        assertThat(text).contains("9 changed, 1 failed").contains("host-3 failed: the host answered with " + message);
+        assertThat(text).contains("9 changed, 1 failed").contains("host-3 failed: " + message);
         assertThat(hosts)
                 .filteredOn(host -> Files.exists(host.root().resolve("motd")))
                 .hasSize(HOSTS - 1);
