@@ -79,6 +79,24 @@ final class RealNodesWatchTest {
         assertThat(serves()).isEqualTo("v2");
     }
 
+    /** As cups.path does when cups crashes again and again. A restart of the service leaves a failed part alone. */
+    @Test
+    void partThatFailedWithItsServiceRunsAgain() {
+        shell("""
+                printf '%s\\n' '[Unit]' PartOf=shop.service '[Service]' ExecStart=/usr/local/bin/shop \\
+                  RuntimeDirectory=worker >/etc/systemd/system/worker.service
+                printf '%s\\n' '[Unit]' PartOf=shop.service StartLimitBurst=2 StartLimitIntervalSec=600 \\
+                  '[Path]' PathExists=/never >/etc/systemd/system/shop.path
+                systemctl daemon-reload; systemctl start worker shop.path""");
+
+        String failure = apply(1, FILE.formatted("bad"));
+
+        assertThat(shell("systemctl is-active shop shop.path worker || :"))
+                .as(failure)
+                .isEqualTo("active\nactive\nactive");
+        assertThat(failure).contains("bad setting").doesNotContain("going back failed");
+    }
+
     @Test
     void crashThatStaysKeepsItsHandlerPending() {
         role("modules: [own]\ndeployment: {on_failure: keep}");

@@ -31,7 +31,16 @@ public record UnitWatch(Set<String> units, Set<String> daemons, Set<String> excu
 
         /** The unit's name in a handler. */
         public String service() {
-            return unit.replaceFirst("\\.service$", "");
+            return inHandler(unit);
+        }
+
+        /** The part's name in a handler. */
+        public String partName() {
+            return inHandler(part);
+        }
+
+        private static String inHandler(String name) {
+            return name.replaceFirst("\\.service$", "");
         }
     }
 

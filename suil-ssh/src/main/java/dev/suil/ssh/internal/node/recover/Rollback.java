@@ -268,14 +268,17 @@ record Rollback(NodeSession session, CheckedPlan plan, OperationRunner runner, B
         updatePending(restored);
     }
 
-    /** systemd restarts a unit with the one that it requires, but not once it has failed. Returns whether there was one. */
+    /**
+     * systemd restarts a unit with the one that it requires or is a part of, but not once it has failed. Returns whether
+     * there was one.
+     */
     private boolean startFollowers(List<UnitWatch.Crash> crashes, List<PlannedHandler> ran, RollbackReport report)
             throws TransportException {
         List<String> own = ran.stream()
                 .flatMap(handler -> blame.units().startedBy(handler.handler()))
                 .toList();
         List<String> followers = crashes.stream()
-                .map(UnitWatch.Crash::service)
+                .map(crash -> own.contains(crash.service()) ? crash.partName() : crash.service())
                 .filter(service -> !own.contains(service))
                 .distinct()
                 .toList();
