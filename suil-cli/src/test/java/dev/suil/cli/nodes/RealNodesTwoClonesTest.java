@@ -305,9 +305,11 @@ final class RealNodesTwoClonesTest {
         colleague.git("push", "-q");
     }
 
+    /** A note keeps away from the last one, which a revert may just have removed: suil cannot recognise edited changes. */
     private Repository annotated(Repository clone) throws IOException {
         String common = Files.readString(clone.folder().resolve("data/common.yaml"));
-        return clone.file("data/common.yaml", common + "# Note " + published + "\n");
+        String note = "# Note " + published + "\n";
+        return clone.file("data/common.yaml", published % 2 == 0 ? common + note : note + common);
     }
 
     /** Drops the clone's own work, and keeps its stray files. */
