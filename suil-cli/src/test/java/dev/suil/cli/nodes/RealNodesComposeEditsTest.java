@@ -262,16 +262,18 @@ final class RealNodesComposeEditsTest {
 
     @Test
     void unitStopsWithoutStartingAnother() {
+        // systemd ends a stop that hangs after 90 s. On an emulated host, a healthy restart takes longer than that.
+        String limited = "timeout " + (node.startsWith("vm-") ? 600 : 80) + " systemctl ";
         apply(0, IMAGE + "depends_on: [other]", IMAGE, "");
 
         // Debian 12's podman.service can fail by itself. Only what the unit does to it counts.
         nodes.shell(host, "systemctl stop podman.service podman.socket; systemctl reset-failed");
-        nodes.shell(host, "timeout 80 systemctl stop suil-compose-edits");
+        nodes.shell(host, limited + "stop suil-compose-edits");
 
         assertThat(nodes.shell(host, "systemctl is-active podman.service podman.socket suil-compose-edits || :"))
                 .isEqualTo("inactive\ninactive\ninactive");
         assertThat(get(8080, "version") + get(8081, "version")).isEqualTo("closedclosed");
-        nodes.shell(host, "systemctl start suil-compose-edits && timeout 80 systemctl restart suil-compose-edits");
+        nodes.shell(host, "systemctl start suil-compose-edits && " + limited + "restart suil-compose-edits");
         assertThat(get(8080, "version") + get(8081, "version")).isEqualTo("11");
     }
 
