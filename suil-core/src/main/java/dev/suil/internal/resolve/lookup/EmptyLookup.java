@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Explains why a lookup finds nothing, and how to fix it. The same for all nodes of an environment. */
+/** Explains why a lookup finds nothing, and how to fix it. */
 record EmptyLookup(LookupMarker marker, String message, String hint) {
 
     /** @param lookups the lookups that found nothing for {@code marker} in the node {@code asking} */

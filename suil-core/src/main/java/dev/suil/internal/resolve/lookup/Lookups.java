@@ -294,9 +294,12 @@ public final class Lookups {
         }
         List<Value> values = gathering.values(marker.self(), asking);
         if (values.isEmpty() && !marker.optional()) {
-            problems.add(empty.computeIfAbsent(
+            // A hint about facts names a node, which depends on who asks.
+            EmptyLookup why = workspace().facts(marker, asking).isEmpty()
+                    ? empty.computeIfAbsent(
                             new Search(marker, environments(asking)), search -> EmptyLookup.of(marker, asking, this))
-                    .problem(asking, path));
+                    : EmptyLookup.of(marker, asking, this);
+            problems.add(why.problem(asking, path));
         } else if (marker.one()
                 && values.stream().filter(value -> !UnknownFact.is(value)).count() > 1) {
             problems.add(Problem.of(

@@ -88,20 +88,23 @@ final class Bridge {
 
     static LookupMarker marker(Tree tree) {
         String role = tree.option("role", "");
-        String format = tree.option("format", "");
         return new LookupMarker(
                 path(tree.option("field", "")),
                 tree.option("nodes", "*"),
                 role.isEmpty() ? null : role,
                 constant(LookupMarker.Ip.class, tree.option("ip", "any")),
-                format.isEmpty()
-                        ? null
-                        : Stream.of(format.split("(?=\\{)|(?<=})"))
-                                .map(Bridge::formatPart)
-                                .toList(),
+                format(tree.option("format", "")),
                 constant(LookupMarker.Self.class, tree.option("self", "include")),
                 tree.entries().containsKey("one"),
                 origin(tree.line()));
+    }
+
+    static @Nullable List<LookupMarker.FormatPart> format(String format) {
+        return format.isEmpty()
+                ? null
+                : Stream.of(format.split("(?=\\{)|(?<=})"))
+                        .map(Bridge::formatPart)
+                        .toList();
     }
 
     private static LookupMarker.FormatPart formatPart(String text) {
@@ -110,7 +113,7 @@ final class Bridge {
                 : new LookupMarker.Literal(text);
     }
 
-    private static KeyPath path(String dotted) {
+    static KeyPath path(String dotted) {
         return KeyPath.of(dotted.split("\\."));
     }
 
