@@ -165,21 +165,31 @@ final class GrowthTest extends PruningHost {
 
     private void check(int usual, Scenario scenario) throws Exception {
         // The first round loads the classes.
-        for (int size : List.of(20, 1, 1 + usual, 1 + 10 * usual, 1 + usual)) {
-            stop();
-            FileTrees.delete(folder);
-            Files.createDirectory(folder);
-            host();
-            scenario.run(size);
+        for (int size : List.of(20, 1, 1 + usual, 1 + usual, 1 + 10 * usual)) {
+            runOnNewHost(size, scenario);
         }
-        assertThat(costs.entrySet()).isNotEmpty().allSatisfy(step -> {
-            long fixed = step.getValue().get(1).allocated();
-            Cost small = step.getValue().get(2);
-            Cost large = step.getValue().get(3);
-            assertThat(large.allocated() - fixed).as("bytes allocated").isLessThan(12 * (small.allocated() - fixed));
-            // The count of a shell that is killed at the end of a run is sometimes lost, so the usual size runs twice.
-            long read = Math.max(small.read(), step.getValue().get(4).read());
-            assertThat(large.read()).as("bytes read").isLessThan(12 * read);
-        });
+        // The counters include all threads of this process, so an excess counts only if it repeats.
+        if (!costs.values().stream().allMatch(GrowthTest::isLinear)) {
+            runOnNewHost(1 + 10 * usual, scenario);
+        }
+        assertThat(costs.entrySet()).isNotEmpty().allMatch(step -> isLinear(step.getValue()), "linear growth");
+    }
+
+    private void runOnNewHost(int size, Scenario scenario) throws Exception {
+        stop();
+        FileTrees.delete(folder);
+        Files.createDirectory(folder);
+        host();
+        scenario.run(size);
+    }
+
+    private static boolean isLinear(List<Cost> rounds) {
+        long fixed = rounds.get(1).allocated();
+        long allocated = rounds.get(2).allocated() - fixed;
+        // The count of a shell that is killed at the end of a run is sometimes lost, so the usual size runs twice.
+        long read = Math.max(rounds.get(2).read(), rounds.get(3).read());
+        return rounds.stream()
+                .skip(4)
+                .anyMatch(large -> large.allocated() - fixed < 12 * allocated && large.read() < 12 * read);
     }
 }
