@@ -86,7 +86,7 @@ record HostDifferences(Set<String> used, Set<String> fresh, Set<String> touched,
         boolean emptyMountPoint = extra && name.startsWith("/mnt/");
         boolean ofKeptMount = name.equals("/etc/fstab") && listed.stream().anyMatch(one -> one.startsWith("mount "));
         boolean oldRelease = extra && name.matches("/opt/(alpha|beta)app/releases/.*");
-        boolean ofKeptFirewall = name.equals("/etc/suil/firewall/ssh.nft") && isListed("firewall ssh");
+        boolean ofKeptFirewall = name.matches("/etc/suil/firewall(/ssh\\.nft)?") && isListed("firewall ssh");
         boolean other = !ofSuil || name.endsWith("/mine") || name.contains("/.git/") || name.equals("/etc/edited.conf");
         return other || kept || packaged || emptyMountPoint || ofKeptMount || oldRelease || ofKeptFirewall;
     }
