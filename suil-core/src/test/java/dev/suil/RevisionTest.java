@@ -11,6 +11,8 @@ import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -90,6 +92,29 @@ class RevisionTest {
         Files.delete(root.resolve("data/modules/m.yaml"));
 
         assertRefused(opened, "a");
+    }
+
+    /** Git and many editors replace a file in two steps. Afterwards, its folder has the same names as before. */
+    @ParameterizedTest
+    @ValueSource(strings = {"data/roles/web.yaml", "data/modules/m.yaml", "data/nodes/b.yaml"})
+    void aFileThatIsGoneForAMomentIsNotTakenForMissing(String path) throws Exception {
+        Path root = workspace(false);
+        write(root, "data/modules/m.yaml", "m: {w: 1}");
+        for (int round = 0; round < 200; round++) {
+            OpenWorkspace opened = Suil.open(root);
+            FutureTask<Directory> resolved = new FutureTask<>(() -> opened.resolve(Run.all()));
+            new Thread(resolved).start();
+            while (!resolved.isDone()) {
+                Files.move(Files.move(root.resolve(path), scratch.resolve("away")), root.resolve(path));
+            }
+            try {
+                assertThat(resolved.get().nodes())
+                        .extracting(node -> node.get("m.w", Integer.class))
+                        .containsExactly(1, 1);
+            } catch (ExecutionException e) {
+                assertThat(e).hasMessageContaining("[workspace.changed]");
+            }
+        }
     }
 
     @Test

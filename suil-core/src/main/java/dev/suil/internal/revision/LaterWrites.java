@@ -74,6 +74,14 @@ final class LaterWrites {
         }
     }
 
+    /**
+     * The sorted names in {@code folder} at the baseline, if they were noted. Compare a read with these: a file that it
+     * has missed can be back by the time that {@link #include} looks at the folder.
+     */
+    Optional<List<String>> namesAtBaseline(String folder) {
+        return Optional.ofNullable(shapes.get(folder)).map(Shape::names);
+    }
+
     private Optional<Shape> shape(String folder) {
         try {
             List<String> names = disk.names(folder);

@@ -82,13 +82,28 @@ final class ReadOnce implements FileTree {
             return !isNew(path, now);
         }
         // The top folder is read at once, and suil's own records change it.
-        return parent.isEmpty() || wasNeverThere(path) || !isNew(parent, folder);
+        return parent.isEmpty() || (!wasThere(path) && (wasNeverThere(path) || !isNew(parent, folder)));
+    }
+
+    /** A name that Java cannot decode is listed, but never found. */
+    private boolean wasThere(String path) {
+        return path.indexOf('\uFFFD') < 0
+                && isIn(namesAtBaseline(FileTree.parent(path)).orElse(List.of()), path);
+    }
+
+    private static boolean isIn(List<String> names, String path) {
+        return Collections.binarySearch(names, path.substring(path.lastIndexOf('/') + 1)) >= 0;
+    }
+
+    private Optional<List<String>> namesAtBaseline(String folder) {
+        LaterWrites writes = later;
+        return writes == null ? Optional.empty() : writes.namesAtBaseline(folder);
     }
 
     private boolean wasNeverThere(String path) {
         List<String> listed = listings.get(FileTree.parent(path));
         if (listed != null) {
-            return Collections.binarySearch(listed, path.substring(path.lastIndexOf('/') + 1)) < 0;
+            return !isIn(listed, path);
         }
         // A layer that exists twice is an error, so the other spellings of a YAML file were not there.
         // The YAML file beside a generated node has no role, so without that node it is an error too.
@@ -117,7 +132,8 @@ final class ReadOnce implements FileTree {
         long began = Baseline.now();
         List<String> names = disk.names(folder);
         FileEntry now = disk.entry(folder);
-        if (later != null && (isNew(folder, now) || !now.isSameFile(entry(folder)))) {
+        boolean sameNames = namesAtBaseline(folder).map(names::equals).orElse(true);
+        if (later != null && (!sameNames || isNew(folder, now) || !now.isSameFile(entry(folder)))) {
             throw Revision.changed(folder);
         }
         List<String> first = listings.putIfAbsent(folder, names);
