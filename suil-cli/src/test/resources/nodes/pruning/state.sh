@@ -22,6 +22,7 @@ awk '$2 ~ "^/mnt" { print "mount", $2 }' /proc/self/mounts
 echo "sysctl $(cat /proc/sys/net/ipv4/tcp_keepalive_time)"
 # The order of added lines follows the history.
 sed 's/^/edited /' /etc/edited.conf
+sort /etc/sysctl.d/99-zz-suil.conf 2>/dev/null | uniq -c | sed 's/^ */sysctl-line /'
 dpkg-query -W -f '${db:Status-Status} ${Package}\n' | grep '^installed '
 apt-mark showmanual | sed 's/^/package /'
 echo "hostname $(hostname | sed 's/web-0[12]/own/')"

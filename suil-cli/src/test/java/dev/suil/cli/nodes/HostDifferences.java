@@ -18,6 +18,9 @@ record HostDifferences(Set<String> used, Set<String> fresh, Set<String> touched,
             + "|localtime|hostname|alternatives/pager|sysctl.d/.*suil.*|ssh/ssh_known_hosts"
             + "|systemd/system/.*(alpha|beta|dpkg-db-backup).*)|/opt/.*";
 
+    /** Its lines are compared one by one, because their order follows the history. */
+    private static final String SYSCTL = "/etc/sysctl.d/99-zz-suil.conf";
+
     private static final String LOGINS = """
             for name in alpha beta found alpha-admin beta-admin; do
               ssh -F /dev/null -o BatchMode=yes -o IdentitiesOnly=yes -i %s -o UserKnownHostsFile=%s $name@%s \\
@@ -59,7 +62,7 @@ record HostDifferences(Set<String> used, Set<String> fresh, Set<String> touched,
         String name = words.length > 1 ? words[1] : "";
         return switch (words[0]) {
             case "packaged", "installed" -> true;
-            case "path" -> isAllowedPath(name, extra);
+            case "path" -> isAllowedPath(name, extra) || (name.equals(SYSCTL) && words[2].equals("content"));
             // A package that was there as a dependency stays marked as wanted.
             case "package" -> extra && (isListed("package " + name) || fresh.contains("installed " + name));
             case "mount" -> extra && isListed("mount " + name);
