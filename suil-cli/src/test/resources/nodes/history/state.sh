@@ -39,7 +39,8 @@ sql() { runuser -u postgres -- psql -XqAt -p "$1" -c "$2" "${3:-postgres}"; }
 
 # Everything at and below these paths. suil's note in an unpacked folder and Git's own files are no part of the state.
 tree() {
-  find "$@" \( -name .git -o -name .suil-archive \) -prune -o -printf '%p %y %m %u:%g %l\n' -type f -exec md5sum {} \; | sort
+  find "$@" \( -name .git -o -name .suil-archive \) -prune -o -printf '%p %y %m %u:%g %l\n' -type f -exec md5sum {} \; |
+    LC_ALL=C sort # A service has the host's locale, which an earlier edit may have changed.
 }
 mounts() {
   findmnt -n -o SOURCE,FSTYPE,OPTIONS -M "$own" | sed 's/,lowerdir=.*//'
