@@ -11,7 +11,8 @@ enum Release {
     THIRD("93f00bfb"),
     FOURTH("fa5a5e6c"),
     FIFTH("06bd0724"),
-    SIXTH("153c214c");
+    SIXTH("153c214c"),
+    SEVENTH("87e2f607");
 
     private final String commit;
 

@@ -54,7 +54,9 @@ final class ReleasedPlansTest {
         "FIFTH, reviewed, other",
         "FIFTH, echo ran, echo other",
         "SIXTH, reviewed, other",
-        "SIXTH, echo ran, echo other"
+        "SIXTH, echo ran, echo other",
+        "SEVENTH, reviewed, other",
+        "SEVENTH, echo ran, echo other"
     })
     void changeThatThePlanDoesNotShowIsRefused(Release release, String reviewed, String other) throws IOException {
         try (UpgradedSite site = site(release)) {
@@ -77,7 +79,9 @@ final class ReleasedPlansTest {
         "FIFTH, files, test -s, test -e, file /suil-released/checked",
         "FIFTH, sources, 'strip: 1', 'strip: 2', archive /suil-released/app",
         "SIXTH, files, test -s, test -e, file /suil-released/checked",
-        "SIXTH, sources, 'strip: 1', 'strip: 2', archive /suil-released/app"
+        "SIXTH, sources, 'strip: 1', 'strip: 2', archive /suil-released/app",
+        "SEVENTH, files, test -s, test -e, file /suil-released/checked",
+        "SEVENTH, sources, 'strip: 1', 'strip: 2', archive /suil-released/app"
     })
     void onlyAStepThatDiffersIsRefused(Release release, String module, String reviewed, String other, String step)
             throws IOException {
