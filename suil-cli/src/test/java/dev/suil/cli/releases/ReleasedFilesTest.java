@@ -57,8 +57,13 @@ final class ReleasedFilesTest {
         for (PastRun run : runs) {
             Path stored = run.folders().get(0);
             assertThat(values(RecordJson.line(run.record()))).containsAllEntriesOf(content(stored.resolve("run.json")));
-            assertThat(values(RecordJson.line(run.node("web").orElseThrow())))
-                    .containsAllEntriesOf(content(stored.resolve("web/record.json")));
+            Map<String, String> read = values(RecordJson.line(run.node("web").orElseThrow()));
+            if (run.outcomes("web").isPresent()) {
+                values(RecordJson.line(run.outcomes("web").orElseThrow()))
+                        .forEach((path, value) -> read.put("/outcomes" + path, value));
+                read.put("/outcomes", "{");
+            }
+            assertThat(read).containsAllEntriesOf(content(stored.resolve("web/record.json")));
             assertThat(run.config("web")).contains("port: 80");
         }
         assertThat(new FactsFolder(release.file("workspace")).host("web")).containsEntry("hostname", "web");
