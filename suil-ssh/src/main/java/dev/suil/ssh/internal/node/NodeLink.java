@@ -21,6 +21,7 @@ import dev.suil.ssh.internal.transport.Penalties;
 import dev.suil.ssh.internal.transport.SameHost;
 import dev.suil.ssh.internal.transport.Transport;
 import dev.suil.ssh.internal.transport.Transport.SshLogin;
+import dev.suil.ssh.internal.transport.config.ChangedHost;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -65,6 +66,11 @@ public final class NodeLink implements AutoCloseable {
 
     /** Whether the ordinary login has worked. From then on, no other one is tried. */
     private boolean proven;
+
+    /** Null until an apply begins. */
+    private @Nullable ChangedHost changed;
+
+    private boolean jumpHost;
 
     /**
      * A bootstrap login that got in.
@@ -258,9 +264,24 @@ public final class NodeLink implements AutoCloseable {
                         login.refusal()));
     }
 
+    /** Prepares {@link #readAgain}, while the connection still works. */
+    public void beforeChanges() throws TransportException {
+        if (changed == null) {
+            Deployment to = bootstrap == null ? deployment : bootstrap.settings();
+            changed = transport
+                    .identify(Objects.requireNonNull(to, "never connected"), connection())
+                    .orElse(null);
+        }
+    }
+
+    /** Whether {@link #readAgain} has found that this node is a jump host. */
+    public boolean isJumpHost() {
+        return jumpHost;
+    }
+
     /**
      * Logs in again and reads a section with root privileges, as the next run would: never with the bootstrap login,
-     * and never on a shared connection. Also works after {@link Interruption#stop}.
+     * and never on a shared connection to this host. Also works after {@link Interruption#stop}.
      *
      * @param limit the time limit for reading
      */
@@ -281,6 +302,7 @@ public final class NodeLink implements AutoCloseable {
 
     private Answer readOnce(Deployment to, @Nullable SameHost same, Section section, Duration limit)
             throws TransportException {
+        jumpHost = changed != null && transport.stopSharing(changed);
         Connection fresh = interruption.openLast(paced(
                 to,
                 () -> same == null

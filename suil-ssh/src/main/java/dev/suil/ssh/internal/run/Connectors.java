@@ -14,6 +14,7 @@ import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.transport.SameHost;
 import dev.suil.ssh.internal.transport.Transport;
+import dev.suil.ssh.internal.transport.config.ChangedHost;
 import dev.suil.ssh.internal.transport.local.LocalConnector;
 import dev.suil.ssh.internal.transport.mina.MinaConnector;
 import dev.suil.ssh.internal.transport.mina.SshClasses;
@@ -88,6 +89,20 @@ final class Connectors implements Transport {
         return usesSsh(deployment)
                 ? logIn(deployment, client -> client.connectAnew(deployment, reveal))
                 : connect(deployment, reveal);
+    }
+
+    @Override
+    public Optional<ChangedHost> identify(Deployment deployment, Connection open) throws TransportException {
+        return usesSsh(deployment) ? ssh(deployment).identify(deployment, open) : Optional.empty();
+    }
+
+    /** Other nodes may reach the host with another client. */
+    @Override
+    public synchronized boolean stopSharing(ChangedHost host) {
+        boolean builtIn = ssh.stopSharing(host);
+        boolean program = openSsh != null && openSsh.stopSharing(host);
+        boolean standIn = fallback != null && fallback.stopSharing(host);
+        return builtIn || program || standIn;
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.transport;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.transport.config.ChangedHost;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -33,6 +34,21 @@ public interface Transport extends AutoCloseable {
     default Connection connectAnew(Deployment deployment, Function<Deployment.Credential, String> reveal)
             throws TransportException {
         return connect(deployment, reveal);
+    }
+
+    /** Identifies the host of an open connection, for {@link #stopSharing}; empty if it is not reached over SSH. */
+    default Optional<ChangedHost> identify(Deployment deployment, Connection open) throws TransportException {
+        return Optional.empty();
+    }
+
+    /**
+     * Makes later logins connect to {@code host} again if it is their jump host, because an open connection survives a
+     * change that locks out new ones. Connections that are in use stay open.
+     *
+     * @return whether it has been a jump host in this run
+     */
+    default boolean stopSharing(ChangedHost host) {
+        return false;
     }
 
     /** The login that {@code deployment} leads to; empty if its SSH settings are not used. */

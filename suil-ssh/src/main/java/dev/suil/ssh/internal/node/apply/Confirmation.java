@@ -96,6 +96,9 @@ public final class Confirmation {
 
     /** Makes the host back up everything that is changed through {@code channel}. */
     void protect(ApplyChannel channel) throws TransportException {
+        if (!limit.isZero()) {
+            link.beforeChanges();
+        }
         channel.protect(limit);
     }
 
@@ -227,7 +230,7 @@ public final class Confirmation {
             } catch (TransportException e) {
                 boolean mayPass = e.kind() == Kind.UNREACHABLE || e.kind() == Kind.LOST;
                 if (!mayPass || System.nanoTime() > end || !pause(tries)) {
-                    return new Login(null, String.valueOf(e.getMessage()), JumpHost.isBlamed(e));
+                    return new Login(null, String.valueOf(e.getMessage()), JumpHost.isBlamed(e) && !link.isJumpHost());
                 }
             }
         }

@@ -32,7 +32,7 @@ public final class SshConfigReader {
     private final @Nullable String program;
 
     private final Map<String, String> environment;
-    private final Map<Asked, String> addresses = new ConcurrentHashMap<>();
+    private final Map<Asked, SshConfig> lastRead = new ConcurrentHashMap<>();
 
     private record Asked(SshAddress address, @Nullable String file) {}
 
@@ -57,7 +57,7 @@ public final class SshConfigReader {
         try {
             SshConfig config =
                     read(address.host(), address.user(), address.port(), file == null ? null : SshConfig.path(file));
-            addresses.put(new Asked(address, file), config.hostAndPort());
+            lastRead.put(new Asked(address, file), config);
             return config;
         } catch (IOException e) {
             throw new TransportException(
@@ -70,9 +70,13 @@ public final class SshConfigReader {
 
     /** The address and port of a node, as its configuration was last read. */
     public String address(Deployment node) throws TransportException {
+        return lastRead(node).hostAndPort();
+    }
+
+    SshConfig lastRead(Deployment node) throws TransportException {
         SshAddress address = new SshAddress(node.user(), node.host(), node.port());
-        @Nullable String known = addresses.get(new Asked(address, node.configFile()));
-        return known != null ? known : read(node, address).hostAndPort();
+        @Nullable SshConfig known = lastRead.get(new Asked(address, node.configFile()));
+        return known != null ? known : read(node, address);
     }
 
     /**

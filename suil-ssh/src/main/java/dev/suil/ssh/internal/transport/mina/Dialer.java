@@ -2,6 +2,7 @@ package dev.suil.ssh.internal.transport.mina;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Deployment;
+import dev.suil.ssh.Connection;
 import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
@@ -9,6 +10,7 @@ import dev.suil.ssh.internal.transport.Banner;
 import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.ssh.internal.transport.SameHost;
 import dev.suil.ssh.internal.transport.UnsupportedByClientException;
+import dev.suil.ssh.internal.transport.config.ChangedHost;
 import dev.suil.ssh.internal.transport.config.JumpHost;
 import dev.suil.ssh.internal.transport.config.SshAddress;
 import dev.suil.ssh.internal.transport.config.SshConfig;
@@ -265,5 +267,13 @@ final class Dialer {
 
     String address(Deployment deployment) throws TransportException {
         return configs.address(deployment);
+    }
+
+    ChangedHost identify(Deployment deployment, Connection open) throws TransportException {
+        return ChangedHost.of(deployment, open, configs);
+    }
+
+    boolean stopSharing(ChangedHost host) {
+        return jumpSessions.stopSharing(host);
     }
 }

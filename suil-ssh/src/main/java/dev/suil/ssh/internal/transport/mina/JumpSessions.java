@@ -1,6 +1,8 @@
 package dev.suil.ssh.internal.transport.mina;
 
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.transport.HostKey;
+import dev.suil.ssh.internal.transport.config.ChangedHost;
 import dev.suil.ssh.internal.transport.config.JumpHost;
 import dev.suil.ssh.internal.transport.mina.ConnectionLimiter.Attempted;
 import java.io.IOException;
@@ -9,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.apache.sshd.client.session.ClientSession;
 import org.apache.sshd.common.SshConstants;
 import org.apache.sshd.common.util.buffer.Buffer;
@@ -22,6 +25,9 @@ final class JumpSessions {
     private static final String KEEPALIVE = "keepalive@openssh.com";
 
     private final Map<JumpHost.Login, CompletableFuture<Optional<ClientSession>>> sessions = new ConcurrentHashMap<>();
+
+    /** The key of each jump host that was reached. */
+    private final Map<JumpHost, HostKey> keys = new ConcurrentHashMap<>();
 
     /** @param limit how long an open session may take to answer */
     ClientSession get(JumpHost.Login login, Duration limit, Attempted<ClientSession> logIn) throws TransportException {
@@ -48,6 +54,9 @@ final class JumpSessions {
             throws TransportException {
         try {
             ClientSession session = logIn.open();
+            keys.put(
+                    login.route().get(login.route().size() - 1),
+                    HostKeyCheck.describe(HostKeyCheck.plain(session.getServerKey())));
             own.complete(Optional.of(session));
             return session;
         } finally {
@@ -56,6 +65,13 @@ final class JumpSessions {
                 own.complete(Optional.empty());
             }
         }
+    }
+
+    /** Forgets the sessions with {@code host} and through it. Returns whether there ever was one. */
+    boolean stopSharing(ChangedHost host) {
+        Predicate<JumpHost> changed = jump -> host.is(jump, keys.get(jump));
+        sessions.keySet().removeIf(login -> login.route().stream().anyMatch(changed));
+        return keys.keySet().stream().anyMatch(changed);
     }
 
     /** The jump host may have rebooted since the last node, without closing its connections. */

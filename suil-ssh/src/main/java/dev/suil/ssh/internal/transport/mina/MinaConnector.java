@@ -7,6 +7,7 @@ import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.transport.LoginRetries;
 import dev.suil.ssh.internal.transport.SameHost;
 import dev.suil.ssh.internal.transport.Transport;
+import dev.suil.ssh.internal.transport.config.ChangedHost;
 import dev.suil.ssh.internal.transport.config.SshConfig;
 import java.io.IOException;
 import java.time.Duration;
@@ -72,6 +73,16 @@ public final class MinaConnector implements Transport {
     public Connection connect(Deployment deployment, SameHost same, Function<Deployment.Credential, String> reveal)
             throws TransportException {
         return open(deployment, same, reveal);
+    }
+
+    @Override
+    public Optional<ChangedHost> identify(Deployment deployment, Connection open) throws TransportException {
+        return Optional.of(dialer.identify(deployment, open));
+    }
+
+    @Override
+    public boolean stopSharing(ChangedHost host) {
+        return dialer.stopSharing(host);
     }
 
     @Override

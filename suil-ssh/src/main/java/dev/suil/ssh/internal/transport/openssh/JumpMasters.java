@@ -2,6 +2,8 @@ package dev.suil.ssh.internal.transport.openssh;
 
 import dev.suil.internal.workspace.FileTrees;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
+import dev.suil.ssh.internal.transport.HostKey;
+import dev.suil.ssh.internal.transport.config.ChangedHost;
 import dev.suil.ssh.internal.transport.config.JumpHost;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,6 +30,15 @@ final class JumpMasters implements AutoCloseable {
     private final Map<String, String> environment;
     private final Map<JumpHost.Login, Path> sockets = new HashMap<>();
 
+    /** Also the sockets that only earlier logins still use. */
+    private final Set<Path> all = new HashSet<>();
+
+    /** Each jump host that was reached, with its key if ssh has shown it. */
+    private final Map<JumpHost, @Nullable HostKey> keys = new HashMap<>();
+
+    /** By the node's name. */
+    private final Map<String, ChangedHost> changed = new HashMap<>();
+
     /** The sockets whose master a login is starting. */
     private final Set<Path> starting = new HashSet<>();
 
@@ -39,21 +50,39 @@ final class JumpMasters implements AutoCloseable {
         this.environment = environment;
     }
 
-    /** One login's use of a master. */
+    /** One login's use of the masters. */
     final class Use implements AutoCloseable {
+        private final List<Hop> route;
+        private final int firstNew;
         private final @Nullable Path socket;
         private final boolean starts;
 
-        private Use(@Nullable Path socket, boolean starts) {
+        /** @param firstNew from this hop on, no connection is shared */
+        private Use(List<Hop> route, int firstNew, @Nullable Path socket, boolean starts) {
+            this.route = route;
+            this.firstNew = firstNew;
             this.socket = socket;
             this.starts = starts;
         }
 
-        /** The options for the first jump host; empty if suil does not share it. */
-        List<String> options() {
-            return socket == null
-                    ? List.of()
-                    : List.of("ControlMaster=auto", "ControlPath=" + socket, "ControlPersist=" + IDLE_SECONDS);
+        /** The options with which a jump host of the route shares its connection. */
+        List<String> options(int hop) {
+            if (hop == 0 && socket != null) {
+                return List.of("ControlMaster=auto", "ControlPath=" + socket, "ControlPersist=" + IDLE_SECONDS);
+            } else if (hop >= firstNew || route.get(hop).fallback()) {
+                return List.of("ControlMaster=no", "ControlPath=none");
+            }
+            // a master that does not persist would end with this node, and take the connections of other nodes with it
+            return route.get(hop).config().isOff("controlpersist") ? List.of("ControlMaster=no") : List.of();
+        }
+
+        /** @param key null if ssh has used an open connection */
+        void reached(int hop, @Nullable HostKey key) {
+            synchronized (JumpMasters.this) {
+                if (key != null || !keys.containsKey(jumpHost(route.get(hop)))) {
+                    keys.put(jumpHost(route.get(hop)), key);
+                }
+            }
         }
 
         @Override
@@ -66,18 +95,24 @@ final class JumpMasters implements AutoCloseable {
         }
     }
 
-    /** Waits while another login starts the master for the first hop. */
-    synchronized Use use(Hop first) throws IOException {
-        if (closed || !canShare(first)) {
-            return new Use(null, false);
+    /**
+     * Waits while another login starts the master for the first hop.
+     *
+     * @param route the jump hosts, and then the node
+     */
+    synchronized Use use(List<Hop> route) throws IOException {
+        Hop first = route.get(0);
+        int firstNew = firstNew(route);
+        if (closed || firstNew == 0 || !canShare(first)) {
+            return new Use(route, firstNew, null, false);
         }
         if (folder == null) {
             folder = MasterLogin.privateFolder(environment);
         }
-        JumpHost.Login login =
-                JumpHost.Login.of(List.of(new JumpHost(first.address(), first.config())), first.deployment());
-        Path next = folder.resolve("j" + sockets.size());
+        JumpHost.Login login = JumpHost.Login.of(List.of(jumpHost(first)), first.deployment());
+        Path next = folder.resolve("j" + all.size());
         Path socket = sockets.computeIfAbsent(login, unknown -> next);
+        all.add(socket);
         boolean starts = !Files.exists(socket) && starting.add(socket);
         try {
             while (!starts && starting.contains(socket) && !Files.exists(socket)) {
@@ -86,7 +121,32 @@ final class JumpMasters implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        return new Use(socket, starts);
+        return new Use(route, firstNew, socket, starts);
+    }
+
+    /** The place of a changed node in its own route. From there on, the user's shared connections prove nothing. */
+    private int firstNew(List<Hop> route) {
+        ChangedHost node = changed.get(route.get(0).deployment().node());
+        int hop = 0;
+        while (hop < route.size() - 1 && (node == null || !is(node, jumpHost(route.get(hop))))) {
+            hop++;
+        }
+        return hop;
+    }
+
+    /** Gives later logins a new master for {@code host}. Returns whether it has been a jump host. */
+    synchronized boolean stopSharing(ChangedHost host) {
+        changed.put(host.node(), host);
+        sockets.keySet().removeIf(login -> is(host, login.route().get(0)));
+        return keys.keySet().stream().anyMatch(jump -> is(host, jump));
+    }
+
+    private boolean is(ChangedHost host, JumpHost jump) {
+        return host.is(jump, keys.get(jump));
+    }
+
+    private static JumpHost jumpHost(Hop hop) {
+        return new JumpHost(hop.address(), hop.config());
     }
 
     /** A ProxyCommand stays a child of the first login, and would end with it if suil gives that login up. */
@@ -108,7 +168,7 @@ final class JumpMasters implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
-        for (Path socket : sockets.values()) {
+        for (Path socket : all) {
             try {
                 new ControlSocket(socket).terminate();
             } catch (IOException e) {

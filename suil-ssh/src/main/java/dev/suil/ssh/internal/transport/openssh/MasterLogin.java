@@ -45,7 +45,7 @@ final class MasterLogin implements AutoCloseable {
     /** The jump hosts in the order in which they are reached, and then the node. */
     private final List<Hop> route;
 
-    private final List<String> shared;
+    private final JumpMasters.Use jumps;
     private final Hop node;
     private final Map<String, String> environment;
     private final UserTerminal user;
@@ -55,11 +55,10 @@ final class MasterLogin implements AutoCloseable {
     private boolean closed;
     private boolean keySufficed;
 
-    /** @param shared the options with which the first hop uses a master of suil; empty for none */
-    MasterLogin(List<Hop> route, List<String> shared, Map<String, String> environment, UserTerminal user)
+    MasterLogin(List<Hop> route, JumpMasters.Use jumps, Map<String, String> environment, UserTerminal user)
             throws IOException {
         this.route = route;
-        this.shared = shared;
+        this.jumps = jumps;
         this.node = route.get(route.size() - 1);
         this.environment = environment;
         this.user = user;
@@ -105,6 +104,9 @@ final class MasterLogin implements AutoCloseable {
             }
         }
         int last = route.size() - 1;
+        for (int i = 0; i < last; i++) {
+            jumps.reached(i, log(i).hostKey());
+        }
         SshLog log = log(last);
         keySufficed = log.keySufficed();
         MuxConnection connection = MuxConnection.own(node, folder.resolve("s"), log.hostKey(), prompts.askedUser());
@@ -133,7 +135,7 @@ final class MasterLogin implements AutoCloseable {
             Hop hop = route.get(i);
             List<String> options = new ArrayList<>(hop.options());
             options.addAll(trusts.get(i).options());
-            options.addAll(i == 0 && !shared.isEmpty() ? shared : sharing(hop));
+            options.addAll(hop.jump() ? jumps.options(i) : master());
             options.addAll(questions(hop, asks, keyOnly));
             options.add("ConnectTimeout=" + Hop.seconds(connectLimit(i)));
             if (i > 0) {
@@ -161,14 +163,8 @@ final class MasterLogin implements AutoCloseable {
         return command;
     }
 
-    private List<String> sharing(Hop hop) {
-        if (!hop.jump()) {
-            return List.of("ControlMaster=yes", "ControlPath=" + folder.resolve("s"), "ControlPersist=30");
-        } else if (hop.fallback()) {
-            return List.of("ControlMaster=no", "ControlPath=none");
-        }
-        // a master that does not persist would end with this node, and take the connections of other nodes with it
-        return hop.config().isOff("controlpersist") ? List.of("ControlMaster=no") : List.of();
+    private List<String> master() {
+        return List.of("ControlMaster=yes", "ControlPath=" + folder.resolve("s"), "ControlPersist=30");
     }
 
     private List<String> questions(Hop hop, boolean asks, boolean keyOnly) {

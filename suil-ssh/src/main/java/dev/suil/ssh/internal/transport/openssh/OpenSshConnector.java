@@ -11,6 +11,7 @@ import dev.suil.ssh.internal.transport.LoginRetries;
 import dev.suil.ssh.internal.transport.SameHost;
 import dev.suil.ssh.internal.transport.Transport;
 import dev.suil.ssh.internal.transport.UnsupportedByClientException;
+import dev.suil.ssh.internal.transport.config.ChangedHost;
 import dev.suil.ssh.internal.transport.config.JumpHost;
 import dev.suil.ssh.internal.transport.config.SshAddress;
 import dev.suil.ssh.internal.transport.config.SshConfig;
@@ -92,6 +93,16 @@ public final class OpenSshConnector implements Transport {
     public Connection connectAnew(Deployment deployment, Function<Credential, String> reveal)
             throws TransportException {
         return logIn(node(deployment), null, reveal);
+    }
+
+    @Override
+    public Optional<ChangedHost> identify(Deployment deployment, Connection open) throws TransportException {
+        return Optional.of(ChangedHost.of(deployment, open, configs));
+    }
+
+    @Override
+    public boolean stopSharing(ChangedHost host) {
+        return jumpMasters.stopSharing(host);
     }
 
     @Override
@@ -195,8 +206,8 @@ public final class OpenSshConnector implements Transport {
         Hop node = route.get(route.size() - 1);
         String who =
                 node.label() + " " + node.config().user() + " " + node.config().port();
-        try (JumpMasters.Use jump = jumpMasters.use(route.get(0));
-                MasterLogin login = new MasterLogin(route, jump.options(), environment, user)) {
+        try (JumpMasters.Use jump = jumpMasters.use(route);
+                MasterLogin login = new MasterLogin(route, jump, environment, user)) {
             logins.add(login);
             try {
                 if (closed.getCount() == 0) {

@@ -6,6 +6,7 @@ import dev.suil.ssh.Connection;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.transport.Transport;
 import dev.suil.ssh.internal.transport.UnsupportedByClientException;
+import dev.suil.ssh.internal.transport.config.ChangedHost;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -50,6 +51,11 @@ public final class OpenSshFallback implements AutoCloseable {
             }
         }
         return call.with(openSsh);
+    }
+
+    /** See {@link Transport#stopSharing}. */
+    public boolean stopSharing(ChangedHost host) {
+        return openSsh.stopSharing(host);
     }
 
     /** Whether ssh can ask the user for a passphrase. */
