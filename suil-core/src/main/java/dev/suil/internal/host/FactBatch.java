@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record FactBatch<K, V>(FactSource<K, V> source, List<K> keys) {
 
+    /** An answer grows with its question, so that its size limit is no limit on the number of resources. */
+    private static final int BYTES_FOR_A_KEY = 512;
+
     /** Slow sources that take no lock. Others stay in order, because package managers refuse to run twice at once. */
     private static final Set<String> ASIDE = Set.of("reply", "service.systemd", "package.apt", "file");
 
@@ -79,7 +82,8 @@ public record FactBatch<K, V>(FactSource<K, V> source, List<K> keys) {
                 Messages.text("FactBatch.facts", source.name()),
                 asking(() -> source.script(keys)),
                 isAside(),
-                shares());
+                shares(),
+                keys.size() * BYTES_FOR_A_KEY);
     }
 
     private <T> T asking(Supplier<T> code) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.suil.internal.support.data.WrittenNumber;
+import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.internal.support.text.Messages;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -28,7 +29,7 @@ public final class JsonTrees {
                 fields.writeTo(json);
                 json.writeEndObject();
             });
-            try (JsonParser parser = new JsonFactory().createParser(text.toByteArray())) {
+            try (JsonParser parser = StoredFormat.json().createParser(text.toByteArray())) {
                 parser.nextToken();
                 return object(parser, false);
             }

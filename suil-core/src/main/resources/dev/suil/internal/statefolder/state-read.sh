@@ -1,21 +1,21 @@
 # Functions that print the state of a host. They change nothing.
-#   read_memory      state.json. A file of more than 12 MiB is not from suil: it is cut, and refused as damaged
-#   read_journal     the journal of an apply that did not record its end. A newer state.json has replaced it
-#   read_pending     the pending handlers. A reboot is pending until the host restarts, which empties /run
-#   unit_files       a line for each of systemd's unit files, which differs after any change of the file
-#   read_last_apply  whether the host waits for a confirmation, or undid an apply. The next apply clears both
-#   read_waiting     a line if a process waits to undo an apply
-#   read_log TIME    the log of applies from that time on. Each entry starts with its time
-#   read_lines NAME  the file "triggers" or "steps", and the line "end"
-#   files_list PATH  the name of the list of the files that suil put into that folder
+#   read_memory SIZE   state.json. A file of more bytes is not from suil: it is cut, and so counts as damaged
+#   read_journal SIZE  the journal of an apply that did not record its end. A newer state.json has replaced it
+#   read_pending       the pending handlers. A reboot is pending until the host restarts, which empties /run
+#   unit_files         a line for each of systemd's unit files, which differs after any change of the file
+#   read_last_apply    whether the host waits for a confirmation, or undid an apply. The next apply clears both
+#   read_waiting       a line if a process waits to undo an apply
+#   read_log TIME      the log of applies from that time on. Each entry starts with its time
+#   read_lines NAME    the file "triggers" or "steps", and the line "end"
+#   files_list PATH    the name of the list of the files that suil put into that folder
 # shellcheck disable=SC2154,SC3013 # state-paths.sh sets the variables; every shell has -nt
 # shellcheck shell=sh
-read_memory() { [ ! -f "$state/state.json" ] || head -c 12582912 "$state/state.json"; }
+read_memory() { [ ! -f "$state/state.json" ] || head -c "$1" "$state/state.json"; }
 read_journal() {
   if [ -d "$state" ] && [ ! -x "$state" ]; then echo unreadable
   elif [ ! -f "$state/journal" ]; then :
   elif [ "$state/state.json" -nt "$state/journal" ]; then echo replaced
-  else tail -c 2097152 "$state/journal"
+  else tail -c "$1" "$state/journal"
   fi
 }
 unit_files() {

@@ -15,6 +15,8 @@ store() (
 store_memory() {
   printf '%s\n' "$1" | store state.json && { [ ! -e "$state/journal" ] || rm -f "$state/journal"; }
 }
+# Keeps state.json under the name $1, unless that is done. A link needs no room, and no readable content.
+keep_damaged_memory() { [ -e "$state/$1" ] || ln "$state/state.json" "$state/$1" || cp -p "$state/state.json" "$state/$1"; }
 store_steps() { printf %s "$1" | store steps && suil_flush_files "$state"; }
 
 # Appends lines to the journal. The empty line ends one that a full disk has cut off.

@@ -1,6 +1,5 @@
 package dev.suil.internal.state.memory;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.suil.internal.json.RecordJson;
@@ -48,12 +47,6 @@ public record HostMemory(
     /** The state of a host before its first apply. */
     public static final HostMemory NONE = new HostMemory(Map.of(), Map.of(), Set.of(), Map.of(), false);
 
-    /** The maximum total number of nodes across all lookups. It stops an untrusted host from exhausting the heap. */
-    private static final long MOST = 10_000_000;
-
-    /** The size at which {@code read_memory} truncates the file. */
-    private static final int LARGEST = 12 << 20;
-
     public HostMemory {
         digests = Collections.unmodifiableMap(new TreeMap<>(digests));
         resources = sorted(resources);
@@ -88,9 +81,6 @@ public record HostMemory(
      * @throws IOException if {@code json} is not a valid state file
      */
     public static HostMemory parse(byte[] json) throws IOException {
-        if (json.length > LARGEST) {
-            throw new IOException(Messages.text("HostMemory.tooLarge", LARGEST));
-        }
         Map<String, String> digests = new TreeMap<>();
         Map<String, Set<String>> resources = new TreeMap<>();
         Set<String> secrets = new TreeSet<>();
@@ -100,7 +90,7 @@ public record HostMemory(
         Map<String, Set<String>> asserts = new TreeMap<>();
         Optional<Ledger> ledger = Optional.empty();
         Map<String, String> received = new TreeMap<>();
-        try (JsonParser parser = new JsonFactory().createParser(json)) {
+        try (JsonParser parser = StoredFormat.json().createParser(json)) {
             expect(parser.nextToken(), JsonToken.START_OBJECT);
             while (parser.nextToken() != JsonToken.END_OBJECT) {
                 String field = parser.currentName();
@@ -137,8 +127,8 @@ public record HostMemory(
                 throw new IOException(Messages.text("HostMemory.unknownNodeList", position));
             }
             total += nodes.get(position).size();
-            if (total > MOST) {
-                throw new IOException(Messages.text("HostMemory.tooManyNodes", MOST));
+            if (total > StateSize.MOST_NODES) {
+                throw new IOException(Messages.text("HostMemory.tooManyNodes", StateSize.MOST_NODES));
             }
             expanded.put(lookup.getKey(), nodes.get(position));
         }

@@ -14,9 +14,11 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.HandlerRef;
 import dev.suil.resource.NodeContext;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param memory the state from earlier applies; {@link HostMemory#NONE} if it is missing or corrupt
  * @param format the format of that state; {@link #NO_STATE} if it is missing or corrupt
- * @param damage a message for the user if that state is corrupt; otherwise null
+ * @param damagedCopy the name under which an apply keeps that state if it is corrupt; otherwise null
  * @param unconfirmed whether the last apply is unconfirmed. If so, the host has undone it, or will do so unless another
  *     apply starts
  * @param undone the host's report if it undid the last apply automatically; otherwise null
@@ -36,7 +38,7 @@ public record Probe(
         Machine machine,
         HostMemory memory,
         long format,
-        @Nullable String damage,
+        @Nullable String damagedCopy,
         boolean unconfirmed,
         @Nullable String undone,
         String journal) {
@@ -48,12 +50,16 @@ public record Probe(
         List<Section> sections = new ArrayList<>(Machine.sections());
         sections.add(state());
         sections.add(lastApply());
-        sections.add(Section.sharing(Messages.text("Probe.journal"), StateFolder.reading("read_journal")));
+        sections.add(whole(Messages.text("Probe.journal"), "read_journal"));
         return sections;
     }
 
     public static Section state() {
-        return Section.sharing(Messages.text("Probe.state"), StateFolder.reading("read_memory"));
+        return whole(Messages.text("Probe.state"), "read_memory");
+    }
+
+    private static Section whole(String name, String function) {
+        return Section.sharing(name, StateFolder.reading(function + " " + StateSize.READ)).allowing(StateSize.READ);
     }
 
     /**
@@ -73,7 +79,7 @@ public record Probe(
     /** Returns a copy with the state that the run records give. Only format 0 kept the list of resources there. */
     public Probe withRecorded(HostMemory recorded) {
         return new Probe(
-                machine, recorded, recorded.resources().isEmpty() ? NO_STATE : 0, damage, unconfirmed, undone, journal);
+                machine, recorded, recorded.resources().isEmpty() ? NO_STATE : 0, damagedCopy, unconfirmed, undone, journal);
     }
 
     /** Returns the section that checks whether the host has undone, or will undo, an unconfirmed apply. */
@@ -98,25 +104,31 @@ public record Probe(
      * @throws dev.suil.SuilException if the OS name is invalid, or the state has a newer format
      */
     public static Probe parse(List<Answer> answers) {
-        HostMemory memory = HostMemory.NONE;
-        @Nullable String damage = null;
         byte[] state = answers.get(3).output().toArray();
         long format = checkFormat(state);
-        try {
-            memory = state.length == 0 ? HostMemory.NONE : HostMemory.parse(state);
-        } catch (IOException e) {
-            format = NO_STATE;
-            damage = Messages.text("Probe.damagedState");
-        }
+        Optional<HostMemory> memory = answers.get(3).status() == 0 ? memory(state) : Optional.empty();
         Answer last = answers.get(4);
         return new Probe(
                 Machine.parse(answers),
-                memory,
-                format,
-                damage,
+                memory.orElse(HostMemory.NONE),
+                memory.isPresent() ? format : NO_STATE,
+                memory.isPresent() ? null : "state.json.damaged-" + answers.get(3).output().sha256().substring(0, 8),
                 !last.text().isEmpty(),
                 undone(last),
-                answers.get(5).text().strip());
+                new String(answers.get(5).output().toArray(), StandardCharsets.UTF_8).strip());
+    }
+
+    private static Optional<HostMemory> memory(byte[] state) {
+        try {
+            return Optional.of(state.length == 0 ? HostMemory.NONE : HostMemory.parse(state));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** A message for the user if the state is corrupt; otherwise null. */
+    public @Nullable String damage() {
+        return damagedCopy == null ? null : Messages.text("Probe.damagedState", damagedCopy);
     }
 
     /** What suil has applied to the host, including the last apply if that did not record its end. */

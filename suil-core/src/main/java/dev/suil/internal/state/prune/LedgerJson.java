@@ -1,9 +1,9 @@
 package dev.suil.internal.state.prune;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import dev.suil.internal.json.JsonTrees;
 import dev.suil.internal.json.RecordJson;
+import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Removal;
 import java.io.IOException;
@@ -139,7 +139,7 @@ public final class LedgerJson {
 
     /** Reads the result of {@link #line}. */
     static LedgerChange change(String line) throws IOException {
-        try (JsonParser parser = new JsonFactory().createParser(line)) {
+        try (JsonParser parser = StoredFormat.json().createParser(line)) {
             parser.nextToken();
             Map<?, ?> stored = as(Map.class, JsonTrees.read(parser));
             return new LedgerChange(ledger(stored), Set.copyOf(texts(stored, "ended")), Map.of(), Map.of());

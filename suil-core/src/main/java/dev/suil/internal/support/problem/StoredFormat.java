@@ -2,6 +2,7 @@ package dev.suil.internal.support.problem;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import dev.suil.SuilException;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
@@ -27,11 +28,20 @@ public record StoredFormat(long format, @Nullable String suil) {
 
     public static final StoredFormat CURRENT = new StoredFormat(NUMBER, VERSION);
 
+    /** Makes parsers for stored files. Jackson would refuse to read a name or a string as long as it writes them. */
+    public static JsonFactory json() {
+        return new JsonFactory()
+                .setStreamReadConstraints(StreamReadConstraints.builder()
+                        .maxNameLength(Integer.MAX_VALUE)
+                        .maxStringLength(Integer.MAX_VALUE)
+                        .build());
+    }
+
     /** Reads the format of a JSON object. Its other keys can have any shape. */
     public static StoredFormat of(byte[] json) {
         long format = 1;
         @Nullable String suil = null;
-        try (JsonParser parser = new JsonFactory().createParser(json)) {
+        try (JsonParser parser = json().createParser(json)) {
             parser.nextToken();
             for (String key = parser.nextFieldName(); key != null; key = parser.nextFieldName()) {
                 parser.nextToken();

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class LastLookups {
 
     private final List<Path> newestFirst;
-    private final JsonFactory json = new JsonFactory();
+    private final JsonFactory json = StoredFormat.json();
 
     public LastLookups(Path workspace) {
         newestFirst = RunFolders.newestFirst(workspace);

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 public final class RecordReader {
 
     private static final ObjectMapper JSON =
-            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+            new ObjectMapper(StoredFormat.json()).disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     private RecordReader() {}
 

@@ -72,7 +72,7 @@ public final class RunRetention {
     /** The result in a record, or an empty string if the record is damaged. */
     private static String result(Path record) throws IOException {
         try {
-            return new ObjectMapper()
+            return new ObjectMapper(StoredFormat.json())
                     .readTree(Files.readAllBytes(record))
                     .path("result")
                     .asText();

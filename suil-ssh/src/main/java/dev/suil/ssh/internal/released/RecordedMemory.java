@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.released;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.suil.internal.state.memory.HostMemory;
@@ -56,7 +55,7 @@ public final class RecordedMemory {
         @Nullable Set<String> listed = null;
         Set<String> written = Set.of();
         Map<String, Set<String>> declared = new HashMap<>();
-        try (JsonParser parser = new JsonFactory().createParser(json)) {
+        try (JsonParser parser = StoredFormat.json().createParser(json)) {
             parser.nextToken();
             for (String key = parser.nextFieldName(); key != null; key = parser.nextFieldName()) {
                 parser.nextToken();

@@ -5,6 +5,7 @@ import dev.suil.internal.host.HostPrograms;
 import dev.suil.internal.host.Section;
 import dev.suil.internal.host.Sections;
 import dev.suil.internal.state.memory.HostMemory;
+import dev.suil.internal.state.memory.StateSize;
 import dev.suil.internal.state.undo.Undo;
 import dev.suil.internal.statefolder.StateFolder;
 import dev.suil.internal.support.text.Bundled;
@@ -308,7 +309,17 @@ public final class ApplyChannel implements AutoCloseable {
      * @throws ApplyRefusedException if the host cannot write it; the previous state is then preserved
      */
     public void remember(HostMemory memory) throws TransportException, ApplyRefusedException {
-        keep("keep store_memory " + Sh.quote(memory.json()));
+        String json = memory.json();
+        if (!StateSize.isReadable(memory, json)) {
+            throw new ApplyRefusedException(
+                    Messages.text("ApplyChannel.stateTooLarge"), Messages.text("Planning.stateSizeHint"));
+        }
+        keep("keep store_memory " + Sh.quote(json), json.length() < 1 << 20 ? LOCK : UNDO_LIMIT);
+    }
+
+    /** Keeps a state that cannot be read under another name, before {@link #remember} replaces it. */
+    public void keepDamagedState(String name) throws TransportException, ApplyRefusedException {
+        keep("keep keep_damaged_memory " + Sh.quote(name));
     }
 
     /** Replaces the host's file of {@code once} items and irreversible commands, like {@link #remember}. */

@@ -14,6 +14,15 @@ final class BadAnswerException extends IOException {
 
     /** Creates the exception for a response that exceeds the size limit. */
     static BadAnswerException endless() {
-        return new BadAnswerException(Messages.text("BadAnswerException.tooLarge", Frames.ANSWER >> 20));
+        return larger(Frames.ANSWER);
+    }
+
+    static BadAnswerException larger(long limit) {
+        return new BadAnswerException(Messages.text("BadAnswerException.tooLarge", limit >> 20));
+    }
+
+    /** For a response that a larger heap might hold. */
+    static BadAnswerException aboveHeap(long limit) {
+        return new BadAnswerException(Messages.text("BadAnswerException.aboveHeap", limit >> 20));
     }
 }

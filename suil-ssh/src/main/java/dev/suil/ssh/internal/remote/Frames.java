@@ -23,10 +23,13 @@ final class Frames {
     /** The maximum response size, in bytes. */
     static final int ANSWER = 16 << 20;
 
+    /** An answer needs several times its size while it is parsed. */
+    private static final int HEAP_SHARE = 8;
+
     private final InputStream in;
     private final byte[] buffer = new byte[FRAME];
     private final byte[] mark;
-    private int length;
+    private long length;
 
     /** @param in must support {@code mark}, because what follows a frame stays in it */
     Frames(InputStream in, Mark mark) {
@@ -47,6 +50,14 @@ final class Frames {
      * @throws BadAnswerException if the frame or the answer is too long
      */
     Optional<String> next(Sink sink) throws IOException {
+        return next(sink, 0);
+    }
+
+    /** @param free how many bytes up to that frame do not count, as far as the heap has room for them */
+    Optional<String> next(Sink sink, int free) throws IOException {
+        long allowance = Math.min(free, Runtime.getRuntime().maxMemory() / HEAP_SHARE);
+        long limit = ANSWER + allowance;
+        long before = length;
         Line line = new Line();
         boolean newline = false;
         boolean start = true;
@@ -69,13 +80,16 @@ final class Frames {
                 length += next - from;
                 line.write(buffer, from, end - from);
                 boolean frame = start && line.startsWith(mark);
-                if (length > ANSWER) {
-                    throw BadAnswerException.endless();
+                if (length > limit) {
+                    throw allowance < free
+                            ? BadAnswerException.aboveHeap(limit)
+                            : BadAnswerException.larger(limit);
                 } else if (frame && line.size() >= FRAME) {
                     throw new BadAnswerException(Messages.text("Frames.statusLineTooLong", FRAME >> 10));
                 } else if (frame && complete) {
                     in.reset();
                     in.skipNBytes(next);
+                    length = Math.max(before, length - allowance);
                     return Optional.of(line.text(mark.length));
                 } else if (complete || line.size() >= PIECE) {
                     hand(line, newline, sink);

@@ -78,7 +78,7 @@ public final class Reading {
         try {
             String begin = frames.next((bytes, length) -> {}).orElse("");
             ByteArrayOutputStream output = new ByteArrayOutputStream();
-            String end = frames.next((bytes, length) -> output.write(bytes, 0, length))
+            String end = frames.next((bytes, length) -> output.write(bytes, 0, length), section.allowance())
                     .orElse("");
             if (begin.isEmpty() || end.isEmpty()) {
                 throw shell.ended();

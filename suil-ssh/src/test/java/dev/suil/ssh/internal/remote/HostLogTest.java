@@ -13,6 +13,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,13 +48,42 @@ final class HostLogTest {
 
     @ParameterizedTest
     @MethodSource(SHELLS)
-    void corruptOrOversizedHostStateIsIgnoredAndReported(String shell) throws Exception {
+    void corruptHostStateIsIgnoredAndReported(String shell) throws Exception {
         Files.writeString(folder.resolve("state.json"), "{\"digests\": ");
         assertThat(probe(shell).memory()).isEqualTo(HostMemory.NONE);
         assertThat(probe(shell).damage()).contains("/var/lib/suil/state.json");
+    }
 
-        Files.writeString(folder.resolve("state.json"), "{\"x\": \"" + "x".repeat(13 << 20) + "\"}");
-        assertThat(probe(shell).damage()).contains("/var/lib/suil/state.json");
+    @ParameterizedTest
+    @MethodSource(SHELLS)
+    void stateAndJournalAreReadWholeAboveTheLimitOfAResponse(String shell) throws Exception {
+        String name = "n".repeat(60_000);
+        String value = "v".repeat(21 << 20);
+        Files.writeString(
+                folder.resolve("state.json"),
+                HostMemory.NONE.withReceived(Map.of(name, value)).json());
+        Files.writeString(folder.resolve("journal"), "planned 1\n" + value);
+
+        Probe probe = probe(shell);
+
+        assertThat(probe.memory().received().equals(Map.of(name, value))).isTrue();
+        assertThat(probe.journal().length()).isEqualTo("planned 1\n".length() + value.length());
+    }
+
+    @ParameterizedTest
+    @MethodSource(SHELLS)
+    void stateThatCouldNotBeReadAgainIsNotWritten(String shell) throws Exception {
+        Set<String> nodes = IntStream.range(0, 5_000).mapToObj(i -> "n" + i).collect(Collectors.toSet());
+        Map<String, Set<String>> lookups =
+                IntStream.range(0, 2_001).boxed().collect(Collectors.toMap(i -> "m.l" + i, i -> nodes));
+
+        try (ApplyChannel channel = open(shell)) {
+            channel.remember(MEMORY);
+            assertThatThrownBy(() -> channel.remember(new HostMemory(Map.of(), Map.of(), Set.of(), lookups, false)))
+                    .hasMessageContaining("too large to be read again");
+        }
+
+        assertThat(probe(shell).memory()).isEqualTo(MEMORY);
     }
 
     @ParameterizedTest

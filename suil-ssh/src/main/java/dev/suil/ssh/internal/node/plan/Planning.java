@@ -6,6 +6,7 @@ import dev.suil.internal.plan.HandlerOrder;
 import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.released.UpgradeWarnings;
 import dev.suil.internal.resolve.ResolvedRun;
+import dev.suil.internal.state.memory.StateSize;
 import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.NodePlan;
@@ -28,6 +29,7 @@ import dev.suil.ssh.internal.record.LeftoverCache;
 import dev.suil.ssh.internal.released.NewlyReadFiles;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -135,6 +137,10 @@ public final class Planning {
     private void refuse(Inspection found, NodePlanner.Result planned, NodePlan work) throws NodeFailure {
         if (!work.isEmpty()) {
             SuilException.throwIfAny(planned.narrowed());
+        }
+        Optional<String> tooLarge = StateSize.refusal(found.probe().ledger(), planned.desired());
+        if (tooLarge.isPresent()) {
+            throw new NodeFailure(FailureCode.WOULD_FAIL, tooLarge.get(), Messages.text("Planning.stateSizeHint"));
         }
         List<Problem> problems = new ArrayList<>(work.problems());
         SimulatedHost simulated = found.probe().machine().simulated();

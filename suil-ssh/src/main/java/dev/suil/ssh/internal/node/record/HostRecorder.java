@@ -265,6 +265,10 @@ public final class HostRecorder {
         if (!paths.isEmpty()) {
             channel.releaseOriginals(paths);
         }
+        @Nullable String copy = found.probe().damagedCopy();
+        if (copy != null) {
+            channel.keepDamagedState(copy);
+        }
         channel.remember(fresh);
     }
 
