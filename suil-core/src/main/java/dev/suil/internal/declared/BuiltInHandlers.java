@@ -84,6 +84,16 @@ public final class BuiltInHandlers {
                 """.formatted(service, service) + operation.script()));
     }
 
+    /** Starts a service, unless it runs. */
+    public static Operation startIfDown(String service) {
+        String name = Sh.quote(service);
+        return Operation.of("start " + service, """
+                if [ -e /run/openrc/softlevel ]; then ! rc-service %s status >/dev/null 2>&1 || exit 0
+                elif command -v systemctl >/dev/null 2>&1; then ! systemctl is-active -q -- %s || exit 0
+                fi
+                """.formatted(name, name) + script(service, "restart", "restart"));
+    }
+
     /** The script detects the init system on the node, since an earlier operation may install the service. */
     private static String script(String service, String systemd, String other) {
         String name = Sh.quote(service);

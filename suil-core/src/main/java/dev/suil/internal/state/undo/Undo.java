@@ -145,7 +145,7 @@ public final class Undo {
      * @param entries the entries of the journal to restore, each with whether the host keeps its rejected files
      * @param logged the units whose log is wanted
      * @param served the units to stop if they did not run before the apply
-     * @param more calls from {@link #halting} and {@link #returning}
+     * @param more calls from {@link #halting}, {@link #needing} and {@link #returning}
      */
     public static String rollback(
             Map<Integer, Boolean> entries, Set<String> logged, Set<String> served, List<String> more) {
@@ -159,6 +159,11 @@ public final class Undo {
     /** The call that stops a unit which this apply has started. */
     public static String halting(String unit, boolean disable) {
         return disable ? call("halted", unit, "disabled") : call("halted", unit);
+    }
+
+    /** The call that asks whether a unit which ran before this apply is down. */
+    public static String needing(String unit) {
+        return call("needed", unit);
     }
 
     /** The calls that bring back the services and packages of something that was pruned. */

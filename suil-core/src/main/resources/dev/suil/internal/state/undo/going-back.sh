@@ -6,6 +6,7 @@
 #   back ENTRY       restore it
 #   rejected ENTRY   restore it, and keep its files as they are now
 #   served UNIT      stop the unit if it did not run before, and print "stopped UNIT"
+#   needed UNIT      print "down UNIT" if the unit ran before, and does not now
 #   halted UNIT      stop the unit, and disable it too if the word "disabled" follows. Prints "stopped UNIT"
 #   returned UNIT    once the files are back, give the unit its old state
 #   reinstalled      install the packages again that this apply has removed
@@ -83,4 +84,12 @@ served() {
     fi </dev/null >/dev/null 2>&1
     printf 'stopped %s\n' "$1"
   done <"$undo/services"
+} 2>/dev/null
+
+needed() {
+  unit=$1
+  ! has_systemd || unit=$(suil_property Id "$1")
+  awk -v unit="$unit" '$1 == unit && $2 == "active" { ran = 1 } END { exit !ran }' "$undo/services" || return 0
+  if has_systemd; then systemctl -q is-active -- "$unit"; else rc-service -q "$unit" status; fi </dev/null >/dev/null ||
+    printf 'down %s\n' "$1"
 } 2>/dev/null

@@ -180,7 +180,10 @@ final class Tasks {
                     .forEach(unit -> calls.add(Undo.listening(unit)));
         }
         if (Desired.handler(units.desired(), handler).isPresent()) {
-            units.startedBy(handler).forEach(unit -> calls.add(Undo.allowingStart(unit)));
+            units.startedBy(handler).forEach(unit -> {
+                calls.addAll(Undo.savingHandler(unit));
+                calls.add(Undo.allowingStart(unit));
+            });
         }
         return calls;
     }

@@ -197,6 +197,10 @@ record Rollback(NodeSession session, CheckedPlan plan, OperationRunner runner, B
         List<String> more = new ArrayList<>();
         successors().forEach((unit, disable) -> more.add(Undo.halting(unit, disable)));
         pruned.forEach(entry -> Undo.returning(entry.footprint()).forEach(more::add));
+        notified(selected)
+                .flatMap(handler -> notStartedBy(handler.handler()))
+                .distinct()
+                .forEach(service -> more.add(Undo.needing(service)));
         // Other services may have been started for these files, such as a new worker.
         Stream<HandlerRef> started =
                 Stream.concat(serving.stream(), notified(selected).map(PlannedHandler::handler));
@@ -246,7 +250,7 @@ record Rollback(NodeSession session, CheckedPlan plan, OperationRunner runner, B
             try {
                 List<String> services = blame.units().startedBy(name).toList();
                 if (services.isEmpty() || !services.stream().allMatch(report::isStopped)) {
-                    runner.recover(name, handler.operation(), List.of(name.toString()));
+                    runAgain(handler, notStartedBy(name).filter(report::isDown).toList());
                     ran.add(handler);
                 }
             } catch (NodeFailure e) {
@@ -266,6 +270,34 @@ record Rollback(NodeSession session, CheckedPlan plan, OperationRunner runner, B
                             () -> report.ran(name));
         }
         updatePending(restored);
+    }
+
+    /** The services that a handler may leave down. Only suil's own reload and restart are sure to start theirs. */
+    private Stream<String> notStartedBy(HandlerRef handler) {
+        return blame.units().service(handler).findAny().isPresent()
+                ? Stream.empty()
+                : blame.units().startedBy(handler);
+    }
+
+    /** A handler may skip a service that is down, or fail on it. So suil starts those that ran before the apply. */
+    private void runAgain(PlannedHandler handler, List<String> down) throws NodeFailure, TransportException {
+        HandlerRef name = handler.handler();
+        boolean failed = false;
+        try {
+            runner.recover(name, handler.operation(), List.of(name.toString()));
+        } catch (NodeFailure e) {
+            if (down.isEmpty()) {
+                throw e;
+            }
+            failed = true;
+        }
+        for (String service : down) {
+            Operation start = BuiltInHandlers.startIfDown(service);
+            runner.recover(new HandlerRef(name.module(), start.summary()), start, List.of());
+        }
+        if (failed) {
+            runner.recover(name, handler.operation(), List.of(name.toString()));
+        }
     }
 
     /**

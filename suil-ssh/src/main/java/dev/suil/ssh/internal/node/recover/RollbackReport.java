@@ -30,6 +30,7 @@ final class RollbackReport {
     private final List<String> lines = new ArrayList<>();
     private final List<String> log = new ArrayList<>();
     private final Set<String> stopped = new LinkedHashSet<>();
+    private final Set<String> down = new LinkedHashSet<>();
     private final List<String> left = new ArrayList<>();
     private String kept = "";
     private boolean failed;
@@ -47,6 +48,7 @@ final class RollbackReport {
             switch (line.split(" ", 2)[0]) {
                 case "log" -> log.add(text);
                 case "stopped" -> stopped.add(text);
+                case "down" -> down.add(text);
                 case "left" -> left.add(text);
                 case "note" -> notes.add(text);
                 case "kept" -> kept = text;
@@ -90,6 +92,11 @@ final class RollbackReport {
 
     boolean isStopped(String service) {
         return stopped.contains(service);
+    }
+
+    /** Whether the service ran before the apply, and did not when the files were restored. */
+    boolean isDown(String service) {
+        return down.contains(service);
     }
 
     /**
