@@ -19,7 +19,6 @@ import dev.suil.cli.render.WrappingStream;
 import dev.suil.internal.secret.SecretException;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.ssh.internal.transport.ChildEnvironment;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -90,7 +89,6 @@ final class Dispatcher {
         @Nullable Invocation invocation = null;
         try {
             invocation = new Invocation(parsed, context, out, err, directory(parsed), Main::run, null);
-            ChildEnvironment.hideSecretsOf(invocation.workspace());
             return command.run(invocation);
         } catch (CommandException e) {
             return errors.report(e, name, json);

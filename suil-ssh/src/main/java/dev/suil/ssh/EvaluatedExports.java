@@ -66,11 +66,10 @@ public final class EvaluatedExports {
     }
 
     private static ObjectNode evaluate(OpenWorkspace workspace, Map<String, Value> exports) {
-        ChildEnvironment.hideSecretsOf(workspace.root());
         Directory directory = ModuleSchemas.typed(
                 WorkspaceFacade.layered(workspace), workspace.resolve(Run.all().scope(Run.Scope.WORKSPACE)));
         ObjectNode results = Exports.evaluate(directory, exports);
-        results.setAll(NixEvaluation.exports(WorkspaceFacade.layered(workspace), directory, exports));
+        results.setAll(NixEvaluation.exports(WorkspaceFacade.layered(workspace), directory, exports, ChildEnvironment.of(workspace.root())));
         return results;
     }
 

@@ -82,8 +82,7 @@ public final class GitDiff {
      * @throws SuilException if Git lacks a revision, the new one is no workspace, or neither has a node
      */
     public WorkspaceDiff between(String from, @Nullable String to, Run run, @Nullable OsFacts os) throws IOException {
-        ChildEnvironment.hideSecretsOf(workspace);
-        try (RevisionCopies copies = new RevisionCopies(workspace, environment)) {
+        try (RevisionCopies copies = new RevisionCopies(workspace, environment, ChildEnvironment.of(workspace, run))) {
             String[] range = to == null ? from.split("\\.{2,3}", 2) : new String[] {from, to};
             String first = range[0].isEmpty() ? "HEAD" : range[0];
             String last = range.length == 1 ? null : range[1].isEmpty() ? "HEAD" : range[1];

@@ -6,7 +6,6 @@ import dev.suil.internal.workspace.CacheFolder;
 import dev.suil.problem.Problem;
 import dev.suil.ssh.internal.git.AutoUpdate;
 import dev.suil.ssh.internal.git.Installation;
-import dev.suil.ssh.internal.transport.ChildEnvironment;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -80,7 +79,6 @@ public final class GitModules {
      * @throws SuilException if the folder does not exist
      */
     public static GitModules of(Path workspace) {
-        ChildEnvironment.hideSecretsOf(workspace);
         return new GitModules(
                 Rejections.requireFolder(workspace), CacheFolder.standard(System.getenv()), System.getenv());
     }

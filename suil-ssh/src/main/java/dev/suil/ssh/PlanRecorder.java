@@ -3,12 +3,14 @@ package dev.suil.ssh;
 import dev.suil.Directory;
 import dev.suil.PhaseRule;
 import dev.suil.Run;
+import dev.suil.data.Secret;
 import dev.suil.internal.json.RunJson;
 import dev.suil.internal.plan.NodeGroups;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.revision.Revision;
 import dev.suil.internal.step.NodeFacts;
+import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.problem.KeptCauses;
 import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.internal.support.text.Messages;
@@ -17,6 +19,7 @@ import dev.suil.ssh.internal.git.WorkspaceCommit;
 import dev.suil.ssh.internal.record.PlannedNodes;
 import dev.suil.ssh.internal.released.ReleasedPlan;
 import dev.suil.ssh.internal.run.PlannedRun;
+import dev.suil.ssh.internal.transport.ChildEnvironment;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,6 +32,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -138,7 +142,12 @@ public final class PlanRecorder implements RunListener {
     private SavedPlan recorded(Map<String, String> messages, Function<Run, Map<String, Object>> selection) {
         Directory whole = Objects.requireNonNull(directory, "the run has not started");
         WorkspaceData data = ResolvedRun.of(whole).workspace();
-        Optional<WorkspaceCommit> commit = WorkspaceCommit.of(data == null ? new Revision(workspace) : data.revision());
+        Revision revision = data == null ? new Revision(workspace) : data.revision();
+        ChildEnvironment children = ChildEnvironment.of(revision.root(), whole.run());
+        children.hide(whole.nodes().stream()
+                .flatMap(node -> Contents.leaves(node.config()))
+                .flatMap(leaf -> leaf instanceof Secret secret ? Stream.of(secret) : Stream.empty()));
+        Optional<WorkspaceCommit> commit = WorkspaceCommit.of(revision, children);
         return new SavedPlan(
                 selection.apply(whole.run()),
                 commit.map(WorkspaceCommit::id).orElse(null),

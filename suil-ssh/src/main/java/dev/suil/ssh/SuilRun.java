@@ -16,7 +16,6 @@ import dev.suil.ssh.internal.run.EachHost;
 import dev.suil.ssh.internal.run.PlannedRun;
 import dev.suil.ssh.internal.run.RunEngine;
 import dev.suil.ssh.internal.run.RunInputs;
-import dev.suil.ssh.internal.transport.ChildEnvironment;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -63,9 +62,8 @@ public final class SuilRun {
      * @param workspace the workspace, with its files as they were when it was opened
      */
     public static SuilRun of(OpenWorkspace workspace, Run run, RunSettings settings) {
-        ChildEnvironment.hideSecretsOf(
-                Objects.requireNonNull(workspace, "workspace").root());
-        ChildEnvironment.hideSecretsOf(Objects.requireNonNull(run, "run"));
+        Objects.requireNonNull(workspace, "workspace");
+        Objects.requireNonNull(run, "run");
         return new SuilRun(workspace, run, settings, new Interruption());
     }
 

@@ -12,6 +12,7 @@ import dev.suil.data.Origin;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.TextFiles;
 import dev.suil.problem.Problem;
+import dev.suil.ssh.internal.transport.ChildEnvironment;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -75,7 +76,7 @@ final class EditCommand implements Subcommand {
         Editor editor = Editor.of(invocation.context().env());
         String text = file.text();
         while (true) {
-            editor.edit(copy.path());
+            editor.edit(copy.path(), ChildEnvironment.of(invocation.workspace()));
             byte[] saved = copy.read();
             String now = withoutHead(TextFiles.withoutMark(new String(saved, StandardCharsets.UTF_8)));
             try {

@@ -22,6 +22,7 @@ import dev.suil.problem.Problem;
 import dev.suil.ssh.internal.nix.NixRun;
 import dev.suil.ssh.internal.text.Colours;
 import dev.suil.ssh.internal.text.Wrapping;
+import dev.suil.ssh.internal.transport.ChildEnvironment;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -211,7 +212,7 @@ public record Invocation(
         if (context.terminal() && text.lines().count() >= terminal().rows()) {
             out.flush();
             if (Pager.of(settings(), context.env())
-                    .filter(pager -> pager.show(text))
+                    .filter(pager -> pager.show(text, ChildEnvironment.of(workspace())))
                     .isPresent()) {
                 return;
             }

@@ -110,18 +110,18 @@ public final class Editor {
      *
      * @throws CommandException if the editor cannot be started or fails
      */
-    public void edit(Path file) {
+    public void edit(Path file, ChildEnvironment children) {
         ProcessBuilder builder =
                 new ProcessBuilder("/bin/sh", "-c", withoutCopies() + " \"$@\"", command, file.toString()).inheritIO();
         builder.environment().clear();
         builder.environment().putAll(env);
-        ChildEnvironment.clean(builder.environment());
+        children.clean(builder.environment());
         int exit = SignalHandling.calling(() -> {}, () -> run(builder));
         if (exit != 0) {
             throw new CommandException(
                     ExitCode.FAILED,
                     Messages.text("Editor.failed", command, exit),
-                    exit == 127 || exit == 126 ? Messages.text("Editor.programHint") : null);
+                    exit == 127 || exit == 126 ? Messages.text("Editor.programHint") : children.note().orElse(null));
         }
     }
 

@@ -48,14 +48,14 @@ public final class Pager {
      *
      * @return false if the pager does not exist
      */
-    public boolean show(String text) {
+    public boolean show(String text, ChildEnvironment children) {
         ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", command)
                 .redirectOutput(ProcessBuilder.Redirect.INHERIT)
                 .redirectError(ProcessBuilder.Redirect.INHERIT);
         builder.environment().clear();
         builder.environment().putAll(env);
         builder.environment().putIfAbsent("LESS", "FRX"); // quit if the text fits, show colours, keep it on screen
-        ChildEnvironment.clean(builder.environment());
+        children.clean(builder.environment());
         return SignalHandling.calling(() -> {}, () -> run(builder, text));
     }
 

@@ -2,6 +2,7 @@ package dev.suil.cli.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +29,7 @@ final class EditorTest {
                 "#!/bin/sh\nprintf '%s ' \"$*\" >'" + arguments + "'\nexit 0\nexec /usr/bin/vim \"$@\"\n");
         assertThat(vi.toFile().setExecutable(true)).isTrue();
 
-        Editor.of(Map.of("EDITOR", command, "PATH", folder + ":/usr/bin:/bin")).edit(folder.resolve("file"));
+        Editor.of(Map.of("EDITOR", command, "PATH", folder + ":/usr/bin:/bin")).edit(folder.resolve("file"), ChildEnvironment.withoutWorkspace());
 
         assertThat(arguments).content().contains("-n -i NONE", "/file");
     }

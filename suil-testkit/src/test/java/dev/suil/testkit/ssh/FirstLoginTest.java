@@ -8,6 +8,7 @@ import dev.suil.ssh.Connection;
 import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.SameHost;
 import dev.suil.ssh.internal.transport.Transport;
 import dev.suil.ssh.internal.transport.mina.MinaConnector;
@@ -43,7 +44,7 @@ class FirstLoginTest {
 
     private final Transport builtIn = new MinaConnector();
     private final List<String> notices = new ArrayList<>();
-    private OpenSshFallback fallback = new OpenSshFallback(Map.of(), false, notices::add);
+    private OpenSshFallback fallback = new OpenSshFallback(Map.of(), ChildEnvironment.withoutWorkspace(), false, notices::add);
 
     @TempDir
     Path folder = Path.of("");
@@ -93,7 +94,7 @@ class FirstLoginTest {
         String home = System.setProperty("user.home", folder.toString());
         try (SshServer open = SshServer.setUpDefaultServer();
                 Transport openSsh = OpenSshConnectorTest.unattended();
-                Transport attended = new MinaConnector(SshCredentials.ofUser(), deployment -> true)) {
+                Transport attended = new MinaConnector(SshCredentials.ofUser(), deployment -> true, ChildEnvironment.withoutWorkspace())) {
             open.setHost("127.0.0.1");
             open.setKeyPairProvider(new SimpleGeneratorHostKeyProvider());
             open.setUserAuthFactories(List.of(UserAuthNoneFactory.INSTANCE));
@@ -119,7 +120,7 @@ class FirstLoginTest {
         Path program = Files.writeString(folder.resolve("askpass"), "#!/bin/sh\necho right\n");
         site.run("chmod", "+x", program);
         fallback = new OpenSshFallback(
-                Map.of("SSH_ASKPASS", program.toString(), "SSH_ASKPASS_REQUIRE", "force"), false, notices::add);
+                Map.of("SSH_ASKPASS", program.toString(), "SSH_ASKPASS_REQUIRE", "force"), ChildEnvironment.withoutWorkspace(), false, notices::add);
         logsIn(site.to("web"));
         assertThat(notices).singleElement().asString().contains("openssh", "passphrase");
     }

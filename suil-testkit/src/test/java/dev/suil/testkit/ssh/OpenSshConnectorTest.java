@@ -1,5 +1,6 @@
 package dev.suil.testkit.ssh;
 
+import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.Transport;
 import dev.suil.ssh.internal.transport.openssh.OpenSshConnector;
 import dev.suil.testing.Needs;
@@ -17,7 +18,7 @@ class OpenSshConnectorTest {
 
     /** A connector that never asks the person who runs the tests. */
     static Transport unattended() {
-        return new OpenSshConnector(Map.of(), false);
+        return new OpenSshConnector(Map.of(), ChildEnvironment.withoutWorkspace(), false);
     }
 
     @Nested

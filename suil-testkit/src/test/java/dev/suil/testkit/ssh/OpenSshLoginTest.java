@@ -9,6 +9,7 @@ import dev.suil.ssh.Connection;
 import dev.suil.ssh.Exec;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.SameHost;
 import dev.suil.ssh.internal.transport.Transport;
 import dev.suil.ssh.internal.transport.mina.MinaConnector;
@@ -104,7 +105,7 @@ class OpenSshLoginTest {
         Map<String, String> environment = Map.of("SSH_ASKPASS", askpass.toString(), "SSH_ASKPASS_REQUIRE", "force");
         try (EmbeddedNode node = EmbeddedNode.builder().password(PASSWORD).start();
                 EmbeddedNode bastion = EmbeddedNode.builder().password("123456").start();
-                Transport attended = new OpenSshConnector(environment, false)) {
+                Transport attended = new OpenSshConnector(environment, ChildEnvironment.withoutWorkspace(), false)) {
             TestSettings way = TestSettings.of(node.deployment())
                     .key(null)
                     .knownHosts(node.knownHosts(), bastion.knownHosts())

@@ -10,6 +10,7 @@ import dev.suil.problem.ProblemCode;
 import dev.suil.ssh.GitModules.Moved;
 import dev.suil.ssh.GitModules.UpdateResult;
 import dev.suil.ssh.internal.git.GitProgram.GitException;
+import dev.suil.ssh.internal.transport.ChildEnvironment;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,7 +39,7 @@ public final class AutoUpdate {
         if (!file.problems().isEmpty()) {
             throw new SuilException(file.problems());
         }
-        GitProgram git = new GitProgram(environment);
+        GitProgram git = new GitProgram(environment, ChildEnvironment.of(workspace));
         Map<String, @Nullable Remote> remotes = new HashMap<>();
         Map<String, ModulesFileEdit.Move> moves = new LinkedHashMap<>();
         List<Moved> moved = new ArrayList<>();

@@ -25,9 +25,10 @@ final class CheckoutHistory {
     private static final int COMPARED = 1000;
 
     private final Path workspace;
-    private final GitProgram git = GitProgram.offline();
+    private final GitProgram git;
 
-    CheckoutHistory(Path workspace) {
+    CheckoutHistory(Path workspace, GitProgram git) {
+        this.git = git;
         this.workspace = workspace;
     }
 

@@ -7,6 +7,7 @@ import dev.suil.internal.state.prune.Revisions;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.internal.git.GitProgram.GitException;
+import dev.suil.ssh.internal.transport.ChildEnvironment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,12 +70,13 @@ public final class GitCheckout implements Revisions {
             @Nullable String error) {}
 
     /** @param machine the name of this machine */
-    public GitCheckout(Revision revision, String machine) {
+    public GitCheckout(Revision revision, String machine, ChildEnvironment children) {
+        GitProgram git = GitProgram.offline(children);
         this.revision = revision;
         this.workspace = revision.folder();
-        this.history = new CheckoutHistory(revision.folder());
-        this.gaps = new CheckoutGaps(revision, new GitFromProgram());
-        this.olderSubmodules = new OlderSubmodules(revision.folder(), gaps);
+        this.history = new CheckoutHistory(revision.folder(), git);
+        this.gaps = new CheckoutGaps(revision, new GitFromProgram(children));
+        this.olderSubmodules = new OlderSubmodules(revision.folder(), gaps, git);
         this.place = CheckoutHistory.digest(
                 machine + " " + revision.root().toAbsolutePath().normalize());
     }

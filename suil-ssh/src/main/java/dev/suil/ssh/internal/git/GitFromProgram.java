@@ -2,6 +2,7 @@ package dev.suil.ssh.internal.git;
 
 import dev.suil.internal.revision.CheckoutGaps;
 import dev.suil.ssh.internal.git.GitProgram.GitException;
+import dev.suil.ssh.internal.transport.ChildEnvironment;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,7 +15,11 @@ import java.util.TreeMap;
 /** Answers by running {@code git}. It fetches nothing. */
 public final class GitFromProgram implements CheckoutGaps.Git {
 
-    private final GitProgram git = GitProgram.offline();
+    private final GitProgram git;
+
+    public GitFromProgram(ChildEnvironment children) {
+        this.git = GitProgram.offline(children);
+    }
 
     @Override
     public Map<String, String> moved(Path repository, List<String> submodules) throws IOException {

@@ -21,9 +21,9 @@ import java.util.stream.Stream;
  * Runs the local {@code git} program with the user's configuration and credentials. It cannot ask for input, run hooks,
  * or use protocols other than https, ssh, git and file.
  *
- * @param environment its environment variables
+ * @param environment its environment variables, before {@code children} has removed the secrets
  */
-record GitProgram(Map<String, String> environment) {
+record GitProgram(Map<String, String> environment, ChildEnvironment children) {
 
     private static final long MINUTES = 10;
 
@@ -53,12 +53,12 @@ record GitProgram(Map<String, String> environment) {
     }
 
     /** For questions about a checkout. It fetches nothing. */
-    static GitProgram offline() {
+    static GitProgram offline(ChildEnvironment children) {
         Map<String, String> environment = new HashMap<>(System.getenv());
         // No connection is made, so skip the git call that looks up the ssh command.
         environment.put("GIT_SSH_COMMAND", "false");
         environment.put("GIT_NO_LAZY_FETCH", "1");
-        return new GitProgram(environment);
+        return new GitProgram(environment, children);
     }
 
     /** False also if the repository lacks one of the commits. */
@@ -125,7 +125,7 @@ record GitProgram(Map<String, String> environment) {
     private String runWith(Map<String, String> variables, Path folder, String input, String... arguments)
             throws GitException {
         if (!DiskFolder.isReal(folder)) {
-            throw new GitException(Messages.text("GitProgram.needsFolder", folder.toUri()));
+            throw new GitException(Messages.text("GitProgram.needsFolder", folder));
         }
         ProcessBuilder builder = new ProcessBuilder(words(arguments)).directory(folder.toFile());
         builder.environment().clear();
@@ -149,7 +149,7 @@ record GitProgram(Map<String, String> environment) {
                 throw new GitException(Messages.text("GitProgram.timedOut", MINUTES));
             }
             if (process.exitValue() != 0) {
-                throw new GitException(lastWords(errors.join(), process.exitValue()));
+                throw new GitException(children.withNote(lastWords(errors.join(), process.exitValue())));
             }
             return output.join();
         } catch (InterruptedException e) {
@@ -180,7 +180,7 @@ record GitProgram(Map<String, String> environment) {
 
     private Map<String, String> quiet() {
         Map<String, String> quiet = new HashMap<>(environment);
-        ChildEnvironment.clean(quiet);
+        children.clean(quiet);
         quiet.keySet().removeAll(OF_A_REPOSITORY);
         quiet.put("LC_ALL", "C");
         quiet.put("GIT_TERMINAL_PROMPT", "0");

@@ -20,6 +20,7 @@ import dev.suil.problem.ProblemCode;
 import dev.suil.ssh.GitModules.InstallResult;
 import dev.suil.ssh.GitModules.Installed;
 import dev.suil.ssh.internal.git.GitProgram.GitException;
+import dev.suil.ssh.internal.transport.ChildEnvironment;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,7 +51,7 @@ public final class Installation {
      * @throws SuilException if {@code modules.yaml} is invalid or cannot be edited
      */
     public static InstallResult of(Path workspace, Path cache, Map<String, String> environment, boolean pin) {
-        GitProgram git = new GitProgram(environment);
+        GitProgram git = new GitProgram(environment, ChildEnvironment.of(workspace));
         if (pin) {
             ModulesFileEdit.move(workspace, pins(read(workspace), workspace, cache, git));
         }

@@ -12,12 +12,13 @@ import java.util.Optional;
 /** Finds a needed submodule that lacks the commit which an applied commit of the workspace records for it. Thread-safe. */
 final class OlderSubmodules {
 
-    private final GitProgram git = GitProgram.offline();
+    private final GitProgram git;
     private final Map<List<Object>, Optional<Message>> answers = new HashMap<>();
     private final Path workspace;
     private final CheckoutGaps gaps;
 
-    OlderSubmodules(Path workspace, CheckoutGaps gaps) {
+    OlderSubmodules(Path workspace, CheckoutGaps gaps, GitProgram git) {
+        this.git = git;
         this.workspace = workspace;
         this.gaps = gaps;
     }
@@ -53,7 +54,7 @@ final class OlderSubmodules {
                 if (nested.isPresent()) {
                     return nested;
                 }
-            } else if (!new CheckoutHistory(inner).isShallow()) { // a shallow one also lacks earlier commits
+            } else if (!new CheckoutHistory(inner, git).isShallow()) { // a shallow one also lacks earlier commits
                 return Optional.of(Message.of(
                         "CheckoutGaps.older",
                         CheckoutGaps.relative(workspace, inner),

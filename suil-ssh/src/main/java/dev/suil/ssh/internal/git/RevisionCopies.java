@@ -6,6 +6,7 @@ import dev.suil.internal.support.problem.Rejections;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.FileTrees;
 import dev.suil.ssh.internal.git.GitProgram.GitException;
+import dev.suil.ssh.internal.transport.ChildEnvironment;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,11 +34,11 @@ public final class RevisionCopies implements AutoCloseable {
     private int copies;
     private final Set<String> leaving = new TreeSet<>();
 
-    public RevisionCopies(Path workspace, Map<String, String> environment) throws IOException {
+    public RevisionCopies(Path workspace, Map<String, String> environment, ChildEnvironment children) throws IOException {
         this.workspace = workspace;
         Map<String, String> own = new HashMap<>(environment);
         own.putIfAbsent("GIT_SSH_COMMAND", "ssh"); // saves asking Git for it at each call
-        this.git = new GitProgram(own);
+        this.git = new GitProgram(own, children);
         this.scratch = Files.createTempDirectory("suil-diff");
     }
 

@@ -4,6 +4,7 @@ import dev.suil.internal.revision.Revision;
 import dev.suil.internal.state.prune.Revisions;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.internal.git.GitProgram.GitException;
+import dev.suil.ssh.internal.transport.ChildEnvironment;
 import java.util.Optional;
 
 /**
@@ -17,9 +18,9 @@ public record WorkspaceCommit(String id, boolean dirty) {
     private static final int SHORT = 7;
 
     /** Runs {@code git} to find the commit; empty if git is not installed or the workspace has no commit. */
-    public static Optional<WorkspaceCommit> of(Revision revision) {
+    public static Optional<WorkspaceCommit> of(Revision revision, ChildEnvironment children) {
         try {
-            return new CheckoutHistory(revision.folder()).of(revision).map(CheckoutHistory.State::commit);
+            return new CheckoutHistory(revision.folder(), GitProgram.offline(children)).of(revision).map(CheckoutHistory.State::commit);
         } catch (GitException e) {
             return Optional.empty();
         }

@@ -21,6 +21,7 @@ import dev.suil.internal.workspace.CommonFile;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Bytes;
 import dev.suil.ssh.internal.nix.NixProgram.NixException;
+import dev.suil.ssh.internal.transport.ChildEnvironment;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
@@ -195,7 +196,7 @@ public final class NixEvaluation {
      * @throws SuilException with a problem for each export that fails
      */
     public static Map<String, JsonNode> exports(
-            LayeredWorkspace workspace, Directory whole, Map<String, Value> exports) {
+            LayeredWorkspace workspace, Directory whole, Map<String, Value> exports, ChildEnvironment children) {
         Map<String, Scalar> files = new LinkedHashMap<>();
         exports.forEach((name, export) -> CommonFile.nixFile(export).ifPresent(file -> files.put(name, file)));
         Map<String, JsonNode> results = new LinkedHashMap<>();
@@ -203,7 +204,7 @@ public final class NixEvaluation {
             return results;
         }
         List<Problem> problems = new ArrayList<>();
-        try (NixProgram program = new NixProgram(() -> false)) {
+        try (NixProgram program = new NixProgram(() -> false, children)) {
             NixEvaluation evaluation = new NixEvaluation(program, whole, null);
             Scalar plan = workspace.data().common().nixPlan();
             files.forEach((name, file) -> {

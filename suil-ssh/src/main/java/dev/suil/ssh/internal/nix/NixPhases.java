@@ -17,6 +17,7 @@ import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.ssh.internal.nix.NixProgram.NixException;
 import dev.suil.ssh.internal.run.Fleet;
+import dev.suil.ssh.internal.transport.ChildEnvironment;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -44,7 +45,7 @@ final class NixPhases {
      */
     static OpenWorkspace ordered(OpenWorkspace workspace, Run run, int workers) {
         LayeredWorkspace layered = WorkspaceFacade.layered(workspace);
-        try (NixProgram nix = new NixProgram(Thread.currentThread()::isInterrupted)) {
+        try (NixProgram nix = new NixProgram(Thread.currentThread()::isInterrupted, ChildEnvironment.of(workspace.root(), run))) {
             NixPlan plan = NixPlan.of(layered, nix).orElseThrow();
             // The run itself reports invalid data. Some becomes valid once the OS is known, so keep such nodes.
             List<Node> nodes = workspace.resolveForReading(inAnyPhase(run), KeyPath.of("phases")).nodes().stream()

@@ -30,12 +30,14 @@ import org.jspecify.annotations.Nullable;
 public final class NixProgram implements AutoCloseable {
 
     private final BooleanSupplier stopped;
+    private final ChildEnvironment children;
     private final Path folder;
     private final AtomicInteger files = new AtomicInteger();
     private boolean storeOpened;
 
     /** @param stopped whether to terminate all running programs */
-    public NixProgram(BooleanSupplier stopped) {
+    public NixProgram(BooleanSupplier stopped, ChildEnvironment children) {
+        this.children = children;
         this.stopped = stopped;
         try {
             this.folder = Files.createTempDirectory("suil-nix-");
@@ -99,7 +101,7 @@ public final class NixProgram implements AutoCloseable {
     }
 
     private String execute(ProcessBuilder program, Consumer<String> progress) throws NixException {
-        ChildEnvironment.clean(program.environment());
+        children.clean(program.environment());
         Path out = file();
         @Nullable Process process = null;
         try {
@@ -115,7 +117,7 @@ public final class NixProgram implements AutoCloseable {
             if (process.exitValue() != 0) {
                 // A warning can contain "error:" too, but not at the start of a line.
                 int error = ("\n" + printed).indexOf("\nerror:");
-                throw new NixException(
+                throw new NixException(children.withNote(
                         error >= 0
                                 ? printed.substring(error).strip()
                                 : Messages.text(
@@ -123,7 +125,7 @@ public final class NixProgram implements AutoCloseable {
                                                 program.command().get(0),
                                                 process.exitValue(),
                                                 printed)
-                                        .strip());
+                                        .strip()));
             }
             return Files.readString(out);
         } catch (IOException | ExecutionException e) {

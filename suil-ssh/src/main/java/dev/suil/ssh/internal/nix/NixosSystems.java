@@ -29,6 +29,7 @@ import dev.suil.ssh.internal.nix.NixProgram.NixException;
 import dev.suil.ssh.internal.record.FactsFolder;
 import dev.suil.ssh.internal.run.Fleet;
 import dev.suil.ssh.internal.run.RunInputs;
+import dev.suil.ssh.internal.transport.ChildEnvironment;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -190,7 +191,7 @@ final class NixosSystems {
         if (systems.isEmpty()) {
             return List.of();
         }
-        try (NixProgram nix = new NixProgram(() -> false)) {
+        try (NixProgram nix = new NixProgram(() -> false, ChildEnvironment.of(workspace.root(), run))) {
             NixPlan plan = NixPlan.of(WorkspaceFacade.layered(workspace), nix).orElse(null);
             Map<Wanted, Evaluated> evaluated =
                     systems.evaluate(new NixEvaluation(nix, inputs.whole(run, Map.of()), plan), workers, node -> true);

@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.node;
 import dev.suil.Run;
 import dev.suil.ssh.internal.git.GitCheckout;
 import dev.suil.ssh.internal.record.FactsFolder;
+import dev.suil.ssh.internal.transport.ChildEnvironment;
 import java.nio.file.Path;
 
 /**
@@ -11,4 +12,4 @@ import java.nio.file.Path;
  * @param state the folder for facts and records
  * @param operator the user who started the run
  */
-public record RunSource(Path state, Run run, Operator operator, GitCheckout checkout, FactsFolder facts) {}
+public record RunSource(Path state, Run run, Operator operator, GitCheckout checkout, FactsFolder facts, ChildEnvironment children) {}

@@ -47,13 +47,15 @@ final class CheckedData {
     private final Run run;
     private final RunSettings settings;
     private final Identities identities;
+    private final ChildEnvironment children;
     private final boolean factsOnly;
     private final Map<String, LoadedModule> modules = new ConcurrentHashMap<>();
     private final AppliedModules applied;
     private final Declarer declarer;
     private final ProblemCollector found = new ProblemCollector();
 
-    CheckedData(RunInputs inputs, Run run, RunSettings settings, Identities identities, boolean factsOnly) {
+    CheckedData(RunInputs inputs, Run run, RunSettings settings, Identities identities, ChildEnvironment children, boolean factsOnly) {
+        this.children = children;
         this.state = inputs.surroundings().state();
         this.workers = inputs.surroundings().workers();
         this.inputs = inputs.loadingFor(run);
@@ -219,7 +221,7 @@ final class CheckedData {
                 uses.addAll(declarer.secrets(node));
             }
         }
-        ChildEnvironment.hide(uses);
+        children.hide(uses.stream().map(Secrets.Use::secret));
         problems.addAll(Secrets.check(uses, identities, workers));
         if (!factsOnly) {
             workers.map(directory.nodes(), node -> problems(node, facts, hosts)).forEach(problems::addAll);

@@ -12,6 +12,7 @@ import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.SameHost;
 import dev.suil.ssh.internal.transport.Transport;
 import dev.suil.ssh.internal.transport.config.ChangedHost;
@@ -36,25 +37,29 @@ final class Connectors implements Transport {
     private final SshCredentials credentials;
     private final Transport ssh;
     private final @Nullable OpenSshFallback fallback;
-    private final Transport local = new LocalConnector();
+    private final Transport local;
+    private final ChildEnvironment children;
     private @Nullable Transport openSsh;
     private boolean closed;
 
-    private Connectors(RunSettings settings, RunListener listener) {
+    private Connectors(RunSettings settings, RunListener listener, ChildEnvironment children) {
         SshClasses.readClassPath();
+        this.children = children;
+        this.local = new LocalConnector(children);
         this.own = settings.connector();
         this.credentials = settings.ssh();
         this.fallback = settings.openSshFallback()
                 ? new OpenSshFallback(
                         System.getenv(),
+ children,
                         true,
                         text -> listener.on(new RunEvent.Notice(null, text, NoticeCode.OPENSSH_FALLBACK)))
                 : null;
-        this.ssh = new MinaConnector(credentials, this::asksForPassphrase);
+        this.ssh = new MinaConnector(credentials, this::asksForPassphrase, children);
     }
 
-    static Transport of(RunSettings settings, RunListener listener) {
-        return new Connectors(settings, listener);
+    static Transport of(RunSettings settings, RunListener listener, ChildEnvironment children) {
+        return new Connectors(settings, listener, children);
     }
 
     @Override
@@ -170,7 +175,7 @@ final class Connectors implements Transport {
         if (deployment.connector() != Deployment.Connector.OPENSSH) {
             return ssh;
         } else if (openSsh == null) {
-            openSsh = new OpenSshConnector();
+            openSsh = new OpenSshConnector(System.getenv(), children, true);
             if (closed) {
                 openSsh.close();
             }

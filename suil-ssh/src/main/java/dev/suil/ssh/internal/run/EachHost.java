@@ -191,13 +191,14 @@ public final class EachHost {
         List<Secrets.Use> uses = directory.nodes().stream()
                 .flatMap(node -> ConnectionSecrets.of(inputs.deployment(node)).stream())
                 .toList();
-        ChildEnvironment.hide(uses);
+        ChildEnvironment children = ChildEnvironment.of(inputs.revision().root(), directory.run());
+        children.hide(uses.stream().map(Secrets.Use::secret));
         SuilException.throwIfAny(
                 Secrets.check(uses, identities, inputs.surroundings().workers()));
         long start = System.nanoTime();
         listener.on(new RunEvent.RunStarted(directory, settings.dryRun()));
         directory.nodes().forEach(node -> results.put(node.name(), NodeResult.NOT_REACHED));
-        try (Transport transport = Connectors.of(settings, listener)) {
+        try (Transport transport = Connectors.of(settings, listener, children)) {
             NodeLinks links = new NodeLinks(transport, interruption, identities, settings, inputs::deployment);
             int parallel = settings.parallel() > 0 ? settings.parallel() : AT_ONCE;
             Fleet.each(directory.nodes(), parallel, Integer.MAX_VALUE, node -> {

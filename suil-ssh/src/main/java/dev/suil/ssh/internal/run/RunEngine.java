@@ -29,6 +29,7 @@ import dev.suil.ssh.internal.node.once.OnceBoard;
 import dev.suil.ssh.internal.record.FactsFolder;
 import dev.suil.ssh.internal.record.RunFolder;
 import dev.suil.ssh.internal.record.RunRetention;
+import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.Transport;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -58,6 +59,7 @@ public final class RunEngine {
     private final Operator operator = Operator.current(started);
     private final long start = System.nanoTime();
 
+    private final ChildEnvironment children;
     private final GitCheckout checkout;
     private LongSupplier clock = System::nanoTime;
 
@@ -69,7 +71,8 @@ public final class RunEngine {
             Interruption interruption,
             boolean factsOnly) {
         this.state = inputs.surroundings().state();
-        this.checkout = new GitCheckout(inputs.revision(), operator.machine());
+        this.children = ChildEnvironment.of(inputs.revision().root(), run);
+        this.checkout = new GitCheckout(inputs.revision(), operator.machine(), children);
         this.inputs = inputs;
         this.run = run;
         this.settings = settings;
@@ -103,8 +106,8 @@ public final class RunEngine {
 
     private RunResult checkedAndRun(List<Preparer> preparers) {
         Identities identities = inputs.identities(settings);
-        CheckedData data = new CheckedData(inputs, run, settings, identities, factsOnly);
-        Transport transport = Connectors.of(settings, listener);
+        CheckedData data = new CheckedData(inputs, run, settings, identities, children, factsOnly);
+        Transport transport = Connectors.of(settings, listener, children);
         Directory directory;
         try {
             directory = interruption.compute(() -> complete(() -> data.beforeConnecting(resolved ->
@@ -134,7 +137,7 @@ public final class RunEngine {
                             data.touching(directory),
                             operator,
                             checkout,
-                            new FactsFolder(state, factsOnly, elsewhere)),
+                            new FactsFolder(state, factsOnly, elsewhere), children),
                     settings,
                     factsOnly,
                     directory,

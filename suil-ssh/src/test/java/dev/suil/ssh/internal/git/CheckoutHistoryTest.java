@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.revision.Revision;
 import dev.suil.ssh.internal.git.GitProgram.GitException;
+import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Tier;
 import java.io.IOException;
@@ -76,13 +77,13 @@ final class CheckoutHistoryTest {
     @Test
     void branchWithoutACommitHasNoState() throws Exception {
         git("checkout -q --orphan new");
-        assertThat(new CheckoutHistory(top).of(new Revision(top))).isEmpty();
+        assertThat(new CheckoutHistory(top, offline()).of(new Revision(top))).isEmpty();
     }
 
     private CheckoutHistory.State state() throws Exception {
         Revision revision = new Revision(top.resolve("site"));
         revision.files().content(PAGE, Revision.LARGE);
-        return new CheckoutHistory(revision.folder()).of(revision).orElseThrow();
+        return new CheckoutHistory(revision.folder(), offline()).of(revision).orElseThrow();
     }
 
     private void write(String path, String text) throws IOException {
@@ -97,6 +98,10 @@ final class CheckoutHistoryTest {
     }
 
     private void git(String words) throws GitException {
-        new GitProgram(System.getenv()).run(top.resolve("site"), words.split(" ", -1));
+        new GitProgram(System.getenv(), ChildEnvironment.withoutWorkspace()).run(top.resolve("site"), words.split(" ", -1));
+    }
+
+    private static GitProgram offline() {
+        return GitProgram.offline(ChildEnvironment.withoutWorkspace());
     }
 }

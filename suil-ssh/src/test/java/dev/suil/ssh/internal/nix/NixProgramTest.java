@@ -2,6 +2,7 @@ package dev.suil.ssh.internal.nix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Tier;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ final class NixProgramTest {
     /** Nix writes the schema's version last. Two processes that both find it missing can get in each other's way. */
     @Test
     void newStoreIsCompleteBeforeAnyCommandStarts(@TempDir Path root) throws ExecutionException, InterruptedException {
-        try (NixProgram nix = new NixProgram(() -> false)) {
+        try (NixProgram nix = new NixProgram(() -> false, ChildEnvironment.withoutWorkspace())) {
             Callable<String> schema = () -> {
                 ProcessBuilder command = new ProcessBuilder("cat", root + "/nix/var/nix/db/schema");
                 command.environment().put("NIX_REMOTE", "local?root=" + root);

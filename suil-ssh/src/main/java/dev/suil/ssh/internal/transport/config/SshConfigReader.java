@@ -32,23 +32,20 @@ public final class SshConfigReader {
     private final @Nullable String program;
 
     private final Map<String, String> environment;
+    private final ChildEnvironment children;
     private final Map<Asked, SshConfig> lastRead = new ConcurrentHashMap<>();
 
     private record Asked(SshAddress address, @Nullable String file) {}
 
-    /** Uses {@code ssh} from the {@code PATH} and this process's environment. */
-    public SshConfigReader() {
-        this("ssh", System.getenv());
-    }
-
-    public SshConfigReader(@Nullable String program, Map<String, String> environment) {
+    public SshConfigReader(@Nullable String program, Map<String, String> environment, ChildEnvironment children) {
+        this.children = children;
         this.program = program;
         this.environment = Map.copyOf(environment);
     }
 
     /** Reads only a file that the node's data names, and adds no keys, known hosts or agent. */
     public static SshConfigReader withoutUser() {
-        return new SshConfigReader(null, Map.of());
+        return new SshConfigReader(null, Map.of(), ChildEnvironment.withoutWorkspace());
     }
 
     /** Reads the configuration for a node or one of its jump hosts, from the file that the node's data names. */
@@ -63,7 +60,7 @@ public final class SshConfigReader {
             throw new TransportException(
                     Kind.UNREACHABLE,
                     Messages.text("Dialer.unreadableConfig", address.host(), e.getMessage()),
-                    Messages.text("Dialer.configHint"),
+                    children.withNote(Messages.text("Dialer.configHint")),
                     e);
         }
     }
@@ -120,7 +117,7 @@ public final class SshConfigReader {
     private @Nullable Map<String, List<String>> ask(List<String> command) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().putAll(environment);
-        ChildEnvironment.clean(builder.environment());
+        children.clean(builder.environment());
         builder.redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()));
         builder.redirectErrorStream(true);
         Process process;

@@ -13,7 +13,12 @@ import java.util.concurrent.ConcurrentHashMap;
 final class LocalConnection implements Connection {
 
     private final Set<LocalExec> running = ConcurrentHashMap.newKeySet();
+    private final ChildEnvironment children;
     private volatile boolean open = true;
+
+    LocalConnection(ChildEnvironment children) {
+        this.children = children;
+    }
 
     @Override
     public String user() {
@@ -27,7 +32,7 @@ final class LocalConnection implements Connection {
                     TransportException.Kind.LOST, Messages.text("LocalConnection.connectionClosed"), "", null);
         }
         ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", command);
-        ChildEnvironment.clean(builder.environment());
+        children.clean(builder.environment());
         try {
             LocalExec exec = new LocalExec(builder.start());
             running.removeIf(LocalExec::isDone);

@@ -5,11 +5,18 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.Transport;
 import java.util.function.Function;
 
 /** Opens connections to this machine. */
 public final class LocalConnector implements Transport {
+
+    private final ChildEnvironment children;
+
+    public LocalConnector(ChildEnvironment children) {
+        this.children = children;
+    }
 
     @Override
     public Connection connect(Deployment deployment, Function<Deployment.Credential, String> reveal)
@@ -21,7 +28,7 @@ public final class LocalConnector implements Transport {
                     Messages.text("LocalConnector.needsLinuxHint"),
                     null);
         }
-        return new LocalConnection();
+        return new LocalConnection(children);
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.transport.Banner;
+import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.ssh.internal.transport.SameHost;
 import dev.suil.ssh.internal.transport.UnsupportedByClientException;
@@ -48,16 +49,18 @@ final class Dialer {
     private final Supplier<SshClient> client;
     private final SshCredentials credentials;
     private final Predicate<Deployment> asks;
+    private final ChildEnvironment children;
     private final SshConfigReader configs;
     private final Map<String, ConnectionLimiter> limiters = new ConcurrentHashMap<>();
     private final JumpSessions jumpSessions = new JumpSessions();
 
     /** @param client called as late as possible, because it may still be starting */
-    Dialer(Supplier<SshClient> client, SshCredentials credentials, Predicate<Deployment> asks) {
+    Dialer(Supplier<SshClient> client, SshCredentials credentials, Predicate<Deployment> asks, ChildEnvironment children) {
+        this.children = children;
         this.asks = asks;
         this.client = client;
         this.credentials = credentials;
-        this.configs = credentials.isOfUser() ? new SshConfigReader() : SshConfigReader.withoutUser();
+        this.configs = credentials.isOfUser() ? new SshConfigReader("ssh", System.getenv(), children) : SshConfigReader.withoutUser();
     }
 
     /**
@@ -89,6 +92,7 @@ final class Dialer {
                 deployment.node(),
                 deployment,
                 credentials,
+                children,
                 configs.read(deployment, new SshAddress(deployment.user(), name, deployment.port())),
                 false,
                 same instanceof SameHost.AsIn in ? target(in.ordinary(), null) : null,
@@ -112,6 +116,9 @@ final class Dialer {
             if (proxy != null) {
                 proxy.close();
             }
+            if (proxy instanceof ProxyCommand && e instanceof TransportException failure) {
+                throw children.withNote(failure);
+            }
             throw e;
         }
     }
@@ -123,7 +130,7 @@ final class Dialer {
     private static @Nullable Proxy command(Target target) throws TransportException {
         String command = target.proxyCommand();
         try {
-            return command == null ? null : new ProxyCommand(command);
+            return command == null ? null : new ProxyCommand(command, target.children());
         } catch (IOException e) {
             throw Failures.unreachable(
                     Messages.text("Dialer.proxyCommandFailed", target.label(), e.getMessage()),
@@ -134,7 +141,7 @@ final class Dialer {
 
     private Proxy jump(Deployment deployment, List<JumpHost> route, Login login) throws TransportException {
         JumpHost last = route.get(route.size() - 1);
-        Target host = new Target(last.label(deployment), deployment, credentials, last.config(), true, null, null);
+        Target host = new Target(last.label(deployment), deployment, credentials, children, last.config(), true, null, null);
         try {
             return new ProxyJump(
                     host.label(),

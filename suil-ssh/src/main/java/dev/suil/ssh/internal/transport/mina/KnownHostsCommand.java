@@ -48,21 +48,21 @@ final class KnownHostsCommand {
                 .map(word -> config.tokens().expand(word, tokens))
                 .toList();
         try {
-            return known.with(Path.of(OPTION), run(words));
+            return known.with(Path.of(OPTION), run(words, target.children()));
         } catch (IOException e) {
             throw new TransportException(
                     Kind.HOST_KEY_UNKNOWN,
                     Messages.text("KnownHostsCommand.failed", target.label(), e.getMessage()),
-                    Messages.text("Failures.orOpenSsh", Messages.text("KnownHostsCommand.failedHint")),
+                    target.children().withNote(Messages.text("Failures.orOpenSsh", Messages.text("KnownHostsCommand.failedHint"))),
                     e);
         }
     }
 
-    private static List<String> run(List<String> words) throws IOException {
+    private static List<String> run(List<String> words, ChildEnvironment children) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(words)
                 .redirectInput(new File("/dev/null"))
                 .redirectError(ProcessBuilder.Redirect.DISCARD);
-        ChildEnvironment.clean(builder.environment());
+        children.clean(builder.environment());
         Process process = builder.start();
         CompletableFuture<Process> unused = process.onExit()
                 .orTimeout(SECONDS, TimeUnit.SECONDS)

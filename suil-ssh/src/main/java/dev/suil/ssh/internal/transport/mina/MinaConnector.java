@@ -4,6 +4,7 @@ import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.LoginRetries;
 import dev.suil.ssh.internal.transport.SameHost;
 import dev.suil.ssh.internal.transport.Transport;
@@ -45,16 +46,12 @@ public final class MinaConnector implements Transport {
     private @Nullable CompletableFuture<SshClient> client;
 
     public MinaConnector() {
-        this(SshCredentials.ofUser());
-    }
-
-    public MinaConnector(SshCredentials credentials) {
-        this(credentials, deployment -> false);
+        this(SshCredentials.ofUser(), deployment -> false, ChildEnvironment.withoutWorkspace());
     }
 
     /** @param asks whether {@code ssh} takes over a login whose keys are locked, and asks for a passphrase */
-    public MinaConnector(SshCredentials credentials, Predicate<Deployment> asks) {
-        this.dialer = new Dialer(this::client, credentials, asks);
+    public MinaConnector(SshCredentials credentials, Predicate<Deployment> asks, ChildEnvironment children) {
+        this.dialer = new Dialer(this::client, credentials, asks, children);
     }
 
     /** Starts MINA in the background, so that the first connection need not wait for it. */

@@ -31,11 +31,11 @@ final class ProxyCommand implements Proxy {
     private volatile String lastError = "";
 
     /** @param command a shell command in which all tokens, such as {@code %h}, are already replaced */
-    ProxyCommand(String command) throws IOException {
+    ProxyCommand(String command, ChildEnvironment children) throws IOException {
         this.command = command;
         this.port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", "exec " + command);
-        ChildEnvironment.clean(builder.environment());
+        children.clean(builder.environment());
         try {
             this.process = builder.start();
         } catch (IOException e) {

@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.transport.mina;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.ssh.internal.transport.config.ConfigFile;
 import dev.suil.ssh.internal.transport.config.SshConfig;
@@ -24,6 +25,7 @@ record Target(
         String label,
         Deployment deployment,
         SshCredentials credentials,
+        ChildEnvironment children,
         SshConfig config,
         boolean jump,
         @Nullable Target ordinary,

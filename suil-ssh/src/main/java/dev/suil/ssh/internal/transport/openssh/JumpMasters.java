@@ -28,6 +28,7 @@ final class JumpMasters implements AutoCloseable {
     private static final long POLL_MILLIS = 25;
 
     private final Map<String, String> environment;
+    private final ChildEnvironment children;
     private final Map<JumpHost.Login, Path> sockets = new HashMap<>();
 
     /** Also the sockets that only earlier logins still use. */
@@ -46,7 +47,8 @@ final class JumpMasters implements AutoCloseable {
     private @Nullable Boolean blocksSignals;
     private boolean closed;
 
-    JumpMasters(Map<String, String> environment) {
+    JumpMasters(Map<String, String> environment, ChildEnvironment children) {
+        this.children = children;
         this.environment = environment;
     }
 
@@ -159,7 +161,7 @@ final class JumpMasters implements AutoCloseable {
         if (blocksSignals == null) {
             ProcessBuilder env = new ProcessBuilder("/bin/sh", "-c", "env --block-signal=INT true 2>/dev/null");
             env.environment().putAll(environment);
-            ChildEnvironment.clean(env.environment());
+            children.clean(env.environment());
             blocksSignals = env.start().onExit().join().exitValue() == 0;
         }
         return blocksSignals;

@@ -48,6 +48,7 @@ final class MasterLogin implements AutoCloseable {
     private final JumpMasters.Use jumps;
     private final Hop node;
     private final Map<String, String> environment;
+    private final ChildEnvironment children;
     private final UserTerminal user;
     private final Path folder;
     private final List<HostTrust> trusts = new ArrayList<>();
@@ -55,12 +56,13 @@ final class MasterLogin implements AutoCloseable {
     private boolean closed;
     private boolean keySufficed;
 
-    MasterLogin(List<Hop> route, JumpMasters.Use jumps, Map<String, String> environment, UserTerminal user)
+    MasterLogin(List<Hop> route, JumpMasters.Use jumps, Map<String, String> environment, ChildEnvironment children, UserTerminal user)
             throws IOException {
         this.route = route;
         this.jumps = jumps;
         this.node = route.get(route.size() - 1);
         this.environment = environment;
+        this.children = children;
         this.user = user;
         this.folder = privateFolder(environment);
     }
@@ -91,7 +93,7 @@ final class MasterLogin implements AutoCloseable {
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
                         folder.resolve("output").toFile()));
         builder.environment().putAll(environment);
-        ChildEnvironment.clean(builder.environment());
+        children.clean(builder.environment());
         Prompts prompts = new Prompts(node, folder, user, reveal);
         try (prompts) {
             boolean asks = prompts.install(builder.environment());

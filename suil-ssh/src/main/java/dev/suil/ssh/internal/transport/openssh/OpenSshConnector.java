@@ -6,6 +6,7 @@ import dev.suil.internal.workspace.Deployment.Credential;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.ssh.internal.transport.LoginRetries;
 import dev.suil.ssh.internal.transport.SameHost;
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 public final class OpenSshConnector implements Transport {
 
     private final Map<String, String> environment;
+    private final ChildEnvironment children;
     private final UserTerminal user;
     private final boolean fallback;
     private final SshConfigReader configs;
@@ -51,25 +53,22 @@ public final class OpenSshConnector implements Transport {
 
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    public OpenSshConnector() {
-        this(System.getenv(), true);
-    }
-
     /**
      * @param environment the variables that ssh gets in addition to those of this process
      * @param terminal whether ssh may ask questions on the terminal, if there is one
      */
-    public OpenSshConnector(Map<String, String> environment, boolean terminal) {
-        this(environment, terminal, false);
+    public OpenSshConnector(Map<String, String> environment, ChildEnvironment children, boolean terminal) {
+        this(environment, children, terminal, false);
     }
 
     /** @param fallback whether to keep the built-in client's rules for host keys, and to use no shared connection */
-    OpenSshConnector(Map<String, String> environment, boolean terminal, boolean fallback) {
+    OpenSshConnector(Map<String, String> environment, ChildEnvironment children, boolean terminal, boolean fallback) {
         this.fallback = fallback;
+        this.children = children;
         this.environment = Map.copyOf(environment);
-        this.jumpMasters = new JumpMasters(this.environment);
+        this.jumpMasters = new JumpMasters(this.environment, children);
         this.user = UserTerminal.of(environment, terminal);
-        this.configs = new SshConfigReader("ssh", environment);
+        this.configs = new SshConfigReader("ssh", environment, children);
     }
 
     /** Uses the user's shared connection to the node if one is open, unless the host key is pinned. */
@@ -207,7 +206,7 @@ public final class OpenSshConnector implements Transport {
         String who =
                 node.label() + " " + node.config().user() + " " + node.config().port();
         try (JumpMasters.Use jump = jumpMasters.use(route);
-                MasterLogin login = new MasterLogin(route, jump, environment, user)) {
+                MasterLogin login = new MasterLogin(route, jump, environment, children, user)) {
             logins.add(login);
             try {
                 if (closed.getCount() == 0) {
@@ -218,6 +217,8 @@ public final class OpenSshConnector implements Transport {
                     byKey.add(who);
                 }
                 return connection;
+            } catch (TransportException e) {
+                throw children.withNote(e);
             } finally {
                 logins.remove(login);
             }

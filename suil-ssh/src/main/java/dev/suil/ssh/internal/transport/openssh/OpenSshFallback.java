@@ -4,6 +4,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.Transport;
 import dev.suil.ssh.internal.transport.UnsupportedByClientException;
 import dev.suil.ssh.internal.transport.config.ChangedHost;
@@ -32,8 +33,8 @@ public final class OpenSshFallback implements AutoCloseable {
      * @param terminal whether ssh may ask questions on the terminal, if there is one
      * @param notice gets one message, before ssh first logs in
      */
-    public OpenSshFallback(Map<String, String> environment, boolean terminal, Consumer<String> notice) {
-        this.openSsh = new OpenSshConnector(environment, terminal, true);
+    public OpenSshFallback(Map<String, String> environment, ChildEnvironment children, boolean terminal, Consumer<String> notice) {
+        this.openSsh = new OpenSshConnector(environment, children, terminal, true);
         this.notice = notice;
     }
 

@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.transport.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Tier;
 import java.io.IOException;
@@ -144,6 +145,6 @@ class SshConfigReaderTest {
 
     private SshConfig read(String program, String host, String text) throws IOException {
         Path file = Files.writeString(folder.resolve("config"), text);
-        return new SshConfigReader(program, Map.of("SSH_AUTH_SOCK", "/tmp/the agent")).read(host, null, null, file);
+        return new SshConfigReader(program, Map.of("SSH_AUTH_SOCK", "/tmp/the agent"), ChildEnvironment.withoutWorkspace()).read(host, null, null, file);
     }
 }

@@ -25,7 +25,7 @@ class LocalConnectorTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    private final Connection connection = new LocalConnection();
+    private final Connection connection = new LocalConnection(ChildEnvironment.withoutWorkspace());
 
     @Test
     void returnsSeparateOutputStreamsAndTheExitStatus() throws Exception {
@@ -76,7 +76,7 @@ class LocalConnectorTest {
     void programsDoNotInheritSuilSecrets() {
         Map<String, String> environment = new HashMap<>(Map.of(
                 "SUIL_AGE_KEY", "x", "SUIL_AGE_KEY_FILE", "x", "SUIL_SUDO_PASSWORD", "x", "SUIL_AGE_RECIPIENT", "y"));
-        ChildEnvironment.clean(environment);
+        ChildEnvironment.withoutWorkspace().clean(environment);
         assertThat(environment).containsOnlyKeys("SUIL_AGE_RECIPIENT");
     }
 }

@@ -11,6 +11,7 @@ import dev.suil.data.Value;
 import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.config.SshConfigReader;
 import dev.suil.testing.Tier;
 import java.io.IOException;
@@ -80,7 +81,8 @@ class RestrictionsTest {
                 "web",
                 DeploymentReader.read("web", new Mapping(new Entries.Builder<Value>().build(), Origin.file("data"))),
                 SshCredentials.ofUser(),
-                new SshConfigReader("/does/not/exist/ssh", Map.of()).read("web", null, null, file),
+ChildEnvironment.withoutWorkspace(),
+                new SshConfigReader("/does/not/exist/ssh", Map.of(), ChildEnvironment.withoutWorkspace()).read("web", null, null, file),
                 false,
                 null,
                 null);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.config.ConfigFile;
 import dev.suil.ssh.internal.transport.config.SshConfig;
 import dev.suil.ssh.internal.transport.config.SshConfigReader;
@@ -131,7 +132,7 @@ final class SshCorporaTest {
     private static String configured(String program, Path file, String host) {
         SshConfig config;
         try {
-            config = new SshConfigReader(program, Map.of()).read(host, null, null, file);
+            config = new SshConfigReader(program, Map.of(), ChildEnvironment.withoutWorkspace()).read(host, null, null, file);
         } catch (IOException e) {
             return "refused";
         }
