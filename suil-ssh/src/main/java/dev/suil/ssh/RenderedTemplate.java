@@ -10,6 +10,7 @@ import dev.suil.data.Origin;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.open.WorkspaceFacade;
+import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.secret.EnvironmentSecret;
 import dev.suil.internal.support.problem.Rejections;
 import dev.suil.internal.support.text.Messages;
@@ -55,13 +56,14 @@ public record RenderedTemplate(String use, String text) {
                 .orElseThrow(() -> Rejections.usage(
                         Messages.text("RenderedTemplate.moduleDataOnly", module),
                         Messages.text("RenderedTemplate.noTemplates")));
-        FactsFolder facts = new FactsFolder(WorkspaceFacade.layered(workspace).withFactsOf(node));
+        String saved = ResolvedNode.of(resolved).factsFolder();
+        FactsFolder facts = new FactsFolder(WorkspaceFacade.layered(workspace).withFactsOf(saved));
         NodeContext context = new NodeContext(
-                        node, resolved.role(), os, HostFacts.orStandIn(node, os, facts.host(node)))
+                        node, resolved.role(), os, HostFacts.orStandIn(node, os, facts.host(saved)))
                 .labelled(resolved.labels());
         Mapping configuration = resolved.config(module).orElseGet(() -> new Mapping(Entries.empty(), Origin.file("")));
         return loaded
-                .assuming(facts.named(node).getOrDefault(module, Map.of()))
+                .assuming(facts.named(saved).getOrDefault(module, Map.of()))
                 .render(template, configuration, context)
                 .stream()
                 .map(rendering -> new RenderedTemplate(

@@ -209,7 +209,7 @@ public final class ModuleChecks {
     /** Like {@link #check(Directory)}, but with the saved facts. It also declares the modules that ask their host. */
     Directory checkWithSavedFacts(Directory directory) {
         SavedFacts.Reader facts = new SavedFacts.Reader(workspace);
-        return check(directory, node -> facts.read(node.name()));
+        return check(directory, node -> facts.read(ResolvedNode.of(node).factsFolder()));
     }
 
     private Directory check(Directory directory, Function<Node, @Nullable SavedFacts> facts) {

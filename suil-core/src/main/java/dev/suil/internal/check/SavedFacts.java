@@ -42,12 +42,13 @@ public record SavedFacts(Map<String, Object> host, Map<String, Map<String, @Null
             this.workspace = workspace;
         }
 
-        public SavedFacts read(String node) {
-            Path folder = workspace.withFactsOf(node).resolve("facts").resolve(node);
+        /** @param name the node's folder below {@code facts} */
+        public SavedFacts read(String name) {
+            Path folder = workspace.withFactsOf(name).resolve("facts").resolve(name);
             Map<String, Object> host = new LinkedHashMap<>();
-            parse(content(folder, FactFiles.OF_HOST)).forEach((name, value) -> {
+            parse(content(folder, FactFiles.OF_HOST)).forEach((key, value) -> {
                 if (value != null) {
-                    host.put(name, value);
+                    host.put(key, value);
                 }
             });
             byte[] file = content(folder, FactFiles.OF_MODULES);

@@ -167,7 +167,19 @@ public final class LayeredWorkspace {
 
     /** The OS that the last run has saved for a node, or that a source has. */
     public Optional<OsFacts> savedOs(String node) {
-        return Names.isNode(node) ? data.layers().os(node).value() : Optional.empty();
+        return Names.isNode(node)
+                ? data.layers().os(node).value().or(() -> data.layers().os(factsFolder(node)).value())
+                : Optional.empty();
+    }
+
+    /** The folder below {@code facts} that serves {@code node} in a run without overrides. */
+    public String factsFolder(String node) {
+        if (data.layers().facts().lastSetAddress(node) == null) {
+            return node;
+        }
+        try (Cancellation cancellation = new Cancellation()) {
+            return new NodeLoader(data, Map.of(), List.of(), cancellation).load(node).factsFolder();
+        }
     }
 
     /** The layers for any OS, of the site and of the modules. */

@@ -32,11 +32,13 @@ public final class LoadedNode implements SeenNode {
     private final NodeFiles files;
     private final Environments environments;
     private final FactFiles facts;
+    private final List<String> factFolders;
     private final List<Problem> problems;
     private final @Nullable Supplier<Resolved> merging;
     private volatile @Nullable Resolved resolved;
 
     /**
+     * @param factFolders those below {@code facts} that serve it, the preferred one first
      * @param problems the problems found in its files, its OS and its modules
      * @param merging merges its layers; null if its files have errors that prevent merging
      */
@@ -44,11 +46,13 @@ public final class LoadedNode implements SeenNode {
             NodeFiles files,
             Environments environments,
             FactFiles facts,
+            List<String> factFolders,
             List<Problem> problems,
             @Nullable Supplier<Resolved> merging) {
         this.files = files;
         this.environments = environments;
         this.facts = facts;
+        this.factFolders = factFolders;
         this.problems = List.copyOf(problems);
         this.merging = merging;
     }
@@ -96,11 +100,18 @@ public final class LoadedNode implements SeenNode {
         }
         String owner = path.segments().get(0);
         return owner.equals(FactFiles.HOST)
-                ? Optional.of(facts.ofHost(name(), path))
+                ? Optional.of(facts.ofHost(name(), factFolders, path))
                 : modules().stream()
                         .filter(module -> module.name().equals(owner))
                         .findFirst()
-                        .map(module -> facts.ofModule(name(), module.code(), path));
+                        .map(module -> facts.ofModule(name(), factFolders, module.code(), path));
+    }
+
+    /** The folder below {@code facts} with the node's host facts. */
+    String factsFolder() {
+        return factFolders.size() == 1
+                ? name()
+                : factFolders.stream().filter(facts::hasHostFacts).findFirst().orElse(name());
     }
 
     public @Nullable OsFacts os() {

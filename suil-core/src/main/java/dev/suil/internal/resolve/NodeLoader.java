@@ -61,6 +61,18 @@ final class NodeLoader {
 
     /** Reads a node. The result contains its problems. */
     LoadedNode load(String name) {
+        if (layers.facts().lastSetAddress(name) == null) {
+            return load(name, List.of(name));
+        }
+        return load(name, atAddress(name).serving(layers.facts()));
+    }
+
+    FactsAtAddress atAddress(String name) {
+        NodeLoader usual = new NodeLoader(data, probed, List.of(), cancellation, job);
+        return new FactsAtAddress(load(name, List.of(name)), () -> usual.load(name, List.of(name)), overrides);
+    }
+
+    private LoadedNode load(String name, List<String> factFolders) {
         cancellation.check();
         Problems problems = new Problems();
         OwnFile own = layers.own(data.nodeFile(name));
@@ -114,7 +126,7 @@ final class NodeLoader {
         if (!roleFile.readable()) {
             return broken(name, role.text(), problems);
         }
-        return complete(name, role.text(), own, roleFile, problems);
+        return complete(name, role.text(), own, roleFile, factFolders, problems);
     }
 
     private LoadedNode broken(String name, String role, Problems problems) {
@@ -122,18 +134,19 @@ final class NodeLoader {
                 new NodeFiles(name, role, Map.of(), null, List.of()),
                 Environments.ANY,
                 layers.facts(),
+                List.of(name),
                 problems.list(),
                 null);
     }
 
-    private LoadedNode complete(String name, String role, OwnFile own, OwnFile roleFile, Problems problems) {
+    private LoadedNode complete(String name, String role, OwnFile own, OwnFile roleFile, List<String> factFolders, Problems problems) {
         OwnFile generated = own.generated();
         Map<String, Label> below =
                 generated == null ? roleFile.labels() : Labels.join(roleFile.labels(), generated.labels());
         Map<String, Label> labels = Labels.join(below, own.labels());
         OsFacts os = probed.get(name);
-        if (os == null) {
-            LayerFiles.Read<Optional<OsFacts>> cached = layers.os(name);
+        for (int i = 0; os == null && i < factFolders.size(); i++) {
+            LayerFiles.Read<Optional<OsFacts>> cached = layers.os(factFolders.get(i));
             problems.addAll(cached.problems());
             os = cached.value().orElse(null);
         }
@@ -149,7 +162,7 @@ final class NodeLoader {
         checkLabelsInPaths(labels, name, problems);
         NodeFiles files = new NodeFiles(name, role, texts, os, order);
         Environments environments = environments(files, own, problems);
-        return new LoadedNode(files, environments, layers.facts(), problems.list(), () -> merge(files, listed));
+        return new LoadedNode(files, environments, layers.facts(), factFolders, problems.list(), () -> merge(files, listed));
     }
 
     private Environments environments(NodeFiles node, OwnFile own, Problems problems) {

@@ -177,7 +177,8 @@ final class Resolution {
                 new Mapping(configs, Origin.file("")),
                 data(merged, configs),
                 expansion.found(),
-                state.environments());
+                state.environments(),
+                state.factsFolder());
     }
 
     private static Mapping deployment(LoadedNode state, Expansion expansion, Problems problems) {

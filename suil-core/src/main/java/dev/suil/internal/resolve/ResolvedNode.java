@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * The implementation of {@link Node}.
  *
  * @param lookups the lookups in {@code config} and {@code deployment}, with the nodes on which they found values
+ * @param factsFolder the folder below {@code facts} with its saved facts; usually its name
  */
 public record ResolvedNode(
         String name,
@@ -43,7 +44,8 @@ public record ResolvedNode(
         Mapping config,
         Mapping data,
         List<NodeLookup> lookups,
-        Environments environments)
+        Environments environments,
+        String factsFolder)
         implements Node {
 
     private static final String DEPLOYMENT = "deployment";
@@ -264,7 +266,8 @@ public record ResolvedNode(
                 changed(config, change),
                 changed(data, change),
                 lookups,
-                environments);
+                environments,
+                factsFolder);
     }
 
     private Mapping changed(Mapping configs, BiFunction<String, Mapping, Mapping> change) {
@@ -283,12 +286,12 @@ public record ResolvedNode(
     /** Returns a copy assigned to {@code phase}. */
     ResolvedNode in(String phase) {
         return new ResolvedNode(
-                name, role, phase, labels, os, modules, deployment, config, data, lookups, environments);
+                name, role, phase, labels, os, modules, deployment, config, data, lookups, environments, factsFolder);
     }
 
     /** Returns a copy with the given OS. Only correct if no layer depends on the OS. */
     public ResolvedNode on(OsFacts os) {
         return new ResolvedNode(
-                name, role, phase, labels, os, modules, deployment, config, data, lookups, environments);
+                name, role, phase, labels, os, modules, deployment, config, data, lookups, environments, factsFolder);
     }
 }

@@ -190,6 +190,16 @@ public final class ResolvedRun implements Directory {
         return data == null ? null : data.data();
     }
 
+    /** The folder below {@code facts} for the address that the overrides of this run give {@code node}. */
+    public String factsFolderAtAddress(String node) {
+        RunData known = Objects.requireNonNull(data, "no workspace");
+        try (Cancellation cancellation = new Cancellation()) {
+            return new NodeLoader(known.data(), Map.of(), known.overrides(), cancellation, run.job())
+                    .atAddress(node)
+                    .folder();
+        }
+    }
+
     /** The modules that {@code node} has only because of the run's job. */
     public Set<String> addedByJob(Node node) {
         OsFacts os = node.os();

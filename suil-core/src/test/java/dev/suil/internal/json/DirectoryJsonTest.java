@@ -178,7 +178,7 @@ class DirectoryJsonTest {
                 config,
                 config,
                 List.of(),
-                Environments.ANY);
+                Environments.ANY, name);
     }
 
     private static Mapping mapping(Object... keysAndValues) {

@@ -166,7 +166,7 @@ public final class Side {
     }
 
     SavedFacts facts(String node) {
-        return facts.read(node);
+        return facts.read(workspace.factsFolder(node));
     }
 
     static Mapping configuration(Node node, String module) {

@@ -71,14 +71,14 @@ final class SavedFactsModelTest {
         write("facts/db/facts.yaml", "backup: {key: a, password: b, old: c}");
         FactFiles facts = new FactFiles(files());
 
-        assertEquals(List.of("a"), facts.ofModule("db", "backup", OF_MODULE).texts());
+        assertEquals(List.of("a"), facts.ofModule("db", List.of("db"), "backup", OF_MODULE).texts());
         assertEquals(
                 State.SECRET,
-                facts.ofModule("db", "backup", KeyPath.of("backup", "password")).state());
+                facts.ofModule("db", List.of("db"), "backup", KeyPath.of("backup", "password")).state());
         assertEquals(
                 State.UNDECLARED,
-                facts.ofModule("db", "backup", KeyPath.of("backup", "old")).state());
-        assertEquals(State.NEVER_READ, facts.ofHost("db", OF_HOST).state());
+                facts.ofModule("db", List.of("db"), "backup", KeyPath.of("backup", "old")).state());
+        assertEquals(State.NEVER_READ, facts.ofHost("db", List.of("db"), OF_HOST).state());
     }
 
     private void assertSeries(List<Answer> series) throws IOException {
@@ -90,8 +90,8 @@ final class SavedFactsModelTest {
             save(node, FactFiles.OF_MODULES, answer, time);
             save(node, FactFiles.OF_HOST, answer, time.plusSeconds(1));
             FactFiles facts = new FactFiles(files());
-            SuppliedFact ofModule = facts.ofModule(node, "backup", OF_MODULE);
-            SuppliedFact ofHost = facts.ofHost(node, OF_HOST);
+            SuppliedFact ofModule = facts.ofModule(node, List.of(node), "backup", OF_MODULE);
+            SuppliedFact ofHost = facts.ofHost(node, List.of(node), OF_HOST);
 
             State state = hadValue && !answer.hasValue ? State.LOST : State.KNOWN;
             // A host is always asked for all of its own facts.

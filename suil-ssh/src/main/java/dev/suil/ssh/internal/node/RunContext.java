@@ -72,7 +72,7 @@ public record RunContext(
 
     /** Caches the results of a probe. */
     public void cache(String node, Probe probe) throws NodeFailure {
-        cache(node, () -> {
+        cache(() -> {
             facts().writeOs(node, probe.os());
             facts().writeHost(node, probe.host());
         });
@@ -80,15 +80,13 @@ public record RunContext(
 
     /** Caches each module's named facts, so that the next run knows what to read before it connects. */
     public void cache(String node, Map<String, Map<String, @Nullable Object>> named) throws NodeFailure {
-        cache(node, () -> facts().writeNamed(node, named));
+        cache(() -> facts().writeNamed(node, named));
     }
 
     /** Writes to the cache. A dry run ignores errors, because it must also work in a read-only workspace. */
-    private void cache(String node, Writing writing) throws NodeFailure {
+    private void cache(Writing writing) throws NodeFailure {
         try {
-            if (facts().saves(node)) {
-                writing.write();
-            }
+            writing.write();
         } catch (IOException e) {
             if (!settings.dryRun()) {
                 throw new NodeFailure(

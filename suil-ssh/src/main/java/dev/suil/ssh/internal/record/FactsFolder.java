@@ -44,26 +44,26 @@ public final class FactsFolder {
 
     private final Path folder;
     private final boolean renews;
-    private final Set<String> unsaved;
+    private final Map<String, String> apart;
     private final Map<String, Set<KeyPath>> changed = new ConcurrentHashMap<>();
 
     public FactsFolder(Path workspace) {
-        this(workspace, false, Set.of());
+        this(workspace, false, Map.of());
     }
 
     /**
      * @param renews whether facts that have not changed get a new time too
-     * @param unsaved the nodes whose facts stay as they are
+     * @param apart the folder below {@code facts} for each node whose address comes from {@code --set}
      */
-    public FactsFolder(Path workspace, boolean renews, Set<String> unsaved) {
-        this.unsaved = Set.copyOf(unsaved);
+    public FactsFolder(Path workspace, boolean renews, Map<String, String> apart) {
+        this.apart = Map.copyOf(apart);
         this.folder = workspace.resolve("facts");
         this.renews = renews;
     }
 
-    /** Whether what a run reads from {@code node} is saved. */
-    public boolean saves(String node) {
-        return !unsaved.contains(node);
+    /** The name of the node's folder below {@code facts}. */
+    public String nameOf(String node) {
+        return apart.getOrDefault(node, node);
     }
 
     /** The facts whose values this object has added, replaced or removed, by node. */
@@ -86,6 +86,7 @@ public final class FactsFolder {
                 history.after(name, Instant.now(), before.keySet(), now.keySet())
                         .text());
         Stream.concat(before.keySet().stream(), now.keySet().stream())
+                .filter(path -> !apart.containsKey(node) || !Files.exists(folder.resolve(node).resolve(name)))
                 .filter(path -> !Objects.equals(before.get(path), now.get(path)))
                 .forEach(path -> changed.computeIfAbsent(node, any -> ConcurrentHashMap.newKeySet())
                         .add(path));
@@ -105,6 +106,15 @@ public final class FactsFolder {
 
     public void writeHost(String node, Map<String, Object> host) throws IOException {
         save(node, FactFiles.OF_HOST, YamlWriter.write(host));
+        @Nullable String name = apart.get(node);
+        if (name != null) {
+            PrivateFiles.update(
+                    folder.resolve(FactFiles.ofSetAddress(node, FactFiles.LAST)),
+                    YamlWriter.write(Map.of("folder", name.substring(name.lastIndexOf('/') + 1))));
+            PrivateFiles.update(
+                    folder.resolve(FactFiles.SET).resolve(FactFiles.LAST),
+                    YamlWriter.write(Map.of("format", StoredFormat.NUMBER)));
+        }
     }
 
     /**
@@ -113,7 +123,7 @@ public final class FactsFolder {
      * @param facts the facts for each resource, as maps, lists, strings, numbers and booleans
      */
     public void writeModule(String node, String module, Map<String, Object> facts) throws IOException {
-        PrivateFiles.update(folder.resolve(node).resolve("modules").resolve(module + ".yaml"), YamlWriter.write(facts));
+        PrivateFiles.update(folder.resolve(nameOf(node)).resolve("modules").resolve(module + ".yaml"), YamlWriter.write(facts));
     }
 
     /** Writes each module's named facts. */
@@ -142,7 +152,7 @@ public final class FactsFolder {
     }
 
     private Path file(String node, String name) {
-        return folder.resolve(YamlFiles.stored(folder, node + "/" + name));
+        return folder.resolve(YamlFiles.stored(folder, nameOf(node) + "/" + name));
     }
 
     private Optional<Mapping> read(String node, String name) {

@@ -4,13 +4,13 @@ import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.Run;
 import dev.suil.SuilException;
+import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.workspace.Deployment;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Finds the nodes whose address comes from {@code --set}. Such a run may reach a spare host instead of the node's own. */
@@ -18,11 +18,14 @@ final class OverriddenAddresses {
 
     private OverriddenAddresses() {}
 
-    /** An override can also reach the address through a reference, so this compares the nodes with and without them. */
-    static Set<String> of(Directory directory, RunInputs inputs) {
+    /**
+     * Returns the folder for the facts of each. An override can also reach the address through a reference, so this
+     * compares the nodes with and without them.
+     */
+    static Map<String, String> of(Directory directory, RunInputs inputs) {
         Run run = directory.run();
         if (run.overrides().isEmpty()) {
-            return Set.of();
+            return Map.of();
         }
         Map<String, List<Object>> usual = new HashMap<>();
         try {
@@ -47,7 +50,7 @@ final class OverriddenAddresses {
         return directory.nodes().stream()
                 .filter(node -> !address(inputs.deployment(node)).equals(usual.get(node.name())))
                 .map(Node::name)
-                .collect(Collectors.toCollection(TreeSet::new));
+                .collect(Collectors.toMap(name -> name, ResolvedRun.of(directory)::factsFolderAtAddress, (one, same) -> one, TreeMap::new));
     }
 
     private static List<Object> address(Deployment to) {

@@ -124,11 +124,11 @@ public final class RunEngine {
                 .map(node -> Messages.text("RunEngine.notInPlan", node.name(), node.message()))
                 .forEach(text -> listener.on(new RunEvent.Notice(null, text, NoticeCode.NOT_IN_PLAN)));
         try (transport) {
-            Set<String> elsewhere = OverriddenAddresses.of(directory, inputs);
+            Map<String, String> elsewhere = OverriddenAddresses.of(directory, inputs);
             if (!elsewhere.isEmpty()) {
                 listener.on(new RunEvent.Notice(
                         null,
-                        Messages.text("RunEngine.factsNotSaved", String.join(", ", elsewhere)),
+                        Messages.text("RunEngine.factsApart", String.join(", ", elsewhere.keySet())),
                         NoticeCode.OTHER));
             }
             RunContext context = new RunContext(

@@ -179,7 +179,7 @@ final class StubInputs implements RunInputs {
                 .toList();
         Mapping none = new Mapping(Entries.empty(), PLACE);
         return new ResolvedNode(
-                name, "web", "main", Map.of(), os, list, none, configs, configs, List.of(), Environments.ANY);
+                name, "web", "main", Map.of(), os, list, none, configs, configs, List.of(), Environments.ANY, name);
     }
 
     @Override

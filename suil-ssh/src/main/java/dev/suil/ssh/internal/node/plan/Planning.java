@@ -48,10 +48,8 @@ public final class Planning {
     public CheckedPlan plan(Inspection found) throws NodeFailure, TransportException {
         NodePlanner planner = new NodePlanner(found.scope(), found.declared());
         NodePlanner.Result planned = session.timeline().step(Step.QUEUE, () -> ask(planner, found));
-        if (context.facts().saves(session.name())) {
-            new LeftoverCache(context.source().state(), session.name())
-                    .write(new LeftoverCache.Expected(planned.leftovers().expected(), planned.dependencies()));
-        }
+        new LeftoverCache(context.source().state(), context.facts().nameOf(session.name()))
+                .write(new LeftoverCache.Expected(planned.leftovers().expected(), planned.dependencies()));
         NodePlan work = !context.settings().handlersLater()
                 ? planned.plan()
                 : (planned.due().resources().isEmpty() ? planned.due() : planned.plan()).withoutHandlers();

@@ -147,8 +147,7 @@ public final class NodeRecorder {
         Facts facts = session.reader().known();
         for (Desired module : desired()) {
             if (module.touched()
-                    && !RemovalOrder.isOwn(module.module())
-                    && context.facts().saves(session.name())) {
+                    && !RemovalOrder.isOwn(module.module())) {
                 context.facts().writeModule(session.name(), module.module(), safe.withoutSecrets(shown(module, facts)));
             }
         }
