@@ -1,14 +1,13 @@
 package dev.suil.ssh;
 
 import dev.suil.internal.plan.ContentDiff;
+import dev.suil.ssh.internal.record.RecordedConfigs;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +50,7 @@ public record RunsDiff(PastRun from, PastRun to, List<Node> nodes) {
             code = List.copyOf(code);
         }
 
-        /** Whether nothing differs. */
+        /** Whether nothing visible differs. See {@link RunsDiff#hidden}. */
         public boolean same() {
             return Objects.equals(before, after)
                     && config.isEmpty()
@@ -77,6 +76,20 @@ public record RunsDiff(PastRun from, PastRun to, List<Node> nodes) {
                 nodes.stream().filter(node -> names.contains(node.name())).toList());
     }
 
+    /**
+     * The paths of the unencrypted passwords of {@code node} that a record hides. They may differ.
+     *
+     * @since 0.7.0
+     */
+    public List<String> hidden(String node) {
+        return configs(node, from, to).hidden();
+    }
+
+    private static RecordedConfigs configs(String node, PastRun from, PastRun to) {
+        return RecordedConfigs.of(
+                Objects.requireNonNullElse(from.config(node), ""), Objects.requireNonNullElse(to.config(node), ""));
+    }
+
     private static Node node(String name, PastRun from, PastRun to) {
         @Nullable NodeRecord old = from.node(name).orElse(null);
         @Nullable NodeRecord fresh = to.node(name).orElse(null);
@@ -87,24 +100,21 @@ public record RunsDiff(PastRun from, PastRun to, List<Node> nodes) {
         }
         Set<String> wasDeclared = declared(old);
         Set<String> isDeclared = declared(fresh);
+        RecordedConfigs configs = configs(name, from, to);
         return new Node(
                 name,
                 before,
                 after,
-                diff(from.config(name), to.config(name)),
+                diff(configs.before(), configs.after()),
                 without(isDeclared, wasDeclared),
                 without(wasDeclared, isDeclared),
                 changedCode(old.digests(), fresh.digests()));
     }
 
-    private static String diff(@Nullable String before, @Nullable String after) {
-        byte[] old = bytes(before);
-        byte[] fresh = bytes(after);
-        return Arrays.equals(old, fresh) ? "" : ContentDiff.unified(old, fresh);
-    }
-
-    private static byte[] bytes(@Nullable String text) {
-        return Optional.ofNullable(text).orElse("").getBytes(StandardCharsets.UTF_8);
+    private static String diff(String before, String after) {
+        return before.equals(after)
+                ? ""
+                : ContentDiff.unified(before.getBytes(StandardCharsets.UTF_8), after.getBytes(StandardCharsets.UTF_8));
     }
 
     private static Set<String> declared(NodeRecord record) {

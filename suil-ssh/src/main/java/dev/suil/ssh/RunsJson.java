@@ -71,8 +71,18 @@ public final class RunsJson {
             json.writeStartObject();
             json.writeStringField("from", diff.from().name());
             json.writeStringField("to", diff.to().name());
-            json.writeFieldName("nodes");
-            RecordJson.write(diff.nodes().stream().filter(node -> !node.same()).toList(), json);
+            json.writeArrayFieldStart("nodes");
+            for (RunsDiff.Node node : diff.nodes()) {
+                List<String> hidden = diff.hidden(node.name());
+                if (!node.same() || !hidden.isEmpty()) {
+                    json.writeStartObject();
+                    RecordJson.fields(node, json);
+                    json.writeFieldName("hidden");
+                    RecordJson.write(hidden, json);
+                    json.writeEndObject();
+                }
+            }
+            json.writeEndArray();
             json.writeEndObject();
         });
     }

@@ -64,17 +64,18 @@ public final class RunsText {
                 .append('\n');
         int same = 0;
         for (RunsDiff.Node node : diff.nodes()) {
-            if (node.same()) {
+            List<String> hidden = diff.hidden(node.name());
+            if (node.same() && hidden.isEmpty()) {
                 same++;
             } else {
-                diff(node, colours, text);
+                diff(node, hidden, colours, text);
             }
         }
         return text.append(same == 0 ? "" : Messages.text("RunsText.same", RunText.count(same, "node")) + "\n")
                 .toString();
     }
 
-    private static void diff(RunsDiff.Node node, Colours colours, StringBuilder text) {
+    private static void diff(RunsDiff.Node node, List<String> hidden, Colours colours, StringBuilder text) {
         text.append(colours.heading(node.name())).append(": ");
         if (Objects.equals(node.before(), node.after())) {
             text.append(words(node.after()));
@@ -83,6 +84,9 @@ public final class RunsText {
         }
         text.append('\n');
         node.code().forEach(module -> text.append("  " + Messages.text("RunsText.codeChanged", module) + "\n"));
+        if (!hidden.isEmpty()) {
+            text.append("  " + Messages.text("RunsText.hidden", String.join(", ", hidden)) + "\n");
+        }
         node.removed()
                 .forEach(id ->
                         text.append("  ").append(colours.removed("- " + id)).append('\n'));

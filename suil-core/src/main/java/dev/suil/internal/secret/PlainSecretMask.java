@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -50,6 +51,12 @@ public final class PlainSecretMask {
     /** A bearer token, and the password in a line of {@code .netrc} or in a call of a MariaDB client. */
     private static final Pattern AFTER_WORDS = Pattern.compile(
             "(Authorization: Bearer |login \\S++ password |\\b(?:mysql|mariadb)[a-z-]*+(?: [^\\s|;&]++){0,12}? -p[\"']?)([^\\s\"']++)");
+
+    private static final String BEFORE_PATH = "(?m)(?<=^|^[-+]|[\\s\"'=(,\\[])";
+    private static final String IN_PATH = "[^\\s\"'=:,;?]*+";
+    private static final Pattern PATH = Pattern.compile(BEFORE_PATH + "/(?!/)" + IN_PATH);
+    private static final Pattern USUAL_PATH =
+            Pattern.compile(BEFORE_PATH + "/(etc|home|mnt|opt|root|run|srv|tmp|usr|var)/" + IN_PATH);
 
     private static final Pattern PATH_OF_EDIT = Pattern.compile("(\\w+ )?/.*?: ");
 
@@ -182,9 +189,27 @@ public final class PlainSecretMask {
     public static String without(Collection<String> passwords, String text) {
         String shown = text;
         for (String password : passwords) {
-            shown = shown.replace(password, MARK);
+            shown = outsidePaths(shown, password, MARK);
         }
         return shown;
+    }
+
+    /** Replaces {@code value}, except within a path. In a diff or an output, {@code /hooks/...} may be a secret URL. */
+    public static String outsidePaths(String text, String value, String replacement) {
+        if (!text.contains(value)) {
+            return text;
+        }
+        List<MatchResult> paths = (text.indexOf('\n') < 0 ? PATH : USUAL_PATH)
+                .matcher(text)
+                .results()
+                .filter(path -> path.group().contains(value))
+                .toList();
+        return Pattern.compile(value, Pattern.LITERAL)
+                .matcher(text)
+                .replaceAll(found -> Matcher.quoteReplacement(
+                        paths.stream().anyMatch(path -> path.start() < found.start() && found.end() <= path.end())
+                                ? value
+                                : replacement));
     }
 
     private static void walk(String key, Value value, BiConsumer<String, String> scalars) {

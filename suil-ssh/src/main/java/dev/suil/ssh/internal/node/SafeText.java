@@ -2,6 +2,7 @@ package dev.suil.ssh.internal.node;
 
 import dev.suil.data.Origin;
 import dev.suil.internal.json.RecordJson;
+import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.secret.Redactor;
 import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.support.problem.KeptCauses;
@@ -33,25 +34,32 @@ public final class SafeText {
     private final List<Revealer> revealers;
     private final @Nullable String sudoPassword;
     private final Map<String, String> replacements;
+    private final boolean inPaths;
     private int known = -1;
     private Redactor redactor = Redactor.none();
 
     /** @param sudoPassword an additional password to redact; null for none */
     public SafeText(List<Revealer> revealers, @Nullable String sudoPassword) {
-        this(revealers, sudoPassword, Map.of());
+        this(revealers, sudoPassword, Map.of(), false);
     }
 
-    private SafeText(List<Revealer> revealers, @Nullable String sudoPassword, Map<String, String> replacements) {
+    private SafeText(List<Revealer> revealers, @Nullable String sudoPassword, Map<String, String> replacements, boolean inPaths) {
+        this.inPaths = inPaths;
         this.revealers = List.copyOf(revealers);
         this.sudoPassword = sudoPassword;
         this.replacements = replacements;
     }
 
-    /** Returns a copy that also replaces each of these texts. */
+    /** Returns a copy that also replaces each of these texts, except within a path. */
     public SafeText replacing(Map<String, String> texts) {
         Map<String, String> all = new LinkedHashMap<>(texts);
         all.putAll(replacements);
-        return new SafeText(revealers, sudoPassword, all);
+        return new SafeText(revealers, sudoPassword, all, inPaths);
+    }
+
+    /** Returns a copy that replaces within paths too, as the plans of 0.6.0 have it. */
+    public SafeText alsoInPaths() {
+        return new SafeText(revealers, sudoPassword, replacements, true);
     }
 
     /** Returns a sanitized copy of {@code text}. */
@@ -62,7 +70,7 @@ public final class SafeText {
     private String replaced(String text) {
         String safe = text;
         for (Map.Entry<String, String> one : replacements.entrySet()) {
-            safe = safe.replace(one.getKey(), one.getValue());
+            safe = inPaths ? safe.replace(one.getKey(), one.getValue()) : PlainSecretMask.outsidePaths(safe, one.getKey(), one.getValue());
         }
         return safe;
     }

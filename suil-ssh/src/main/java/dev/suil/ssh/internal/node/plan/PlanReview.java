@@ -20,6 +20,7 @@ import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.node.PlanCopies;
 import dev.suil.ssh.internal.node.RunContext;
+import dev.suil.ssh.internal.node.SafeText;
 import dev.suil.ssh.internal.released.CorrectedRows;
 import dev.suil.ssh.internal.released.ReleasedPlan;
 import java.util.ArrayList;
@@ -100,10 +101,14 @@ final class PlanReview {
             requireReached(plan, planned, released == null ? digests::mayBeOf : released::mayBeOf);
             return;
         }
-        PlannedNode today = withoutReload(PlannedNode.of(node.name(), node.phase(), "", null, reported));
         PlannedNode stored = withoutReload(plan.node(node.name())
                 .map(session.safe()::all) // older plans have the unencrypted passwords of the data
                 .orElseThrow(() -> refusal(plan, List.of(Messages.text("PlanReview.nodeNotInPlan")))));
+        PlannedNode today = withoutReload(PlannedNode.of(node.name(), node.phase(), "", null, reported));
+        SafeText older = session.safe().alsoInPaths();
+        if (!older.all(today).equals(today) && older.all(stored).equals(stored)) {
+            today = older.all(today);
+        }
         CorrectedRows corrected = new CorrectedRows(plan, planned.plan(), this::wording);
         PlannedNode now = corrected.asSaved(today, stored);
         PlannedNode saved = corrected.withoutIdleHandlers(stored, today);

@@ -58,10 +58,15 @@ final class RecordMask {
         } else if (value instanceof Sequence list) {
             return new Sequence(
                     list.items().stream().map(item -> masked(key, item)).toList(), list.origin());
-        } else if (value instanceof Scalar scalar && !scalar.isNull()) {
+        } else if (value instanceof Scalar scalar && !scalar.isNull() && !isSmallNumber(scalar)) {
             String text = PlainSecretMask.of(key, scalar.text());
             return text.equals(scalar.text()) ? value : Scalar.text(text, scalar.origin());
         }
         return value;
+    }
+
+    /** Such as {@code first_pass: 20}. A PIN has four digits. */
+    private static boolean isSmallNumber(Scalar scalar) {
+        return scalar.type() == Scalar.Type.INTEGER && scalar.text().length() < 4;
     }
 }
