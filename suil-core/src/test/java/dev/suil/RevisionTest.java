@@ -118,6 +118,19 @@ class RevisionTest {
     }
 
     @Test
+    void aFileThatWasReplacedBeforeOpeningIsRead() throws IOException {
+        Path root = workspace(false);
+        write(root, "data/modules/m.yaml", "m: {w: 1}");
+        write(scratch, "saved", "m: {w: 2}");
+        Files.delete(root.resolve("data/modules/m.yaml"));
+        Files.move(scratch.resolve("saved"), root.resolve("data/modules/m.yaml"));
+
+        assertThat(Suil.open(root).resolve(Run.all()).nodes())
+                .extracting(node -> node.get("m.w", Integer.class))
+                .containsExactly(2, 2);
+    }
+
+    @Test
     void anOlderFolderThatTakesThePlaceIsRefused() throws IOException {
         Path other = layOut(scratch.resolve("other"));
         Path root = workspace(false);

@@ -96,6 +96,18 @@ final class AnsibleOnInventoryTest {
                 .doesNotContain("db", "DB");
     }
 
+    @Test
+    void nodeThatWasNotImportedKeepsBecomeAndGetsNoVariables() throws IOException {
+        write("workspace/data/common.yaml", "deployment: {ssh_user: deploy}");
+        write("workspace/data/roles/web.yaml", "{modules: [shop], shop: {port: 80}}");
+        write("workspace/data/nodes/a.yaml", "role: web");
+
+        JsonNode variables = exported().at("/_meta/hostvars/a");
+
+        assertThat(variables.path("ansible_become").asBoolean()).isTrue();
+        assertThat(variables.fieldNames()).toIterable().allMatch(name -> name.matches("(ansible|suil)_.*"));
+    }
+
     private JsonNode exported() throws IOException {
         write("inventory.sh", "#!/bin/sh\nexec suil -C '" + folder.resolve("workspace") + "' nodes --ansible");
         sh("chmod +x ../inventory.sh");

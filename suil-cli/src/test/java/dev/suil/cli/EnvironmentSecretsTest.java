@@ -104,6 +104,13 @@ final class EnvironmentSecretsTest extends PruningHost {
     }
 
     @Test
+    void moduleNamedSopsIsNoEncryptedFile() throws IOException {
+        write("data/roles/web.yaml", "modules: [sops]\nsops: {version: 3.9.4, mac: off, age: [{recipient: age1abc}]}");
+
+        assertThat(with("SHOP_PASSWORD", "", 0, "config --node a")).contains("3.9.4", "age1abc");
+    }
+
+    @Test
     void lookupAndLoginUseVariables() throws IOException {
         Map<String, Object> deployment = new LinkedHashMap<>(node.deployment());
         String key = Files.readString(Path.of((String) deployment.remove("ssh_key")));

@@ -87,6 +87,20 @@ final class CommandOutputTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"cat pipe >/dev/null 2>&1 & echo started", "sh start.sh"})
+    void backgroundJobWithItsOwnOutputRunsOn(String start, @TempDir Path folder) throws IOException {
+        Files.writeString(folder.resolve("start.sh"), "cat pipe >/dev/null &\necho started\n");
+        try {
+            assertThat(read("cd %s; mkfifo pipe; %s".formatted(folder, start), "echo next"))
+                    .extracting(CommandOutput.Output::text)
+                    .containsExactly("started\n", "next\n");
+        } finally {
+            // This waits for the job to open its end.
+            assertThat(read("echo >%s/pipe".formatted(folder)).get(0).text()).isEmpty();
+        }
+    }
+
     private static List<CommandOutput.Output> read(String... lines) throws IOException {
         return readWithin(30, lines);
     }
