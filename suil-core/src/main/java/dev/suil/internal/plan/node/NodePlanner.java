@@ -95,13 +95,16 @@ public final class NodePlanner {
             // What can go, and when, depends on what stays and what changes.
             Set<Fact<?, ?>> asked = reads(own);
             asked.addAll(beforeRemoving);
+            asked.addAll(recorded.reads());
             Facts facts = recorded.into(host.facts(asked));
             listed = leftovers.judge(
                     facts,
                     Planner.plan(built.apply(own, facts), facts, Set.of()).resources());
         }
         List<Desired> desired = leftovers.into(own, Set.of());
-        Facts first = recorded.into(host.facts(reads(desired)));
+        Set<Fact<?, ?>> reads = reads(desired);
+        reads.addAll(recorded.reads());
+        Facts first = recorded.into(host.facts(reads));
         List<Desired> wanted = built.apply(desired, first);
         OpenConditions conditions = new OpenConditions();
         List<ModulePart> parts = RepositoriesFirst.parts(wanted, first);
@@ -129,7 +132,7 @@ public final class NodePlanner {
         rows.addAll(
                 OldArchiveFiles.rows(desired, facts, archive -> !due.certain().contains(archive)));
         LookupChanges lookups = new LookupChanges(scope, declared);
-        NodePlan whole = withNotes(lookups.into(foresight.into(plan, rows, facts)), recorded.withoutEffect(due));
+        NodePlan whole = withNotes(lookups.into(foresight.into(plan, rows, facts)), recorded.withoutEffect(due, first));
         List<Problem> narrowed = plan.isEmpty() ? List.of() : lookups.refusals();
         return new Result(
                 whole,

@@ -151,7 +151,8 @@ public final class AssumedLeftovers {
                     List.of(),
                     "",
                     false,
-                    null));
+                    null,
+                    ""));
             claim.module()
                     .handlers()
                     .forEach((name, handler) ->

@@ -4,6 +4,7 @@ import dev.suil.internal.declared.Desired;
 import dev.suil.internal.state.prune.LedgerChange.Before;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Replaced;
+import dev.suil.internal.types.file.Downloads;
 import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.removal.Removable;
@@ -68,7 +69,9 @@ public final class Bookkeeper {
             Set<LedgerEntry> skipped) {
         Map<String, Before> seen = new HashMap<>();
         Map<Fact<?, ?>, Object> written = new HashMap<>();
+        Map<String, String> downloads = new HashMap<>();
         for (LedgerChange change : changes) {
+            downloads.putAll(change.downloads());
             change.before().forEach(seen::putIfAbsent);
             written.putAll(change.after());
         }
@@ -87,13 +90,13 @@ public final class Bookkeeper {
         Map<String, LedgerEntry> entries = new LinkedHashMap<>();
         for (Claims.Tracked claim : declared.values()) {
             if (claim.module().touched()) {
-                LedgerEntry entry = entry(claim, seen.get(claim.key()));
+                LedgerEntry entry = entry(claim, seen.get(claim.key()), downloads.get(claim.key()));
                 Before was = seen.get(claim.key());
                 if (was != null && entry.provenance() == LedgerEntry.Provenance.CHANGED && isBelow(replaced, claim)) {
                     // What suil found first belongs to the old folder, and must not come back into this one.
                     entry = entry.withProvenance(was.how(), was.note());
                 }
-                entries.put(claim.key(), entry.leaving(left(claim, seen.get(claim.key()), entry.left(), facts, own)));
+                entries.put(claim.key(), entry.leaving(left(claim, seen.get(claim.key()), entry, facts, own)));
             } else if (before.containsKey(claim.key())) {
                 entries.put(claim.key(), before.get(claim.key()));
             }
@@ -188,8 +191,11 @@ public final class Bookkeeper {
                 .map(mark -> mark.split("#", 2)[0]);
     }
 
-    /** @param was null if the resource was not changed */
-    private LedgerEntry entry(Claims.Tracked claim, @Nullable Before was) {
+    /**
+     * @param was null if the resource was not changed
+     * @param download null if nothing was downloaded
+     */
+    private LedgerEntry entry(Claims.Tracked claim, @Nullable Before was, @Nullable String download) {
         String resource = claim.item().id().toString();
         LedgerEntry old = earlier(claim);
         Set<String> others = new TreeSet<>();
@@ -199,6 +205,9 @@ public final class Bookkeeper {
             others.removeAll(List.of("", run.workspace()));
         }
         LedgerEntry.Provenance provenance = old != null ? old.provenance() : provenanceOfPart(resource);
+        boolean isDownload = Downloads.digestOf(claim.item().applied()).isPresent();
+        boolean stays =
+                isDownload && download == null && old != null && old.resource().equals(resource);
         LedgerEntry entry = new LedgerEntry(
                 claim.key(),
                 resource,
@@ -215,10 +224,12 @@ public final class Bookkeeper {
                 // An optional item that has changed nothing may have failed.
                 old != null
                                 && old.fields() != null
-                                && was == null
-                                && claim.item().declared().optional()
+                                && (stays
+                                        || (was == null
+                                                && claim.item().declared().optional()))
                         ? RecordedFields.keepingSource(old.fields(), claim.item())
-                        : RecordedFields.of(claim.item()));
+                        : RecordedFields.of(claim.item()),
+                stays && old != null ? old.download() : isDownload && download != null ? download : "");
         boolean created = was != null && was.how() == LedgerEntry.Provenance.CREATED;
         return was != null && (created || provenance == LedgerEntry.Provenance.FOUND)
                 ? (created ? entry.leaving("") : entry).withProvenance(was.how(), was.note())
@@ -241,10 +252,11 @@ public final class Bookkeeper {
      * The object after one change. If the apply does not succeed, a file may again get the content that suil wrote before.
      *
      * @param after the facts as the change leaves them
+     * @param download null if it downloads nothing
      */
-    LedgerEntry changed(Claims.Tracked claim, Before was, Facts after) {
-        LedgerEntry withProvenance = entry(claim, was);
-        LedgerEntry entry = withProvenance.leaving(left(claim, was, withProvenance.left(), after, after));
+    LedgerEntry changed(Claims.Tracked claim, Before was, Facts after, @Nullable String download) {
+        LedgerEntry withProvenance = entry(claim, was, download);
+        LedgerEntry entry = withProvenance.leaving(left(claim, was, withProvenance, after, after));
         LedgerEntry old = before.get(claim.key());
         return old != null
                         && entry.left().isEmpty()
@@ -279,13 +291,16 @@ public final class Bookkeeper {
     }
 
     /** Only what matches the data counts as left by suil: an optional resource may have failed. */
-    private String left(Claims.Tracked claim, @Nullable Before was, String earlier, Facts facts, Facts own) {
+    private String left(Claims.Tracked claim, @Nullable Before was, LedgerEntry entry, Facts facts, Facts own) {
+        String earlier = entry.left();
         Removable removable = removable(claim);
         if (removable instanceof ScriptedObject) {
             return ScriptedObject.storedBackup(
                     claim.removal(), claim.item().declared().resource().footprint());
         } else if (removable.acceptsOthers() && was == null) {
             return earlier;
+        } else if (removable.acceptsOthers() && !entry.download().isEmpty()) {
+            return entry.download();
         }
         boolean untouched =
                 removable.acceptsOthers() && was != null && was.note().equals(earlier);

@@ -65,7 +65,8 @@ public record Ledger(
                                         List.of(),
                                         "",
                                         false,
-                                        null)));
+                                        null,
+                                        "")));
             }
         });
         return new Ledger(List.copyOf(entries.values()), Map.of());

@@ -17,9 +17,15 @@ import java.util.stream.Stream;
  * @param ended the keys of the objects that it then stops tracking
  * @param before what the host had just before the change, by key
  * @param after the facts as the change leaves them, as far as they are known
+ * @param downloads the {@link LedgerEntry#download} of each file that it fetches, by key
  */
-public record LedgerChange(Ledger added, Set<String> ended, Map<String, Before> before, Map<Fact<?, ?>, Object> after) {
-    public static final LedgerChange NONE = new LedgerChange(Ledger.EMPTY, Set.of(), Map.of(), Map.of());
+public record LedgerChange(
+        Ledger added,
+        Set<String> ended,
+        Map<String, Before> before,
+        Map<Fact<?, ?>, Object> after,
+        Map<String, String> downloads) {
+    public static final LedgerChange NONE = new LedgerChange(Ledger.EMPTY, Set.of(), Map.of(), Map.of(), Map.of());
 
     /** @param note the object's {@link Removable#note}, or its {@link Removable#absence} */
     public record Before(LedgerEntry.Provenance how, String note) {

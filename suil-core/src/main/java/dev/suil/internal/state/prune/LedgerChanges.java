@@ -2,8 +2,14 @@ package dev.suil.internal.state.prune;
 
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.state.prune.LedgerChange.Before;
+import dev.suil.internal.step.Step;
+import dev.suil.internal.step.StepChange;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.FileKey;
+import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.file.Downloads;
 import dev.suil.internal.types.file.FileRemoval;
+import dev.suil.internal.types.file.PathNote;
 import dev.suil.internal.types.removal.ScriptedObject;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.DeclaredResource;
@@ -21,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -46,6 +53,7 @@ public final class LedgerChanges {
         Set<Fact<?, ?>> reads = new LinkedHashSet<>();
         tracked(resource)
                 .forEach(claim -> reads.addAll(bookkeeper.removable(claim).reads()));
+        download(resource).ifPresent(reads::add);
         return reads;
     }
 
@@ -71,8 +79,10 @@ public final class LedgerChanges {
 
     /** Whether only the host knows what the change writes. It must then be read before anything else can touch it. */
     public boolean isUnpredictable(PlannedResource resource) {
-        return tracked(resource).stream()
-                .anyMatch(claim -> bookkeeper.removable(claim) instanceof FileRemoval file && file.acceptsOthers());
+        return download(resource).isPresent()
+                || tracked(resource).stream()
+                        .anyMatch(claim ->
+                                bookkeeper.removable(claim) instanceof FileRemoval file && file.acceptsOthers());
     }
 
     /**
@@ -88,13 +98,15 @@ public final class LedgerChanges {
             tracked(resource).forEach(claim -> before.put(claim.key(), Before.of(bookkeeper.removable(claim), facts)));
             Map<Fact<?, ?>, Object> after = predicted(resource, then);
             then = then.with(after);
+            Map<String, String> downloads = downloads(resource, digest -> "");
             changes.put(
                     resource.id(),
                     new LedgerChange(
-                            added(resource, before, then),
+                            added(resource, before, then, downloads),
                             ended.by(resource.declared().resource(), claims(resource)),
                             before,
-                            after));
+                            after,
+                            downloads));
         }
         return changes;
     }
@@ -116,14 +128,38 @@ public final class LedgerChanges {
         }
         Map<Fact<?, ?>, Object> after = new HashMap<>();
         reads(resource).forEach(fact -> after.put(fact, facts.get(fact)));
-        return new LedgerChange(added(resource, before, facts), done ? expected.ended() : Set.of(), before, after);
+        Map<String, String> downloads = done
+                ? downloads(
+                        resource, digest -> PathNote.digest(facts.get(digest).sha256()))
+                : Map.of();
+        return new LedgerChange(
+                added(resource, before, facts, downloads),
+                done ? expected.ended() : Set.of(),
+                before,
+                after,
+                downloads);
     }
 
-    private Ledger added(PlannedResource resource, Map<String, Before> before, Facts after) {
+    /** The fact with the digest of the file that a change downloads without a checksum. */
+    private static Optional<Fact<FileKey, FileState>> download(PlannedResource resource) {
+        return Downloads.digestOf(resource.declared().resource())
+                .filter(any -> Step.of(resource).changes().stream()
+                        .anyMatch(change -> change.aspect() == StepChange.Aspect.CONTENT));
+    }
+
+    private Map<String, String> downloads(PlannedResource resource, Function<Fact<FileKey, FileState>, String> digest) {
+        Map<String, String> downloads = new HashMap<>();
+        download(resource)
+                .ifPresent(fact -> tracked(resource).forEach(claim -> downloads.put(claim.key(), digest.apply(fact))));
+        return downloads;
+    }
+
+    private Ledger added(
+            PlannedResource resource, Map<String, Before> before, Facts after, Map<String, String> downloads) {
         List<LedgerEntry> entries = new ArrayList<>();
         for (Claims.Tracked claim : tracked(resource)) {
             Optional.ofNullable(before.get(claim.key()))
-                    .ifPresent(was -> entries.add(bookkeeper.changed(claim, was, after)));
+                    .ifPresent(was -> entries.add(bookkeeper.changed(claim, was, after, downloads.get(claim.key()))));
         }
         return bookkeeper.ledger(entries, desired);
     }

@@ -1,5 +1,6 @@
 package dev.suil.internal.state.prune;
 
+import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.resource.NodeContext;
 import dev.suil.resource.Removal;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param holdReason why it is only listed, whatever the run; empty for no reason
  * @param leftover whether a whole run has seen that it is no longer declared
  * @param fields the {@link RecordedFields} of its resource; null if the suil that applied it did not record them
+ * @param download the digest of a file that was downloaded without a checksum, as it arrived; empty if it is not known
  */
 public record LedgerEntry(
         String key,
@@ -35,7 +37,8 @@ public record LedgerEntry(
         List<String> others,
         String holdReason,
         boolean leftover,
-        @Nullable Map<String, String> fields) {
+        @Nullable Map<String, String> fields,
+        String download) {
 
     /** An item that runs on one node of its role made it. */
     static final String ONCE = "once";
@@ -60,9 +63,35 @@ public record LedgerEntry(
         return Removables.of(removal, host).asLeftover(provenance == Provenance.CREATED ? found : "", left);
     }
 
+    /** The digest of the content that suil is known to have given a file; empty if there is none. */
+    String written() {
+        if (!download.isEmpty()
+                || !removal.kind().equals("file")
+                || removal.arguments().size() < 3) {
+            return download;
+        }
+        // A file that suil has only found, or adjusted, can hold anything.
+        boolean decided =
+                provenance == Provenance.CREATED || removal.arguments().get(1).equals(FileRemoval.Part.CONTENT.name());
+        return !decided ? "" : left.isEmpty() ? removal.arguments().get(2) : left;
+    }
+
     LedgerEntry withProvenance(Provenance how, String note) {
         return new LedgerEntry(
-                key, resource, name, removal, notifies, applied, how, note, left, others, holdReason, leftover, fields);
+                key,
+                resource,
+                name,
+                removal,
+                notifies,
+                applied,
+                how,
+                note,
+                left,
+                others,
+                holdReason,
+                leftover,
+                fields,
+                download);
     }
 
     LedgerEntry leaving(String now) {
@@ -79,7 +108,8 @@ public record LedgerEntry(
                 others,
                 holdReason,
                 leftover,
-                fields);
+                fields,
+                download);
     }
 
     LedgerEntry held(String why) {
@@ -96,7 +126,8 @@ public record LedgerEntry(
                 others,
                 why,
                 leftover,
-                fields);
+                fields,
+                download);
     }
 
     /** A copy with {@code other} as its key and name, which notifies nothing. */
@@ -114,7 +145,8 @@ public record LedgerEntry(
                 others,
                 holdReason,
                 true,
-                fields);
+                fields,
+                download);
     }
 
     LedgerEntry undeclared() {
@@ -131,7 +163,8 @@ public record LedgerEntry(
                 others,
                 holdReason,
                 true,
-                fields);
+                fields,
+                download);
     }
 
     LedgerEntry sharedWith(List<String> workspaces) {
@@ -148,7 +181,8 @@ public record LedgerEntry(
                 workspaces,
                 holdReason,
                 leftover,
-                fields);
+                fields,
+                download);
     }
 
     /** Whether {@code other} differs at most in its revisions. */
@@ -164,6 +198,7 @@ public record LedgerEntry(
                 && others.equals(other.others)
                 && holdReason.equals(other.holdReason)
                 && leftover == other.leftover
-                && Objects.equals(fields, other.fields);
+                && Objects.equals(fields, other.fields)
+                && download.equals(other.download);
     }
 }

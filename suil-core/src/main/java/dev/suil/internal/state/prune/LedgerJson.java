@@ -105,6 +105,7 @@ public final class LedgerJson {
         put(stored, "doubt", entry.holdReason());
         put(stored, "leftover", entry.leftover());
         put(stored, "fields", Objects.requireNonNullElse(entry.fields(), Map.of()));
+        put(stored, "download", entry.download());
         return stored;
     }
 
@@ -142,7 +143,7 @@ public final class LedgerJson {
         try (JsonParser parser = StoredFormat.json().createParser(line)) {
             parser.nextToken();
             Map<?, ?> stored = as(Map.class, JsonTrees.read(parser));
-            return new LedgerChange(ledger(stored), Set.copyOf(texts(stored, "ended")), Map.of(), Map.of());
+            return new LedgerChange(ledger(stored), Set.copyOf(texts(stored, "ended")), Map.of(), Map.of(), Map.of());
         }
     }
 
@@ -225,7 +226,8 @@ public final class LedgerJson {
                 texts(stored, "others"),
                 text(stored, "doubt", ""),
                 Boolean.TRUE.equals(stored.get("leftover")),
-                stored.containsKey("fields") ? mapping(stored.get("fields")) : hasFields ? Map.of() : null);
+                stored.containsKey("fields") ? mapping(stored.get("fields")) : hasFields ? Map.of() : null,
+                text(stored, "download", ""));
     }
 
     private static String text(Map<?, ?> map, String key, String otherwise) throws IOException {

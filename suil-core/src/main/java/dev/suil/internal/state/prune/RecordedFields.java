@@ -4,9 +4,14 @@ import dev.suil.data.Origin;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.support.data.ValueDigest;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.EditedFields;
+import dev.suil.internal.types.base.FileKey;
+import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.OnceFields;
+import dev.suil.internal.types.file.Downloads;
+import dev.suil.internal.types.file.PathNote;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Fact;
@@ -33,6 +38,28 @@ public final class RecordedFields {
     private static final int DIGITS = 16;
 
     private final List<Edit> edits = new ArrayList<>();
+    /** The files that have another address, and no checksum. */
+    private final Map<ResourceId, Moved> moved = new HashMap<>();
+
+    /** @param digest the fact about the file on the host */
+    private record Moved(LedgerEntry entry, Fact<FileKey, FileState> digest) {
+
+        /** Empty if there is no file. */
+        String found(Facts facts) {
+            return facts.has(digest) ? PathNote.digest(facts.get(digest).sha256()) : "";
+        }
+
+        boolean hasChanged(Facts facts) {
+            return !entry.download().isEmpty()
+                    && !found(facts).isEmpty()
+                    && !found(facts).equals(entry.download());
+        }
+
+        Downloads.Old old(Facts facts) {
+            return new Downloads.Old(
+                    entry.written(), !found(facts).isEmpty() && found(facts).equals(entry.written()));
+        }
+    }
 
     /** @param comparable whether the fields were about the same subject */
     private record Edit(Desired.Item item, OnceFields now, List<String> fields, boolean comparable) {}
@@ -59,6 +86,33 @@ public final class RecordedFields {
                         .ifPresent(now -> compare(module, item, now, recorded));
             }
         }
+        findMoved(ledger);
+    }
+
+    private void findMoved(Ledger ledger) {
+        Map<String, Desired.Item> items = new HashMap<>();
+        edits.stream()
+                .filter(edit -> edit.fields().contains(OnceFields.URL)
+                        && edit.now().enforced().contains(OnceFields.URL))
+                .forEach(edit -> items.put(edit.item().id().toString(), edit.item()));
+        for (LedgerEntry entry : ledger.entries()) {
+            Desired.Item item = items.get(entry.resource());
+            if (item != null) {
+                Downloads.digestOf(item.applied()).ifPresent(digest -> moved.put(item.id(), new Moved(entry, digest)));
+            }
+        }
+    }
+
+    /** The facts that {@link #into} needs. */
+    public Set<Fact<?, ?>> reads() {
+        Set<Fact<?, ?>> reads = new HashSet<>();
+        moved.values().forEach(file -> reads.add(file.digest()));
+        return reads;
+    }
+
+    private boolean staysChanged(Edit edit, Facts facts) {
+        Moved file = moved.get(edit.item().id());
+        return file != null && file.hasChanged(facts);
     }
 
     /** The words of a command are its name, so an edited one is known only by its subject. */
@@ -133,13 +187,25 @@ public final class RecordedFields {
         return ValueDigest.EXACT.of(value).substring(0, DIGITS);
     }
 
-    /** Adds the {@link EditedFields} to the facts of a host. */
+    /** Adds the {@link EditedFields} and {@link Downloads} to the facts of a host. */
     public Facts into(Facts facts) {
+        return into(facts, facts);
+    }
+
+    /** @param first the facts of the first plan. What it has decided about a download holds for the whole apply */
+    public Facts into(Facts facts, Facts first) {
         Map<Fact<?, ?>, Object> edited = new HashMap<>();
         for (Edit edit : edits) {
+            ResourceId id = BuiltInResource.innermost(edit.item().applied()).id();
+            Moved file = moved.get(edit.item().id());
+            Facts judged = file != null && first.has(file.digest()) ? first : facts;
+            if (staysChanged(edit, judged)) {
+                continue;
+            } else if (file != null) {
+                edited.put(Downloads.of(id), file.old(judged));
+            }
             edited.put(
-                    EditedFields.of(
-                            BuiltInResource.innermost(edit.item().applied()).id()),
+                    EditedFields.of(id),
                     edit.fields().stream()
                             .filter(edit.now().enforced()::contains)
                             .toList());
@@ -148,7 +214,7 @@ public final class RecordedFields {
     }
 
     /** A sentence for each item whose edit {@code plan} does not make. */
-    public List<String> withoutEffect(NodePlan plan) {
+    public List<String> withoutEffect(NodePlan plan, Facts facts) {
         Map<ResourceId, PlannedResource> steps = new HashMap<>();
         if (!edits.isEmpty()) {
             plan.resources().forEach(step -> steps.put(step.id(), step));
@@ -163,9 +229,11 @@ public final class RecordedFields {
                             ? !now.partly().containsKey(field)
                             : !now.actsIn(Step.of(step).changes(), field))
                     .toList();
-            if (edit.comparable() && !idle.isEmpty()) {
-                notes.add(edit.item().id() + (place == null ? "" : " (" + place + ")") + ": "
-                        + edit.now().noEffect(idle));
+            String name = edit.item().id() + (place == null ? "" : " (" + place + ")") + ": ";
+            if (staysChanged(edit, facts)) {
+                notes.add(name + Messages.text("OnceFields.noEffect", "'url'", Messages.text("Downloads.changed")));
+            } else if (edit.comparable() && !idle.isEmpty()) {
+                notes.add(name + now.noEffect(idle));
             }
         }
         return notes;

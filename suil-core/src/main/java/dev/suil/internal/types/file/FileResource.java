@@ -375,11 +375,16 @@ public record FileResource(
         if (secret && content() != null && (rewrite.isPresent() || before.mode() != then.mode())) {
             risks.addAll(OpenSecret.in(at, then, facts));
         }
-        if (rewrite.isPresent()) {
+        Downloads.Old old = writes && facts.has(Downloads.of(id())) ? facts.get(Downloads.of(id())) : null;
+        if (old != null && before.exists() && !old.isOwn()) {
+            risks.add(Message.of(Downloads.RISK, at));
+        } else if (rewrite.isPresent()) {
             risks.addAll(FileRisks.ofLosing(at, before));
             risks.addAll(FileRisks.ofEmptying(at, before, content()));
         }
-        return new Work(changes, List.of(operation), predicted, false, risks);
+        List<Operation> operations =
+                old != null && state.exists() ? List.of(Downloads.keepingCopy(at, old), operation) : List.of(operation);
+        return new Work(changes, operations, predicted, false, risks);
     }
 
     /** The kernel ignores the capabilities of a script. */

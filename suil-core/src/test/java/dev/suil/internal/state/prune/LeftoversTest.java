@@ -65,7 +65,7 @@ final class LeftoversTest {
     private static LedgerEntry entry(String key, Removal removal, LedgerEntry.Provenance provenance) {
         Applied applied = new Applied("web", "ours", ReferenceTest.DEBIAN.name(), List.of(), List.of(), List.of());
         return new LedgerEntry(
-                key, key, key, removal, List.of(), applied, provenance, "", "", List.of(), "", false, null);
+                key, key, key, removal, List.of(), applied, provenance, "", "", List.of(), "", false, null, "");
     }
 
     private static class Pruning implements Circumstances {

@@ -2,6 +2,7 @@ package dev.suil.ssh.internal.released;
 
 import dev.suil.internal.declared.BuiltInHandlers;
 import dev.suil.internal.state.prune.Removing;
+import dev.suil.internal.types.file.Downloads;
 import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.internal.types.packages.AptForecast;
 import dev.suil.plan.HandlerRef;
@@ -9,7 +10,9 @@ import dev.suil.plan.NodePlan;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.internal.node.PlanCopies;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -17,7 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows in which today's plan of a node is more exact than that of a release up to 0.5.0. The apply does the same, so
+ * The rows in which today's plan of a node is more exact than that of a release up to 0.6.0. The apply does the same, so
  * they must not make it refuse the saved plan.
  */
 public record CorrectedRows(SavedPlan plan, NodePlan planned, UnaryOperator<String> wording) {
@@ -28,7 +31,7 @@ public record CorrectedRows(SavedPlan plan, NodePlan planned, UnaryOperator<Stri
     /** Returns {@code now} without these risks, and without the upgrades that a new pin or source of apt may bring. */
     public PlannedNode asSaved(PlannedNode now, PlannedNode saved) {
         if (!isOlder(plan)) {
-            return now;
+            return isUpTo060() ? withoutRiskOfDownloads(now) : now;
         }
         Set<String> upgrades = planned.resources().stream()
                 .filter(step -> step.undecided()
@@ -72,6 +75,18 @@ public record CorrectedRows(SavedPlan plan, NodePlan planned, UnaryOperator<Stri
                         .filter(one -> has(now, one) || !stopped.contains(BuiltInHandlers.service(one.handler())))
                         .toList(),
                 saved.risks());
+    }
+
+    /** 0.6.0 replaced the same files, and kept no copy. */
+    private PlannedNode withoutRiskOfDownloads(PlannedNode now) {
+        List<String> risks = new ArrayList<>(now.risks());
+        ReleasedPlan.risks(planned.modules(), step -> true, risk -> risk.is(Downloads.RISK), wording)
+                .forEach(risks::remove);
+        return PlanCopies.of(now, now.resources(), now.handlers(), risks);
+    }
+
+    private boolean isUpTo060() {
+        return ReleasedPlan.version(plan).matches("0\\.[1-6]\\..*");
     }
 
     /** Whether a release up to 0.5.0 has saved it. */

@@ -100,6 +100,7 @@ final class LateTurns {
         List<Desired.Item> items = declare(module, item, resource.declared().optional());
         Set<Fact<?, ?>> reads = new LinkedHashSet<>();
         items.forEach(one -> reads.addAll(one.declared().resource().reads()));
+        reads.addAll(plan.readsOfEdits(desired, runner.journal()));
         List<PlannedResource> planned = Planner.again(
                         desired,
                         plan.withEdits(session.reader().again(reads, runner.channel()), desired, runner.journal()),

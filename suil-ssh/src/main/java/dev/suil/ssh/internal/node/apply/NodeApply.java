@@ -174,7 +174,9 @@ public final class NodeApply {
 
     /** A fact that cannot be read gets a second try, with the question for the reason: a host may just have booted. */
     private AfterApply check(List<Desired> modules) throws NodeFailure, TransportException {
-        Facts facts = plan.withEdits(session.reader().known(), modules, journal);
+        Set<Fact<?, ?>> ofEdits = plan.readsOfEdits(modules, journal);
+        Facts facts = plan.withEdits(
+                ofEdits.isEmpty() ? session.reader().known() : session.reader().again(ofEdits), modules, journal);
         NodePlan left = Planner.afterApply(modules, facts);
         Set<Fact<?, ?>> unread = new HashSet<>(Unread.of(left, facts));
         if (!unread.isEmpty()) {

@@ -170,7 +170,7 @@ public final class OperationRunner implements AutoCloseable {
     /** For a removal of which only a part was taken back: the host goes on tracking its objects. */
     public void keepTracking(JournalEntry entry) {
         LedgerChange was = entry.ledger();
-        LedgerChange now = new LedgerChange(was.added(), Set.of(), was.before(), was.after());
+        LedgerChange now = new LedgerChange(was.added(), Set.of(), was.before(), was.after(), was.downloads());
         journal.set(entry.id(), entry.status(), now);
         try {
             channel.journal(HostJournal.corrected(entry.number(), now));

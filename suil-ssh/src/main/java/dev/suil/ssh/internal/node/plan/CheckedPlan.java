@@ -7,6 +7,7 @@ import dev.suil.internal.state.prune.Bookkeeper;
 import dev.suil.internal.state.prune.LedgerChanges;
 import dev.suil.internal.state.prune.RecordedFields;
 import dev.suil.plan.NodePlan;
+import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.inspect.Inspection;
@@ -49,7 +50,18 @@ public record CheckedPlan(
 
     /** Adds to {@code facts} which fields differ from the ledger, as the changes so far have left that. */
     public Facts withEdits(Facts facts, List<Desired> desired, Journal journal) {
-        return new RecordedFields(found.probe().ledger().after(journal.effects(), List.of()), desired).into(facts);
+        return recorded(desired, journal).into(facts, planned.facts());
+    }
+
+    /** The facts that {@link #withEdits} needs for the items that a new fact has changed since the plan. */
+    public Set<Fact<?, ?>> readsOfEdits(List<Desired> desired, Journal journal) {
+        Set<Fact<?, ?>> reads = recorded(desired, journal).reads();
+        reads.removeIf(planned.facts()::has);
+        return reads;
+    }
+
+    private RecordedFields recorded(List<Desired> desired, Journal journal) {
+        return new RecordedFields(found.probe().ledger().after(journal.effects(), List.of()), desired);
     }
 
     public Bookkeeper bookkeeper(DeclaredNode declared) {

@@ -1,0 +1,78 @@
+package dev.suil.internal.types.file;
+
+import dev.suil.internal.statefolder.StateFolder;
+import dev.suil.internal.support.text.Bundled;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.BuiltInSource;
+import dev.suil.internal.types.base.Effect;
+import dev.suil.internal.types.base.Fetched;
+import dev.suil.internal.types.base.FileKey;
+import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.FollowedFiles;
+import dev.suil.internal.types.base.OtherUsers;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Operation;
+import dev.suil.resource.Resource;
+import dev.suil.resource.ResourceId;
+import dev.suil.resource.Sh;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What the ledger knows of the files whose {@code url} has no checksum, and has moved. The planner adds these facts, and no
+ * host is asked.
+ */
+public final class Downloads extends BuiltInSource<ResourceId, Downloads.Old> {
+
+    /** The key of the risk of replacing a file that may not be suil's own. */
+    public static final String RISK = "Downloads.notOwn";
+
+    private static final Downloads INSTANCE = new Downloads();
+
+    private Downloads() {
+        super("moved download");
+    }
+
+    /**
+     * @param digest the {@link PathNote#digest} of what suil put there; empty if it is not known
+     * @param isOwn whether the plan found that content
+     */
+    public record Old(String digest, boolean isOwn) {}
+
+    public static Fact<ResourceId, Old> of(ResourceId file) {
+        return new Fact<>(INSTANCE, file);
+    }
+
+    /** The fact with the digest of a file that is downloaded without a checksum; empty for any other resource. */
+    public static Optional<Fact<FileKey, FileState>> digestOf(Resource resource) {
+        return BuiltInResource.innermost(resource) instanceof FileResource file
+                        && file.wanted() instanceof Fetched source
+                        && source.isFetchedOnce()
+                ? Optional.of(
+                        file.existing().follow() ? FollowedFiles.digest(file.path()) : FilesSource.digest(file.path()))
+                : Optional.empty();
+    }
+
+    /** The host compares the file itself, because it can change after the plan. A digest is no part of a script. */
+    static Operation keepingCopy(String path, Old old) {
+        String script = StateFolder.paths() + OtherUsers.ENTER + OtherUsers.FOLLOW + "path=" + Sh.quote(path) + "\n"
+                + Bundled.script(Downloads.class, "download-keep.sh");
+        return new Effect.AsRoot()
+                .of(Operation.of(Messages.text("Downloads.keep", path), script)
+                        .withInput(Bytes.of(old.digest() + "\n")));
+    }
+
+    @Override
+    public String script(List<ResourceId> keys) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Map<ResourceId, Old> parse(byte[] output, List<ResourceId> keys) {
+        throw new UnsupportedOperationException();
+    }
+}
