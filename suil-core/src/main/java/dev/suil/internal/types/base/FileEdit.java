@@ -21,8 +21,19 @@ public interface FileEdit {
 
     /** Like {@link #apply(Bytes)}, for a file that many edits share. */
     default TextFile apply(TextFile old) {
-        TextLines then = apply(old.lines());
-        return then.equals(old.lines()) ? old : old.with(then);
+        TextFile seen = seen(old);
+        TextLines then = apply(seen.lines());
+        return then.equals(seen.lines()) ? old : seen.with(then);
+    }
+
+    /** The file, {@link TextFile#showing} what the expressions of the edit name. */
+    default TextFile seen(TextFile file) {
+        return file;
+    }
+
+    /** Whether it replaces carriage returns, so that it can repair a file with no other line ends. */
+    default boolean replacesReturns() {
+        return false;
     }
 
     /** Applies the edit to the file's lines. */

@@ -33,13 +33,18 @@ public final class TextFile {
     }
 
     private static Parsed parse(Bytes bytes) {
+        return parse(bytes, false, false);
+    }
+
+    private static Parsed parse(Bytes bytes, boolean showsMark, boolean showsReturns) {
         String text = new String(bytes.toArray(), StandardCharsets.ISO_8859_1);
-        String mark = text.startsWith(ORDER_MARK) ? ORDER_MARK : "";
+        String mark = !showsMark && text.startsWith(ORDER_MARK) ? ORDER_MARK : "";
         TextLines stored = TextLines.of(Bytes.of(text.substring(mark.length()).getBytes(StandardCharsets.ISO_8859_1)));
-        TextLines lines = stored.end().equals("\n") && text.contains("\r\n")
+        TextLines lines = !showsReturns && stored.end().equals("\n") && text.contains("\r\n")
                 ? new TextLines(stored.lines().stream().map(TextFile::bare).toList(), "\n")
                 : stored;
-        return new Parsed(mark, stored, lines, mark.isEmpty() && text.endsWith("\n") && stored.arePlain());
+        return new Parsed(
+                mark, stored, lines, !text.startsWith(ORDER_MARK) && text.endsWith("\n") && stored.arePlain());
     }
 
     public Bytes bytes() {
@@ -62,6 +67,16 @@ public final class TextFile {
     /** Whether it has no byte order mark, and one kind of line ending. */
     public boolean isPlain() {
         return parsed.get().mark().isEmpty() && lines().equals(parsed.get().stored());
+    }
+
+    /**
+     * The same file, with more in its {@link #lines}.
+     *
+     * @param mark whether the first has the byte order mark
+     * @param returns whether they have the carriage returns that only some lines end with
+     */
+    public TextFile showing(boolean mark, boolean returns) {
+        return (!mark && !returns) || isPlain() ? this : new TextFile(bytes, parse(bytes, mark, returns));
     }
 
     /** The file with these lines in place of its own. */

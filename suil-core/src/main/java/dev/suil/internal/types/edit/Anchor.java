@@ -2,7 +2,9 @@ package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.FileEdit;
 import dev.suil.internal.types.base.OnceFields;
+import dev.suil.internal.types.base.TextFile;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.function.Predicate;
@@ -57,5 +59,13 @@ public record Anchor(@Nullable String after, @Nullable String before) {
         Predicate<String> matching = Ere.finding("anchor", anchor);
         int found = first ? lines.first(0, matching) : lines.last(matching);
         return found < 0 ? lines.size() : after != null ? found + 1 : found;
+    }
+
+    /** @see FileEdit#seen */
+    TextFile seen(TextFile file) {
+        String anchor = after != null ? after : before;
+        return anchor == null || file.isPlain()
+                ? file
+                : Ere.ifFoundMore(Ere.seen(anchor, file), file, Ere.finding("anchor", anchor));
     }
 }

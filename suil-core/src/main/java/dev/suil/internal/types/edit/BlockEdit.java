@@ -4,6 +4,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.FileEdit;
 import dev.suil.internal.types.base.LineSearch;
 import dev.suil.internal.types.base.OnceFields;
+import dev.suil.internal.types.base.TextFile;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.PlanException;
@@ -74,6 +75,11 @@ public record BlockEdit(String marker, @Nullable Bytes content, Anchor anchor, b
         block.add(0, line(marker, "BEGIN"));
         block.add(line(marker, "END"));
         return block;
+    }
+
+    @Override
+    public TextFile seen(TextFile file) {
+        return anchor.seen(file);
     }
 
     @Override

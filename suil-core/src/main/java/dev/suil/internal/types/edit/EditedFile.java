@@ -82,7 +82,7 @@ public record EditedFile(
                     StepChange.of(edit.type(), Message.of("Change.unknown"), Check.presence(!edit.removes()));
             return new Work(List.of(change), operations(edit, null, null), Map.of());
         }
-        TextFile before = content(is);
+        TextFile before = content(is, edit);
         Bytes old = before.bytes();
         if (!is.exists() && edit.removes()) {
             return force ? new Work(List.of(), operations(edit, null, old), Map.of()) : Work.nothing();
@@ -116,7 +116,7 @@ public record EditedFile(
                 secret && !edit.removes() ? OpenSecret.in(path, after, facts) : List.of());
     }
 
-    private TextFile content(FileState is) {
+    private TextFile content(FileState is, FileEdit edit) {
         TextFile file = is.text();
         if (!is.exists()) {
             return new TextFile(Bytes.of(""));
@@ -134,7 +134,7 @@ public record EditedFile(
         String text = new String(file.bytes().toArray(), StandardCharsets.ISO_8859_1);
         if (text.contains("\0")) {
             throw new PlanException(Messages.text("EditedFile.binary", path));
-        } else if (text.contains("\r") && !text.contains("\n")) {
+        } else if (text.contains("\r") && !text.contains("\n") && !edit.replacesReturns()) {
             throw new PlanException(Messages.text("EditedFile.onlyReturns", path));
         }
         return file;

@@ -2,6 +2,7 @@ package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.LineSearch;
+import dev.suil.internal.types.base.TextFile;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -16,6 +17,9 @@ import java.util.regex.PatternSyntaxException;
  */
 public final class Ere {
 
+    static final char MARK = '\uFEFF';
+
+    private static final String CONTROL = "\\x00-\\x1f\\x7f";
     private static final Map<String, String> CLASSES = Map.ofEntries(
             Map.entry("alpha", "\\p{IsAlphabetic}"),
             Map.entry("digit", "0-9"),
@@ -27,7 +31,7 @@ public final class Ere {
             Map.entry("punct", "\\p{Punct}\\p{P}\\p{S}"),
             Map.entry("print", "\\P{C}"),
             Map.entry("graph", "\\p{L}\\p{M}\\p{N}\\p{P}\\p{S}"),
-            Map.entry("cntrl", "\\x00-\\x1f\\x7f"),
+            Map.entry("cntrl", CONTROL),
             Map.entry("xdigit", "0-9A-Fa-f"));
 
     private final String field;
@@ -41,6 +45,8 @@ public final class Ere {
     private final StringBuilder required = new StringBuilder();
 
     private boolean hasAlternatives;
+    private boolean namesMark;
+    private boolean namesReturn;
 
     private Ere(String field, String text) {
         this.field = field;
@@ -69,6 +75,31 @@ public final class Ere {
                         .max(Comparator.comparingInt(String::length))
                         .orElse("");
         return new LineSearch(longest, line -> LargeStack.ifNeeded(() -> finds.test(Characters.of(line))));
+    }
+
+    /** Returns {@code file} with the byte order mark and the stray carriage returns in its lines, if the expression names them. */
+    static TextFile seen(String text, TextFile file) {
+        if (file.isPlain()) {
+            return file;
+        }
+        Ere expression = read(text);
+        return file.showing(expression.namesMark, expression.namesReturn);
+    }
+
+    /** Returns {@code shown} if it has more of the wanted lines than {@code file}. Otherwise, a line that is set keeps its ends. */
+    static TextFile ifFoundMore(TextFile shown, TextFile file, Predicate<String> wanted) {
+        return shown.lines().count(wanted) > file.lines().count(wanted) ? shown : file;
+    }
+
+    /** An expression cannot contain a carriage return, so {@code [:cntrl:]} is its only name. */
+    static boolean namesReturn(String text) {
+        return read(text).namesReturn;
+    }
+
+    private static Ere read(String text) {
+        Ere expression = new Ere("match", text);
+        expression.compile();
+        return expression;
     }
 
     private Pattern compile() {
@@ -121,6 +152,7 @@ public final class Ere {
 
     private void character(char c) {
         plain(literal(c), true);
+        namesMark |= c == MARK;
         if (depth == 0 && c <= '~') {
             required.setCharAt(required.length() - 1, c);
         }
@@ -169,6 +201,10 @@ public final class Ere {
         while (at < text.length()) {
             char c = text.charAt(at++);
             if (c == ']' && !first) {
+                if (set.indexOf("[^") != 0) {
+                    namesMark |= set.indexOf(String.valueOf(MARK)) >= 0;
+                    namesReturn |= set.indexOf(CONTROL) >= 0;
+                }
                 plain(set.append(']').toString(), true);
                 return;
             }

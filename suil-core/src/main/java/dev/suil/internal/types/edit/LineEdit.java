@@ -3,6 +3,7 @@ package dev.suil.internal.types.edit;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.LineSearch;
 import dev.suil.internal.types.base.OnceFields;
+import dev.suil.internal.types.base.TextFile;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.List;
@@ -85,6 +86,11 @@ public record LineEdit(@Nullable String text, @Nullable String match, Search sea
         }
         int position = at < 0 ? anchor.position(old, search.first()) : at;
         return old.replace(position, at < 0 ? position : at + 1, List.of(line));
+    }
+
+    @Override
+    public TextFile seen(TextFile file) {
+        return anchor.seen(OneLineEdit.super.seen(file));
     }
 
     @Override

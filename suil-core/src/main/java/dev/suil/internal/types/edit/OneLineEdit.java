@@ -2,6 +2,7 @@ package dev.suil.internal.types.edit;
 
 import dev.suil.internal.types.base.FileEdit;
 import dev.suil.internal.types.base.LineSearch;
+import dev.suil.internal.types.base.TextFile;
 import dev.suil.internal.types.base.TextLines;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -23,5 +24,18 @@ public interface OneLineEdit extends FileEdit {
         return match == null
                 ? LineSearch.equalTo(TextLines.bytesOf(Objects.requireNonNull(text())))
                 : search().matching(match);
+    }
+
+    @Override
+    default TextFile seen(TextFile file) {
+        if (file.isPlain()) {
+            return file;
+        }
+        String match = match();
+        TextFile shown = match == null || search().plain()
+                ? file.showing(
+                        Objects.requireNonNull(match == null ? text() : match).indexOf(Ere.MARK) >= 0, false)
+                : Ere.seen(match, file);
+        return Ere.ifFoundMore(shown, file, finding());
     }
 }

@@ -3,9 +3,11 @@ package dev.suil.internal.types.edit;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.FileEdit;
 import dev.suil.internal.types.base.OnceFields;
+import dev.suil.internal.types.base.TextFile;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,13 +47,31 @@ public record ReplaceEdit(
         return Stream.of(text.split("\n", -1));
     }
 
+    /** Each of the three expressions sees what it names itself. */
+    @Override
+    public TextFile apply(TextFile old) {
+        TextFile seen = Ere.seen(match, old);
+        TextLines then =
+                apply(seen.lines(), expression -> Ere.seen(expression, old).lines());
+        return then.equals(seen.lines()) ? old : seen.with(then);
+    }
+
+    @Override
+    public boolean replacesReturns() {
+        return Ere.namesReturn(match);
+    }
+
     @Override
     public TextLines apply(TextLines old) {
-        int from = after == null ? 0 : old.first(0, Ere.finding("after", after)) + 1;
-        if (after != null && from == 0) {
+        return apply(old, expression -> old);
+    }
+
+    private TextLines apply(TextLines old, Function<String, TextLines> seenBy) {
+        int from = after == null ? 0 : seenBy.apply(after).first(0, Ere.finding("after", after)) + 1;
+        if ((after != null && from == 0) || from > old.size()) {
             return old;
         }
-        int found = before == null ? -1 : old.first(from, Ere.finding("before", before));
+        int found = before == null ? -1 : seenBy.apply(before).first(from, Ere.finding("before", before));
         int to = found < 0 ? old.size() : found;
         Substitution substitution = new Substitution(match, text);
         return old.editPart(

@@ -3,6 +3,7 @@ package dev.suil.internal.types.edit;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.FileEdit;
 import dev.suil.internal.types.base.OnceFields;
+import dev.suil.internal.types.base.TextFile;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.internal.types.edit.IniSection.SectionBody;
 import dev.suil.resource.ResourceType.BadResource;
@@ -62,6 +63,11 @@ public record SectionEdit(IniSection section, OneLineEdit line, boolean dropsHea
 
     private boolean adds() {
         return line instanceof LineEdit && !removes();
+    }
+
+    @Override
+    public TextFile seen(TextFile file) {
+        return line.seen(file);
     }
 
     @Override

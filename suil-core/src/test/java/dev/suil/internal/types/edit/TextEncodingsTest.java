@@ -91,4 +91,66 @@ final class TextEncodingsTest {
         assertThat(edited(new ReplaceEdit("= ([0-9]|,)+$", "off", null, null), old))
                 .isEqualTo("hosts off\n");
     }
+
+    private static String planned(FileEdit edit, String old) {
+        FileState file = Attributes.ANY.predict(FileState.Type.FILE, FileState.ABSENT, "0644");
+        Facts facts = Facts.of(FilesSource.predict("/a", file.withContent(Bytes.of(old))));
+        Facts then = facts.with(new EditedFile("/a", false, null, false)
+                .plan(edit, facts, false)
+                .predicted());
+        return new String(
+                then.get(FilesSource.content("/a", null)).bytes().orElseThrow().toArray(), StandardCharsets.UTF_8);
+    }
+
+    private static ReplaceEdit removing(String match) {
+        return new ReplaceEdit(match, "", null, null);
+    }
+
+    @Test
+    void expressionThatNamesTheByteOrderMarkSeesIt() {
+        assertThat(planned(removing("^\uFEFF"), "\uFEFFa\nb\n")).isEqualTo("a\nb\n");
+        assertThat(planned(removing("^(\uFEFF)?"), "\uFEFFa\r\nb\r\n")).isEqualTo("a\r\nb\r\n");
+        assertThat(planned(removing("\uFEFF"), "\uFEFFa\r\nb\n")).isEqualTo("a\r\nb\n");
+        assertThat(planned(line("\uFEFFa=2", "^\uFEFFa="), "\uFEFFa=1\nb\n")).isEqualTo("\uFEFFa=2\nb\n");
+        assertThat(planned(new LineRewrite("^\uFEFF(.*)", "\\1", false), "\uFEFFa\n"))
+                .isEqualTo("a\n");
+        assertThat(planned(new ReplaceEdit("a", "b", "^\uFEFF", null), "\uFEFFa\na\n"))
+                .isEqualTo("\uFEFFa\nb\n");
+        assertThat(planned(
+                        new BlockEdit("{mark}", Bytes.of("x"), new Anchor("^\uFEFF", null), false, false),
+                        "\uFEFFa\nb\n"))
+                .isEqualTo("\uFEFFa\nBEGIN\nx\nEND\nb\n");
+    }
+
+    @Test
+    void expressionThatNamesControlCharactersSeesStrayCarriageReturns() {
+        assertThat(planned(removing("[[:cntrl:]]$"), "a\r\nb\n")).isEqualTo("a\nb\n");
+        assertThat(planned(removing("[[:cntrl:]]*$"), "\uFEFFa\r\nb\n")).isEqualTo("\uFEFFa\nb\n");
+        assertThat(planned(new ReplaceEdit("[[:cntrl:]]", "", "^a$", null), "a\r\nb\r\nc\n"))
+                .isEqualTo("a\r\nb\nc\n");
+        assertThat(planned(new ReplaceEdit("[[:cntrl:]]", "\n", null, null), "a\rb"))
+                .isEqualTo("a\nb\n");
+        assertThat(planned(new LineEdit(null, "^[[:cntrl:]]$", LineEdit.Search.LAST, Anchor.END, true), "a\r\n\r\nb\n"))
+                .isEqualTo("a\r\nb\n");
+    }
+
+    @Test
+    void otherExpressionsLeaveTheMarkAndTheLineEnds() {
+        String mixed = "\uFEFFa \r\nb\n";
+
+        assertThat(planned(removing("[^[:print:]]+"), mixed)).isEqualTo(mixed);
+        assertThat(planned(removing("[[:space:]]+$"), mixed)).isEqualTo("\uFEFFa\r\nb\n");
+        assertThat(planned(new ReplaceEdit("^a[^[:cntrl:]\uFEFF]$", "c", null, null), mixed))
+                .isEqualTo("\uFEFFc\r\nb\n");
+        assertThat(planned(line("a=2", "^(\uFEFF)?a"), mixed)).isEqualTo("\uFEFFa=2\r\nb\n");
+        assertThat(planned(removing("[[:cntrl:]]"), "a\t\r\nb\r\n")).isEqualTo("a\r\nb\r\n");
+    }
+
+    @Test
+    void asciiFilesWithEitherLineEndAreEdited() {
+        assertThat(planned(LISTEN, "Listen 80\nb\rc\n")).isEqualTo("Listen 81\nb\rc\n");
+        assertThat(planned(LISTEN, "Listen 80\r\nb\r\n")).isEqualTo("Listen 81\r\nb\r\n");
+        assertThat(planned(new ReplaceEdit("[[:upper:]][[:lower:]]+ .", "x", null, null), "Listen 80\n"))
+                .isEqualTo("x0\n");
+    }
 }
