@@ -61,16 +61,30 @@ public final class HandlerOrder {
         if (due.size() < 2) {
             return due;
         }
-        List<PlannedHandler> named =
-                inTheirPlaces(due, one -> definitions.containsKey(one.handler()), one -> definition(one.handler()));
+        return staged(decided(due, changed, all).sorted(defined(due), one -> name(one.handler())));
+    }
+
+    /** What the lists and the definitions say about the order of these handlers. */
+    ListOrder<Object> decided(
+            List<PlannedHandler> due, Collection<List<HandlerRef>> changed, Collection<List<HandlerRef>> all) {
         ListOrder<Object> order = new ListOrder<>();
         changed.forEach(list -> order.add(names(byDefinition(list))));
-        order.add(names(named.stream()
+        order.add(names(defined(due).stream()
                 .map(PlannedHandler::handler)
                 .filter(definitions::containsKey)
                 .toList()));
         all.forEach(list -> order.add(names(byDefinition(list))));
-        return order.sorted(named, one -> name(one.handler())).stream()
+        return order;
+    }
+
+    /** Gives the own handlers of modules the order of their definition. */
+    List<PlannedHandler> defined(List<PlannedHandler> due) {
+        return inTheirPlaces(due, one -> definitions.containsKey(one.handler()), one -> definition(one.handler()));
+    }
+
+    /** Puts a reboot and its check last. */
+    List<PlannedHandler> staged(List<PlannedHandler> due) {
+        return due.stream()
                 .sorted(Comparator.comparingInt(one -> stage(one.handler())))
                 .toList();
     }
@@ -154,7 +168,7 @@ public final class HandlerOrder {
     }
 
     /** A restart replaces the reload of its service, so it takes the place of that too. */
-    private static Object name(HandlerRef handler) {
+    static Object name(HandlerRef handler) {
         return Objects.requireNonNullElse(BuiltInHandlers.service(handler.name()), handler);
     }
 }

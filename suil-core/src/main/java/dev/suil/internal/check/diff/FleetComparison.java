@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -53,6 +54,9 @@ public final class FleetComparison {
     private final ProblemCollector oldProblems = new ProblemCollector();
     private final Map<DiffStep, Joined> joined = new LinkedHashMap<>();
     private final Map<String, NodeGroup> groups = new ConcurrentHashMap<>();
+    /** The warnings about the order of handlers, by node. */
+    private final Map<String, List<Problem>> disorder = new ConcurrentSkipListMap<>();
+
     private volatile @Nullable Boolean fleetChanged;
 
     private record Joined(Set<Difference.Cause> causes, Set<String> nodes) {}
@@ -126,6 +130,7 @@ public final class FleetComparison {
                         .noneMatch(known -> known.message().equals(warning.message())
                                 && Objects.equals(known.place(), warning.place())))
                 .forEach(ofNew::add);
+        disorder.values().forEach(ofNew::addAll);
         List<Problem> warnings = new ArrayList<>(oldProblems.list());
         warnings.addAll(ofNew);
         return new WorkspaceDiff(all.size(), new DifferenceList(steps, groups, ofNew), problems.list(), warnings);
@@ -219,6 +224,7 @@ public final class FleetComparison {
         BothRevisions both = new BothRevisions(
                 now, was, is, compared, (module, input) -> modules.rendered(module, input, facts.get()));
         List<DiffStep> found = new ArrayList<>(NodeForecast.of(results, both, edits));
+        disorder.put(now.name(), NodeForecast.warnings(found, both));
         was.keySet()
                 .forEach(module ->
                         reasked.of(now, module).forEach(one -> found.add(OtherSteps.ofWholeModule(one, false))));

@@ -4,8 +4,10 @@ import dev.suil.diff.Difference;
 import dev.suil.internal.check.diff.DiffStep.Scope;
 import dev.suil.internal.declared.BuiltInHandlers;
 import dev.suil.internal.declared.Declarations;
+import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.declare.Handlers;
+import dev.suil.internal.plan.FormerOrder;
 import dev.suil.internal.plan.StepDescriptions;
 import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.secret.EnvironmentSecret;
@@ -24,8 +26,10 @@ import dev.suil.internal.types.remark.Remark;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.StepInfo.Certainty;
 import dev.suil.plan.StepInfo.Kind;
+import dev.suil.problem.Problem;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Resource;
+import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -60,6 +64,28 @@ final class NodeForecast {
 
     static List<DiffStep> of(List<ModuleComparison.Result> modules, BothRevisions node, Edits edits) {
         return new NodeForecast(modules, node, edits).steps();
+    }
+
+    /** The warnings of {@link FormerOrder} for the handlers of these steps. */
+    static List<Problem> warnings(List<DiffStep> steps, BothRevisions node) {
+        Predicate<String> isReady = module -> node.input(module)
+                .map(input -> input.code().loaded())
+                .filter(LoadedModule::isReady)
+                .isPresent();
+        List<DiffStep> notifying = steps.stream()
+                .filter(step -> !step.handlers().isEmpty() && step.facts().certainty() != Certainty.RECHECKED)
+                .toList();
+        // Without two handlers, the other modules need not be declared.
+        if (node.isNew()
+                || notifying.stream().allMatch(step -> isReady.test(step.facts().module()))
+                || notifying.stream().mapToInt(step -> step.handlers().size()).sum() < 2) {
+            return List.of();
+        }
+        Set<ResourceId> changing = notifying.stream()
+                .flatMap(step -> node.now(step.difference().subject()).stream())
+                .map(item -> item.declared().resource().id())
+                .collect(Collectors.toSet());
+        return FormerOrder.warnings(node.desired(), changing, module -> isReady.test(module.module()));
     }
 
     private List<DiffStep> steps() {

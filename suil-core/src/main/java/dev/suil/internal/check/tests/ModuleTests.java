@@ -20,6 +20,7 @@ import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.declare.DeclarationChecks;
 import dev.suil.internal.module.declare.FixedItems;
 import dev.suil.internal.module.load.ModuleLoader;
+import dev.suil.internal.plan.FormerOrder;
 import dev.suil.internal.plan.PlanText;
 import dev.suil.internal.plan.Planner;
 import dev.suil.internal.resolve.merge.Merged;
@@ -58,6 +59,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -163,7 +165,7 @@ public final class ModuleTests {
             } else {
                 plans.put(test.name(), outcome.text());
                 if (!update) {
-                    failures.addAll(golden.failures(test.name(), outcome.text(), resources));
+                    failures.addAll(golden.failures(test.name(), outcome.text(), outcome.released(), resources));
                 }
             }
             results.add(KeptCauses.keep(
@@ -180,8 +182,14 @@ public final class ModuleTests {
      * What the module would do.
      *
      * @param problems why there is no plan
+     * @param released the texts that releases have written for this plan, where they differ
      */
-    record Outcome(NodePlan plan, List<Problem> problems) {
+    record Outcome(NodePlan plan, List<Problem> problems, List<Supplier<String>> released) {
+
+        Outcome(NodePlan plan, List<Problem> problems) {
+            this(plan, problems, List.of());
+        }
+
         String text() {
             if (problems.isEmpty()) {
                 return PlanText.of(plan, false);
@@ -227,7 +235,9 @@ public final class ModuleTests {
                 return new Outcome(nothing, checked.problems());
             }
             Facts facts = facts(test, asked, first.resources(), problems);
-            return new Outcome(Planner.plan(checked.modules(), facts, Set.of()).orThrow(), List.of());
+            NodePlan plan = Planner.plan(checked.modules(), facts, Set.of()).orThrow();
+            return new Outcome(
+                    plan, List.of(), List.of(() -> PlanText.of(new FormerOrder(checked.modules()).of(plan), false)));
         } catch (SuilException e) {
             return new Outcome(nothing, e.problems());
         }

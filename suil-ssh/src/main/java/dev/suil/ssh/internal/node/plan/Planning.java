@@ -2,6 +2,7 @@ package dev.suil.ssh.internal.node.plan;
 
 import dev.suil.SuilException;
 import dev.suil.internal.host.SimulatedHost;
+import dev.suil.internal.plan.FormerOrder;
 import dev.suil.internal.plan.HandlerOrder;
 import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.released.UpgradeWarnings;
@@ -119,6 +120,10 @@ public final class Planning {
         new HandlerOrder(planned.desired())
                 .warnings()
                 .forEach(warning -> session.notice(NoticeCode.WORKSPACE, warning.toString()));
+        if (!context.settings().handlersLater()) {
+            FormerOrder.warnings(planned.desired(), planned.due())
+                    .forEach(warning -> session.notice(NoticeCode.WORKSPACE, warning.toString()));
+        }
         HostObstacles.warnings(planned.desired(), planned.facts())
                 .forEach(text -> session.notice(NoticeCode.NOT_IN_FORCE, text));
         new CronUsers(session, planned).warnInPlan();
