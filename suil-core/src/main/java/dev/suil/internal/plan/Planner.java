@@ -18,6 +18,7 @@ import dev.suil.internal.types.base.FileCheck;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.PathFacts;
 import dev.suil.internal.types.base.Replaced;
+import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.packages.AptForecast;
 import dev.suil.internal.types.packages.AptTrials;
@@ -101,6 +102,8 @@ public final class Planner {
     /** Whether an earlier step changes apt's sources or pins. */
     private boolean otherCandidates;
 
+    /** False to plan an earlier folder again after an archive. */
+    private boolean keepsFolders = true;
     /** Null to take every condition as it was read. */
     private @Nullable OpenConditions conditions;
 
@@ -168,6 +171,13 @@ public final class Planner {
         return planner.plan();
     }
 
+    /** The plan as 0.6.0 wrote it into golden files, with a step for each folder that precedes an archive above it. */
+    public static NodePlan withFoldersAgain(List<Desired> desired, Facts facts) {
+        Planner planner = new Planner(desired, ModulePart.of(desired), facts, Set.of(), null, false);
+        planner.keepsFolders = false;
+        return planner.plan();
+    }
+
     /**
      * Plans all modules again after an apply has changed the node.
      *
@@ -223,12 +233,23 @@ public final class Planner {
             for (Desired.Item earlier : replaced.isEmpty() ? List.<Desired.Item>of() : List.copyOf(right)) {
                 if (!Collections.disjoint(earlier.declared().resource().reads(), replaced)
                         && part.module().mustHold(earlier.declared())) {
-                    right.remove(earlier);
-                    turn(earlier, part.module(), position).ifPresent(resources::add);
+                    if (keepsFolders && DirectoryResource.outlasts(earlier.applied(), item.applied())) {
+                        keep(earlier.applied().reads());
+                    } else {
+                        right.remove(earlier);
+                        turn(earlier, part.module(), position).ifPresent(resources::add);
+                    }
                 }
             }
         }
         return resources.joined();
+    }
+
+    /** Notes that the last step leaves these facts as they were. */
+    private void keep(Set<Fact<?, ?>> facts) {
+        Map<Fact<?, ?>, Object> same = new HashMap<>();
+        facts.forEach(fact -> same.put(fact, known.get(fact)));
+        open = open.with(same);
     }
 
     private Optional<Step> turn(Desired.Item item, Desired module, int position) {

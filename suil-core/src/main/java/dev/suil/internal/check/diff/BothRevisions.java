@@ -8,6 +8,7 @@ import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.types.base.PathFacts;
 import dev.suil.internal.types.base.PathKey;
 import dev.suil.internal.types.base.Replaced;
+import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -114,7 +115,13 @@ final class BothRevisions {
                         .toList());
         Set<Fact<?, ?>> replaced =
                 new PathFacts(facts, all.stream().map(one -> one.declared().resource())).in(folder, step);
+        List<Resource> earlier = all.stream()
+                .map(one -> one.declared().resource())
+                .takeWhile(resource -> !resource.id().equals(step.id()))
+                .filter(resource -> DirectoryResource.outlasts(resource, step))
+                .toList();
         return all.stream()
+                .filter(one -> !earlier.contains(one.declared().resource()))
                 .filter(one -> !Collections.disjoint(one.declared().resource().reads(), replaced))
                 .toList();
     }

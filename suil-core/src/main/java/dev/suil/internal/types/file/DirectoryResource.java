@@ -155,6 +155,15 @@ public record DirectoryResource(
         return recurse ? this : new DirectoryResource(path, attributes.or(later), absent, false, purge, kept, nearer);
     }
 
+    /** Whether {@code resource} asks only for a folder, which a step of {@code other} leaves as it is if it exists. */
+    public static boolean outlasts(Resource resource, Resource other) {
+        return BuiltInResource.innermost(resource) instanceof DirectoryResource folder
+                && !folder.absent
+                && !folder.recurse
+                && !folder.purge
+                && BuiltInResource.innermost(other).id().type().equals("archive");
+    }
+
     /** The folder in which {@code resource} sets the attributes of everything; empty for any other resource. */
     public static Optional<String> recursive(Resource resource) {
         return BuiltInResource.innermost(resource) instanceof DirectoryResource folder

@@ -1,7 +1,10 @@
 package dev.suil.ssh.internal.released;
 
 import dev.suil.internal.declared.BuiltInHandlers;
+import dev.suil.internal.declared.Desired;
+import dev.suil.internal.module.declare.Handlers;
 import dev.suil.internal.state.prune.Removing;
+import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.file.Downloads;
 import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.internal.types.packages.AptForecast;
@@ -73,6 +76,39 @@ public record CorrectedRows(SavedPlan plan, NodePlan planned, UnaryOperator<Stri
                 saved.resources(),
                 saved.handlers().stream()
                         .filter(one -> has(now, one) || !stopped.contains(BuiltInHandlers.service(one.handler())))
+                        .toList(),
+                saved.risks());
+    }
+
+    /** Returns {@code saved} without the folders that 0.6.0 planned again after an archive, and without their handlers. */
+    public PlannedNode withoutKeptFolders(PlannedNode saved, PlannedNode now, List<Desired> desired) {
+        if (!isUpTo060()) {
+            return saved;
+        }
+        Set<String> undecided = saved.resources().stream()
+                .filter(PlannedNode.Resource::undecided)
+                .map(PlannedNode.Resource::resource)
+                .collect(Collectors.toCollection(HashSet::new));
+        now.resources().forEach(step -> undecided.remove(step.resource()));
+        Set<String> folders = new HashSet<>();
+        Set<HandlerRef> notified = new HashSet<>();
+        Handlers handlers = new Handlers(desired);
+        for (Desired module : desired) {
+            for (Desired.Item item : module.resources()) {
+                if (undecided.contains(item.id().toString())
+                        && planned.resources().stream()
+                                .anyMatch(step -> DirectoryResource.outlasts(
+                                        item.applied(), step.declared().resource()))) {
+                    folders.add(item.id().toString());
+                    item.declared().notifies().forEach(name -> handlers.find(module.module(), name).ifPresent(notified::add));
+                }
+            }
+        }
+        return PlanCopies.of(
+                saved,
+                saved.resources().stream().filter(step -> !folders.contains(step.resource())).toList(),
+                saved.handlers().stream()
+                        .filter(one -> has(now, one) || !notified.contains(new HandlerRef(one.module(), one.handler())))
                         .toList(),
                 saved.risks());
     }
