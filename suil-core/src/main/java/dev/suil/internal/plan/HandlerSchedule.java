@@ -8,6 +8,7 @@ import dev.suil.plan.PlannedHandler;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,6 +25,10 @@ public final class HandlerSchedule {
     private final Set<HandlerRef> pending;
     /** A resource that two modules declare is changed once, and has the lists of both. */
     private final Map<ResourceId, Set<List<HandlerRef>>> lists = new LinkedHashMap<>();
+    /** The handlers of the items in modules that the run leaves out. */
+    private final Map<ResourceId, List<HandlerRef>> leftOut = new HashMap<>();
+    /** The handlers that an item of this run names. */
+    private final Set<HandlerRef> named = new HashSet<>();
     /** The handlers to run, by the position of the part after which they run. */
     private final Map<Integer, Map<HandlerRef, Set<ResourceId>>> due = new HashMap<>();
 
@@ -36,9 +41,15 @@ public final class HandlerSchedule {
         this.order = new HandlerOrder(desired);
         this.pending = pending;
         for (Desired module : desired) {
-            for (Desired.Item item : module.touched() ? module.resources() : List.<Desired.Item>of()) {
-                if (!item.declared().notifies().isEmpty()) {
-                    List<HandlerRef> list = order.listed(module, item.declared());
+            for (Desired.Item item : module.resources()) {
+                if (item.declared().notifies().isEmpty()) {
+                    continue;
+                }
+                List<HandlerRef> list = order.listed(module, item.declared());
+                if (!module.touched()) {
+                    leftOut.computeIfAbsent(item.id(), id -> new ArrayList<>()).addAll(list);
+                } else {
+                    named.addAll(list);
                     lists.computeIfAbsent(item.id(), id -> new LinkedHashSet<>())
                             .add(list);
                     ofAll.add(list);
@@ -75,10 +86,19 @@ public final class HandlerSchedule {
                 .toList();
     }
 
-    /** Plans the handlers of a change in the part at {@code position}. */
+    /** The handlers of a change that also does the work of {@code later}, whose module the run may leave out. */
+    List<HandlerRef> of(ResourceId change, ResourceId later) {
+        return Stream.concat(of(List.of(change, later)).stream(), leftOut.getOrDefault(later, List.of()).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Plans the handlers of a change in the part at {@code position}. Those that no item of this run names stay pending. */
     public void notify(ResourceId change, List<HandlerRef> notified, int position) {
         ofChanges.addAll(lists.getOrDefault(change, Set.of()));
-        notified.forEach(handler -> due(position, handler).add(change));
+        notified.stream()
+                .filter(named::contains)
+                .forEach(handler -> due(position, handler).add(change));
     }
 
     public List<PlannedHandler> after(int position) {

@@ -410,8 +410,8 @@ public final class Planner {
         if (conditions != null) {
             conditions.planned(publicly, isDue);
         }
-        List<HandlerRef> needs =
-                handlers.of(mode.map(one -> List.of(item.id(), one.resource())).orElse(List.of(item.id())));
+        List<HandlerRef> needs = mode.map(one -> handlers.of(item.id(), one.resource()))
+                .orElseGet(() -> handlers.of(List.of(item.id())));
         handlers.notify(item.id(), needs, position);
         List<Message> risks = new ArrayList<>(plan.risks());
         risks.retainAll(visible.risks());
