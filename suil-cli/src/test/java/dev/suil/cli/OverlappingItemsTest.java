@@ -84,4 +84,15 @@ final class OverlappingItemsTest extends PruningHost {
             assertThat(host.resolve("f")).hasContent("k=0");
         }
     }
+
+    @Test
+    void editsThatUndoEachOtherInAFileThatTheApplyMakesFailIt() throws IOException {
+        resources(
+                "{command: echo k=0 >HOST/f, creates: HOST/f}",
+                "{line: HOST/f, text: k=1, match: ^k=}",
+                "{line: HOST/f, text: k=2, match: '^k *='}");
+
+        assertThat(suil(1, "apply --all --confirm")).contains("HOST/f", "1 failed");
+        assertThat(suil(1, "apply --all --dry-run")).contains("undo each other");
+    }
 }

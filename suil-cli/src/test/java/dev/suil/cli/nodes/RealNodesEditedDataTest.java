@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a run says and does if the data is edited, where twin hosts cannot tell. */
@@ -138,6 +139,24 @@ final class RealNodesEditedDataTest {
     }
 
     @Test
+    void downloadOfAnotherUserIsKeptOnlyForRoot() {
+        nodes.shell(HOST, """
+                apt-get -qq update; apt-get -qqy install curl nginx-light; echo one >/var/www/html/1; echo two >/var/www/html/2
+                install -d -o nobody /srv/own; echo rows >/srv/own/db; chown nobody /srv/own/db""");
+        module("a", "{file: /srv/own/db, url: 'http://127.0.0.1/1', as: nobody}");
+        apply();
+        module("a", "{file: /srv/own/db, url: 'http://127.0.0.1/2', as: nobody}");
+
+        assertThat(apply()).contains("Risks");
+
+        assertThat(
+                        nodes.shell(
+                                HOST,
+                                "for db in /srv/own/db /var/lib/suil/aside/downloads/srv/own/db; do cat $db; stat -c '%U %a' $db; done"))
+                .isEqualTo("two\nnobody 644\nrows\nroot 600");
+    }
+
+    @Test
     void restartWaitsForAFailedBuildAlthoughAnotherChangeNotifiesIt() {
         nodes.shell(
                 HOST,
@@ -179,6 +198,46 @@ final class RealNodesEditedDataTest {
         assertThat(site.suil().run("apply", "--all", "--dry-run").all())
                 .contains("hides the files that are in /srv/full")
                 .containsOnlyOnce("hides");
+    }
+
+    @Test
+    void fileBelowANewMountPrecedesTheHandlerAndItsNeighbourIsLeftAlone() {
+        String files = "{file: /srv/data/conf, content: own}, {file: /srv/data-old, content: own, notify: note}";
+        String handlers =
+                "handlers: {start: {command: cat /srv/data/conf >/srv/live}, note: {command: echo ran >>/srv/noted}}";
+        module("a", "{directory: /srv/data}, " + files, handlers);
+        apply();
+        module(
+                "a",
+                "{directory: /srv/data}, {mount: /srv/data, device: tmpfs, type: tmpfs, mounted: yes, notify: start}, "
+                        + files,
+                handlers);
+
+        assertThat(apply()).doesNotContain("data-old");
+
+        assertThat(nodes.shell(HOST, "cat /srv/live /srv/noted")).isEqualTo("ownran");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"idle.service, false, inactive", "idle.service, true, active", "idle.service.d/own.conf, true, active"})
+    void pruningAUnitFileRestartsOnlyAServiceThatStays(String file, boolean packaged, String then) {
+        String unit = "[Service]\\nExecStart=/bin/sleep infinity\\n";
+        nodes.shell(HOST, "mkdir /etc/systemd/system/idle.service.d");
+        if (packaged) {
+            nodes.shell(HOST, "printf '" + unit + "' >/usr/lib/systemd/system/idle.service");
+        }
+        String own = (file.endsWith(".conf") ? "[Service]\\n" : unit) + "Environment=OWN=yes\\n";
+        module("a", "{file: /etc/systemd/system/" + file + ", content: \"" + own + "\", notify: restart idle}");
+        apply();
+        module("a", "");
+
+        String plan = site.suil().run("apply", "--all", "--prune", "--dry-run").all();
+        site.apply("--all", "--prune");
+
+        assertThat(plan.contains("restart idle")).as(plan).isEqualTo(packaged);
+        assertThat(nodes.shell(HOST, "systemctl show -P ActiveState idle")).isEqualTo(then);
+        assertThat(nodes.shell(HOST, "cat /proc/$(systemctl show -P MainPID idle)/environ 2>&1 || :"))
+                .doesNotContain("OWN=yes");
     }
 
     @Test
