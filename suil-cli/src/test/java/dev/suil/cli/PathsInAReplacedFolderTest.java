@@ -23,7 +23,8 @@ final class PathsInAReplacedFolderTest extends PruningHost {
     private static final String FOLDER = "{directory: HOST/app/data, mode: '0700', notify: note}";
     private static final String ARCHIVE = "{archive: HOST/app, url: 'file://HOST/V.tar', notify: start}";
     private static final String LINK = "{link: HOST/app, target: rV, notify: start}";
-    private static final String CHECKOUT = "{git: HOST/app, repository: 'file://HOST/repo', version: vV, notify: start}";
+    private static final String CHECKOUT =
+            "{git: HOST/app, repository: 'file://HOST/repo', version: vV, notify: start}";
 
     @BeforeEach
     void releases() throws IOException {

@@ -75,9 +75,8 @@ final class UndecidedHandlersTest extends PruningHost {
     void orderThatNothingDecidesHoldsAndIsNamedWithItsList(
             String a, String b, String c, String first, String second, String list) throws IOException {
         assertThat(review(a, b, c, ""))
-                .allSatisfy(text -> assertThat(text)
-                        .containsOnlyOnce(WARNING)
-                        .contains("module.yaml:4", "'notify: " + list + "'"));
+                .allSatisfy(text ->
+                        assertThat(text).containsOnlyOnce(WARNING).contains("module.yaml:4", "'notify: " + list + "'"));
         assertThat(handlers()).containsSubsequence(first, second);
         suil(0, "validate --strict");
 

@@ -237,7 +237,11 @@ public final class ModuleTests {
             Facts facts = facts(test, asked, first.resources(), problems);
             NodePlan plan = Planner.plan(checked.modules(), facts, Set.of()).orThrow();
             return new Outcome(
-                    plan, List.of(), List.of(() -> PlanText.of(new FormerOrder(checked.modules()).of(plan), false), () -> PlanText.of(Planner.withFoldersAgain(checked.modules(), facts), false)));
+                    plan,
+                    List.of(),
+                    List.of(
+                            () -> PlanText.of(new FormerOrder(checked.modules()).of(plan), false),
+                            () -> PlanText.of(Planner.withFoldersAgain(checked.modules(), facts), false)));
         } catch (SuilException e) {
             return new Outcome(nothing, e.problems());
         }

@@ -100,13 +100,18 @@ public record CorrectedRows(SavedPlan plan, NodePlan planned, UnaryOperator<Stri
                                 .anyMatch(step -> DirectoryResource.outlasts(
                                         item.applied(), step.declared().resource()))) {
                     folders.add(item.id().toString());
-                    item.declared().notifies().forEach(name -> handlers.find(module.module(), name).ifPresent(notified::add));
+                    item.declared()
+                            .notifies()
+                            .forEach(
+                                    name -> handlers.find(module.module(), name).ifPresent(notified::add));
                 }
             }
         }
         return PlanCopies.of(
                 saved,
-                saved.resources().stream().filter(step -> !folders.contains(step.resource())).toList(),
+                saved.resources().stream()
+                        .filter(step -> !folders.contains(step.resource()))
+                        .toList(),
                 saved.handlers().stream()
                         .filter(one -> has(now, one) || !notified.contains(new HandlerRef(one.module(), one.handler())))
                         .toList(),
