@@ -28,9 +28,6 @@ import java.util.Optional;
  */
 public final class Downloads extends BuiltInSource<ResourceId, Downloads.Old> {
 
-    /** The key of the risk of replacing a file that may not be suil's own. */
-    public static final String RISK = "Downloads.notOwn";
-
     private static final Downloads INSTANCE = new Downloads();
 
     private Downloads() {

@@ -377,7 +377,7 @@ public record FileResource(
         }
         Downloads.Old old = writes && facts.has(Downloads.of(id())) ? facts.get(Downloads.of(id())) : null;
         if (old != null && before.exists() && !old.isOwn()) {
-            risks.add(Message.of(Downloads.RISK, at));
+            risks.add(Message.of("Downloads.notOwn", at));
         } else if (rewrite.isPresent()) {
             risks.addAll(FileRisks.ofLosing(at, before));
             risks.addAll(FileRisks.ofEmptying(at, before, content()));

@@ -5,7 +5,6 @@ import dev.suil.internal.declared.Desired;
 import dev.suil.internal.module.declare.Handlers;
 import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.types.file.DirectoryResource;
-import dev.suil.internal.types.file.Downloads;
 import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.internal.types.packages.AptForecast;
 import dev.suil.plan.HandlerRef;
@@ -121,7 +120,7 @@ public record CorrectedRows(SavedPlan plan, NodePlan planned, UnaryOperator<Stri
     /** 0.6.0 replaced the same files, and kept no copy. */
     private PlannedNode withoutRiskOfDownloads(PlannedNode now) {
         List<String> risks = new ArrayList<>(now.risks());
-        ReleasedPlan.risks(planned.modules(), step -> true, risk -> risk.is(Downloads.RISK), wording)
+        ReleasedPlan.risks(planned.modules(), step -> true, risk -> risk.is("Downloads.notOwn"), wording)
                 .forEach(risks::remove);
         return PlanCopies.of(now, now.resources(), now.handlers(), risks);
     }
