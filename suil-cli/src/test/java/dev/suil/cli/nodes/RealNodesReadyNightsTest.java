@@ -9,6 +9,7 @@ import dev.suil.testing.Tier;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,26 +36,49 @@ final class RealNodesReadyNightsTest {
     @ValueSource(strings = {BOOKWORM, TRIXIE})
     void applyTriesOnlyNewDumpsAfterAllModulesAndOnlyTheirStart(String name) {
         start(name);
+        // These programs stand in for the databases of two ready modules.
         site.file("modules/own/module.yaml", "resources: [{file: /root/database, content: rows}]\n");
-        String dumps = "dumps: {shop: \"echo tried >>/root/tries; cat ~/'database'\", %s}";
-        applied(dumps.formatted("endless: 'yes'"));
+        shell("useradd postgres");
+        program("/usr/local/sbin/mariadb-dump-local", "echo tried >>/root/tries; cat ~/database");
+        String client = "/usr/local/bin/with-postgresql";
+        String one = "dumps: {mariadb: /usr/local/sbin/mariadb-dump-local --all-databases --single-transaction"
+                + " --routines --events --flush-privileges, other: seq 3}";
+        String both = one.replace(
+                "other: seq 3", "postgresql: runuser -u postgres -- " + client + " pg_dumpall --clean --if-exists");
+
+        program(client, "yes");
+        assertThat(applied(both)).doesNotContain("warning");
         assertThat(shell("rm /root/tries; pgrep -x yes || :")).isEmpty();
 
-        assertThat(applied(dumps.formatted("slow: tail -f /dev/null, empty: seq 3 >/tmp/file")))
-                .contains("restic.dumps.slow printed nothing in 15 seconds", "restic.dumps.empty printed nothing, and");
-        assertThat(applied(dumps.formatted("other: seq 3"))).doesNotContain("restic.dumps.slow");
+        applied(one);
+        program(client, "tail -f /dev/null");
+        assertThat(applied(both)).contains("restic.dumps.postgresql printed nothing in 15 seconds");
+        assertThat(applied(one)).doesNotContain("restic.dumps.postgresql");
+        program(client, "seq 3 >/tmp/file");
+        assertThat(applied(both)).contains("restic.dumps.postgresql printed nothing, and");
         assertThat(shell("pgrep -x tail; ls /root")).isEqualTo("database");
 
-        String broken = dumps.formatted("other: 'echo header; echo access denied >&2; false | cat'");
+        applied(one);
+        program(client, "echo header; echo access denied >&2; exit 1");
         for (int again = 0; again < 2; again++) {
-            assertThat(refused(broken)).contains("restic.dumps.other ends with status 1: access denied");
+            assertThat(refused(both)).contains("restic.dumps.postgresql ends with status 1: access denied");
         }
         assertThat(shell("systemctl start restic-backup && restic-backup dump latest /var/backups/restic/other"))
                 .isEqualTo("1\n2\n3");
 
         // A host that replaces this one needs the script for its restore.
         shell("rm -r /usr/local/sbin/restic-backup /var/cache/restic");
-        assertThat(applied(dumps.formatted("other: cat /srv/lost"))).contains("its data may need a restore");
+        program("/usr/local/sbin/mariadb-dump-local", "cat /srv/lost");
+        assertThat(applied(one)).contains("its data may need a restore");
+    }
+
+    @Test
+    void dumpWithAFailureInItsPipeFailsTheBackup() {
+        start(BOOKWORM);
+        assertThat(applied("dumps: {shop: 'echo header; false | cat'}")).contains("restic.dumps.shop has not worked");
+
+        assertThat(shell("! restic-backup")).contains("the backup is not complete: shop");
+        assertThat(site.apply("--all").all()).contains("restic.dumps.shop has not worked");
     }
 
     @ParameterizedTest
@@ -147,6 +171,10 @@ final class RealNodesReadyNightsTest {
                 .file("modules.yaml", "modules: {restic: {builtin: true}}\n")
                 .file("modules/own/module.yaml", "resources: []\n")
                 .node(nodes.host(host), "server", "deploy");
+    }
+
+    private void program(String path, String script) {
+        shell("printf '#!/bin/sh\\n%%s\\n' '%s' >%s && chmod 755 %<s".formatted(script, path));
     }
 
     private ExampleSite with(String keys) {

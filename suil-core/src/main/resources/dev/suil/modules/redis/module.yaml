@@ -16,6 +16,14 @@ vars:
   folders: >-
     {{ ([data] + (paths | dict2items | selectattr("key", "in", ["logfile", "unixsocket"]) | map(attribute="value")
     | map("dirname") | list)) | select("match", "/") | reject("match", "(/var/(lib|log|run)|/run|/etc)/redis(/|$)|/dev(/|$)") | unique | list }}
+  # As in data/main.yaml. An apply never runs another command that the user has put in its place.
+  dump: >-
+    password=$(sed -n 's/^requirepass "\(.*\)"$/\1/p' /etc/redis/limits.conf | sed 's/\\\(.\)/\1/g');
+    [ -z "$password" ] || export REDISCLI_AUTH="$password";
+    redis-cli -s "$(sed -n 's/^unixsocket //p' /etc/redis/redis.conf | tail -n 1 | tr -d "\"'")" --rdb -
+  can_try_dump: >-
+    can_try_dump() { grep -qs -e --try-dumps /usr/local/sbin/restic-backup &&
+    grep -qxF {{ ("dump redis " ~ (dump | sh)) | sh }} /usr/local/sbin/restic-backup; }
 resources:
   - risk: Redis leaves its keys behind
     when: persistence != "none"
@@ -111,8 +119,9 @@ resources:
   # The handler has marked the dump if it failed after the restart.
   - assert: restic can dump Redis
     command: |
+      {{ can_try_dump }}
       mark=/var/cache/restic/unproved/redis
-      [ -e $mark ] && [ ! -s $mark ] && grep -qs -e --try-dumps /usr/local/sbin/restic-backup || exit 0
+      [ -e $mark ] && [ ! -s $mark ] && can_try_dump || exit 0
       /usr/local/sbin/restic-backup --try-dumps redis
     message: the default user needs SYNC; or give restic.dumps.redis another command
 
@@ -123,4 +132,5 @@ handlers:
       {% include "suil/wrote.sh" %}
       {% include "config.sh" %}
       {% include "client.sh" %}
+      {{ can_try_dump }}
       {% include "reload.sh" %}

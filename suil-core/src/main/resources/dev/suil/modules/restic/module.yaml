@@ -6,6 +6,17 @@ vars:
   variables: "{{ environment | merge(for_ssh) | merge({'RESTIC_REPOSITORY': place, 'RESTIC_PASSWORD': password}) }}"
   keep_options: "{% for rule in keep %}--keep-{{ rule.key }}={{ rule.value | sh }}{{ loop.last ? '' : ' ' }}{% endfor %}"
   logins: "{{ environment | without(['RESTIC_CACHE_DIR']) | lines('{key}={value}') }}{{ ssh_key }}{{ host_key }}"
+  # As in the data of these modules. An apply tries no other command, because it might stop a service and be cut off.
+  ready_dumps:
+    postgresql: runuser -u postgres -- /usr/local/bin/with-postgresql pg_dumpall --clean --if-exists
+    mariadb: /usr/local/sbin/mariadb-dump-local --all-databases --single-transaction --routines --events --flush-privileges
+    redis: >-
+      password=$(sed -n 's/^requirepass "\(.*\)"$/\1/p' /etc/redis/limits.conf | sed 's/\\\(.\)/\1/g');
+      [ -z "$password" ] || export REDISCLI_AUTH="$password";
+      redis-cli -s "$(sed -n 's/^unixsocket //p' /etc/redis/redis.conf | tail -n 1 | tr -d "\"'")" --rdb -
+  untried_dumps: |
+    ready=$(grep -sxF {% for dump in ready_dumps %}-e {{ ("dump " ~ dump.key ~ " " ~ (dump.value | sh)) | sh }} {% endfor %}/usr/local/sbin/restic-backup)
+    {% include "untried-dumps.sh" %}
 resources:
   - risk: the next backup removes snapshots
     when: keep
@@ -105,12 +116,13 @@ resources:
   # Assertions are judged after all modules, so a later one can still set up the database.
   - assert: the new dumps can log in and read
     command: |
-      set -- /var/cache/restic/unproved/*
-      [ -e "$1" ] && grep -qs -e --try-dumps /usr/local/sbin/restic-backup || exit 0
-      /usr/local/sbin/restic-backup --try-dumps
+      {{ untried_dumps }}
+      try_ready_dumps
     message: correct the command, or set it to "" for a backup without it
   - assert: the new dumps are known to work
     command: |
+      {{ untried_dumps }}
+      for name in $own_untried; do echo "restic.dumps.$name has not worked yet"; unknown=yes; done
       for mark in /var/cache/restic/unproved/*; do
         [ ! -s "$mark" ] || { cat "$mark"; unknown=yes; }
       done
@@ -121,5 +133,7 @@ resources:
 handlers:
   # The assertion tries again, and reports the failure.
   try new dumps:
-    command: /usr/local/sbin/restic-backup --try-dumps >/dev/null 2>&1 || true
+    command: |
+      {{ untried_dumps }}
+      try_ready_dumps >/dev/null 2>&1 || true
     go_back: yes

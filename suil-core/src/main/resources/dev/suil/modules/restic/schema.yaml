@@ -44,7 +44,7 @@ properties:
     description: >-
       Commands that print the content of a database, by name. The output of `postgresql` is the file
       `/var/backups/restic/postgresql` in the backup. The modules `postgresql`, `mariadb` and `redis` add theirs; `""`
-      leaves one out. An apply [tries each new or changed command](../ready-modules.md#backups).
+      leaves one out. An apply [tries only theirs](../ready-modules.md#backups), and never runs yours.
     type: object
     propertyNames: {pattern: "^[A-Za-z0-9][A-Za-z0-9._-]*$"}
     additionalProperties: {type: string}

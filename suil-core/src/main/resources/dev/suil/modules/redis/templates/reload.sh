@@ -84,6 +84,6 @@ if is_managed && [ "$appendonly" = no ]; then
   [ "$(setting save)" ] || runuser -u redis -- rm -f "$dump"
 fi
 # A new user or a renamed command can lock the backup out.
-if [ "$restarted" ] && grep -qs -e --try-dumps /usr/local/sbin/restic-backup; then
+if [ "$restarted" ] && can_try_dump; then
   /usr/local/sbin/restic-backup --try-dumps redis >/dev/null || :
 fi
