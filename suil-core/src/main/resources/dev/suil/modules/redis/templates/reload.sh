@@ -11,13 +11,16 @@ case $(redis-server --version) in
   *) single=''; set -- --shutdown-on-sigterm save force ;;
 esac
 
+# The server makes its socket at its start. A restored file can have its old modification time.
+is_newer() { [ "$(find "$1" -cnewer "$socket")" ]; }
+
 change_running() {
-  is_managed && [ -e /run/redis/redis-server.pid ] || return 1
-  # A restored file can have its old modification time.
-  [ -z "$(find /etc/redis/redis.conf -cnewer /run/redis/redis-server.pid)" ] || return 1
+  socket=$(setting unixsocket)
+  is_managed && [ -S "$socket" ] && ! is_newer /etc/redis/redis.conf || return 1
   answers=$(sed -n 's/^[a-z]/CONFIG SET &/p' /etc/redis/limits.conf |
-    REDISCLI_AUTH=$(setting requirepass) redis-cli -s "$(setting unixsocket)" 2>/dev/null | sort -u)
-  [ "$answers" = OK ]
+    REDISCLI_AUTH=$(setting requirepass) redis-cli -s "$socket" 2>/dev/null | sort -u)
+  # A server that refuses CONFIG needs no restart if it has started with these limits.
+  [ "$answers" = OK ] || { ! is_newer /etc/redis/limits.conf && systemctl -q is-active redis-server; }
 }
 
 # With AOF on, Redis loads only the AOF, so create it from the last RDB file.
