@@ -85,21 +85,25 @@ resources:
     group: postgres
     notify: reload or restart postgresql
     resources:
-      - file: "{{ cluster }}/conf.d/settings.conf"
-        template: settings.conf
-        mode: '{{ has_secret ? "" : "0644" }}'
-        validate: |
+      # The psql of every user looks for the port in these files, so secrets have their own.
+      - file: "{{ cluster }}/secret-settings.conf"
+        when: has_secret
+        content: '{% set private = true %}{% include "settings.conf" %}'
+        mode: "0640"
+        validate: &check |
           ! sh -c {{ lost_limits | sh }} | grep . >&2 || exit 1
           {% if (settings.port | int) < 1024 %}
           {% include "suil/service-checks.sh" %}
           suil_can_listen {{ server }} {{ settings.port | default("") | sh }} || exit
           {% endif %}
           /usr/lib/postgresql/{{ major }}/bin/postgres -C port -D {{ cluster }} --config-file=%s
+      - file: "{{ cluster }}/conf.d/settings.conf"
+        content: '{% set private = false %}{% include "settings.conf" %}'
+        mode: "0644"
+        validate: *check
       - file: "{{ cluster }}/pg_hba.conf"
         template: pg_hba.conf
         mode: "0640"
-  # An item of its own, because the mode needs no reload.
-  - {file: "{{ cluster }}/conf.d/settings.conf", mode: "0640", when: has_secret}
   - command: sed -i s/^manual/auto/ {{ cluster }}/start.conf
     name: start the cluster main at boot
     only_if: grep -qs ^manual {{ cluster }}/start.conf
@@ -112,7 +116,8 @@ resources:
     enabled: yes
   - assert: PostgreSQL runs with its settings
     command: |
-      wrong=$({{ psql }} -v ON_ERROR_STOP=1 -v settings={{ cluster }}/conf.d/settings.conf -v hba={{ cluster }}/pg_hba.conf 2>/dev/null <<'END'
+      wrong=$({{ psql }} -v ON_ERROR_STOP=1 -v settings={{ cluster }}/conf.d/settings.conf -v secrets={{ cluster }}/secret-settings.conf \
+        -v hba={{ cluster }}/pg_hba.conf 2>/dev/null <<'END'
       {% include "in-force.sql" %}
       END
       ) || wrong='the cluster {{ major }}/main does not answer'

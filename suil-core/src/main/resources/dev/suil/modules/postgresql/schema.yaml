@@ -39,7 +39,8 @@ properties:
   settings:
     description: >-
       Settings as in postgresql.conf, without quotes or escapes. suil restarts the server only if a changed setting needs
-      it. It reports a setting that `ALTER SYSTEM` or another file overrides.
+      it. It reports a setting that `ALTER SYSTEM` or another file overrides. The settings are in `conf.d/settings.conf`;
+      secrets are in `secret-settings.conf`, which only `postgres` can read.
     type: object
     additionalProperties: {type: [string, number, boolean]}
   from:

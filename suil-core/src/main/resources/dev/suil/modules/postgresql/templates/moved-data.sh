@@ -4,7 +4,7 @@
 cd "/etc/postgresql/$version/main" 2>/dev/null || exit 0
 old=$(perl -MPgCommon -e 'print PgCommon::cluster_data_directory(@ARGV)' "$version" main 2>/dev/null)
 if [ -z "$new" ]; then
-  grep -qs '^data_directory ' conf.d/settings.conf || exit 0
+  grep -qs '^data_directory ' conf.d/settings.conf secret-settings.conf || exit 0
   new=$(sed -n "s/^ *data_directory *= *'\([^']*\)'.*/\1/p" postgresql.conf | tail -n 1)
 fi
 if [ -e "$old/PG_VERSION" ] && [ "$new" ] && suil_leaves_data "postgresql@$version-main" "$old" "$new"; then
