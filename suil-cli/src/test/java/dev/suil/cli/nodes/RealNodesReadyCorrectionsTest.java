@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A release sets up a host with ready modules. This version corrects what was wrong there, and keeps what was right. */
 @Tag(Tier.SUBJECT)
@@ -148,6 +149,29 @@ final class RealNodesReadyCorrectionsTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {BOOKWORM, TRIXIE})
+    void restoreOfPostgresqlEndsSessionsAndKeepsTheTextOfFunctions(String name) {
+        start(name);
+        role("modules: [postgresql]\npostgresql: {databases: {blog: {}, shop: {}}}\n")
+                .apply("--all");
+        String psql = "cd /; runuser -u postgres -- psql -XtA ";
+        shell(psql + "blog -c 'CREATE FUNCTION hint() RETURNS text LANGUAGE sql AS"
+                + " $f$SELECT $t$run\nDROP DATABASE old;\nonce$t$$f$'");
+        shell("""
+                set -e; cd /
+                runuser -u postgres -- with-postgresql pg_dumpall --clean --if-exists >/root/dump
+                for name in shop postgres; do systemd-run -q --collect --uid postgres psql $name -c 'LISTEN a' -c '\\! tail -f /dev/null'; done""");
+        RealNodes.await(
+                "both sessions",
+                () -> shell(psql + "-c \"SELECT count(*) FROM pg_stat_activity WHERE query = 'LISTEN a'\"")
+                        .equals("2"));
+
+        shell("postgresql-restore /root/dump");
+
+        assertThat(shell(psql + "blog -c 'SELECT hint()'")).isEqualTo("run\nDROP DATABASE old;\nonce");
+    }
+
+    @ParameterizedTest
     @CsvSource({"pidfile: /srv/redis/pid," + BOOKWORM, "rename-command: CONFIG hidden," + TRIXIE})
     void redisKeepsItsKeysIfItCanAlreadyWriteItsFolder(String setting, String name) {
         start(name);
@@ -229,7 +253,10 @@ final class RealNodesReadyCorrectionsTest {
         start(BOOKWORM);
         String role = "modules: [postgresql, mariadb, redis, restic]\nrestic: {" + RESTIC + ", dumps: {%s}}\n";
         released(V060, role.formatted("own: seq 3"));
-        assertThat(site.apply("--all", "--detailed-exit-code").all()).doesNotContain("warning");
+        String script = "stat -c %z /usr/local/sbin/restic-backup";
+        String written = shell(script);
+        assertThat(applyRestartsNothing()).doesNotContain("warning", "try new dumps");
+        assertThat(shell(script)).isEqualTo(written);
 
         role(role.formatted("postgresql: '', mariadb: '', redis: ''")).apply("--all");
         shell("""

@@ -14,10 +14,11 @@ LC_ALL=C awk '
   !databases && /^DROP ROLE / { next }
   !databases && /^CREATE ROLE / { print "DO $role$BEGIN " $0 " EXCEPTION WHEN duplicate_object THEN END$role$;"; next }
   !databases && /^(ALTER ROLE ("([^"]|"")*"|[^ ]*) WITH|GRANT) / { skip(); next }
+  /^-- PostgreSQL database dump$/ { objects = 0 }
   # Applications may have connected to the empty databases.
-  /^DROP DATABASE / { sub(/;$/, " WITH (FORCE);") }
+  !objects && /^DROP DATABASE / { sub(/;$/, " WITH (FORCE);") }
   /^-- (Data for )?Name: .*; Type: / {
-    data = /^-- Data/; acl = /; Type: (DEFAULT )?ACL; /; owner = $0; sub(/.*; Owner: /, "", owner)
+    objects = 1; data = /^-- Data/; acl = /; Type: (DEFAULT )?ACL; /; owner = $0; sub(/.*; Owner: /, "", owner)
   }
   data && /^COPY / { rows = 1 }
   acl && /^(ALTER DEFAULT PRIVILEGES .* )?GRANT / {
