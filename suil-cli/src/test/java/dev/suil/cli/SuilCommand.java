@@ -77,16 +77,24 @@ public record SuilCommand(Path folder, Map<String, String> env) {
 
     /** Prepares a new process for the command. */
     public ProcessBuilder process(String... arguments) {
+        return process(classPath(), List.of(arguments));
+    }
+
+    /** That of the tests. It is absolute, because a process starts in another folder. */
+    public static String classPath() {
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .map(entry -> Path.of(entry).toAbsolutePath().toString())
+                .collect(Collectors.joining(File.pathSeparator));
+    }
+
+    private ProcessBuilder process(String classPath, List<String> arguments) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
-                // absolute, because the process starts in another folder
-                Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                        .map(entry -> Path.of(entry).toAbsolutePath().toString())
-                        .collect(Collectors.joining(File.pathSeparator)),
+                classPath,
                 Main.class.getName()));
-        command.addAll(List.of(arguments));
+        command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(folder.toFile())
                 .redirectInput(Path.of("/dev/null").toFile());
@@ -97,6 +105,11 @@ public record SuilCommand(Path folder, Map<String, String> env) {
 
     /** Runs a command line that starts with {@code suil}. Words can be in single quotes. */
     public Result line(String line) {
+        return run(arguments(line));
+    }
+
+    /** The words after {@code suil}. */
+    public static String[] arguments(String line) {
         List<String> words = new ArrayList<>();
         Matcher word = WORD.matcher(line);
         while (word.find()) {
@@ -105,17 +118,24 @@ public record SuilCommand(Path folder, Map<String, String> env) {
         if (words.isEmpty() || !words.get(0).equals("suil")) {
             throw new IllegalArgumentException(line);
         }
-        return run(words.subList(1, words.size()).toArray(String[]::new));
+        return words.subList(1, words.size()).toArray(String[]::new);
     }
 
     /**
      * Runs a script in bash, with {@code suil} on the path. A plain suil command runs in this process, to save time.
      */
     public Result shell(String script) throws IOException {
-        if (PLAIN_LINE.matcher(script).matches()) {
-            return line(script);
-        }
-        ProcessBuilder builder = process();
+        return isPlain(script) ? line(script) : bash(classPath(), script);
+    }
+
+    /** Whether a script is one suil command that needs no shell. */
+    public static boolean isPlain(String script) {
+        return PLAIN_LINE.matcher(script).matches();
+    }
+
+    /** Runs a script in bash, with the suil of a class path. */
+    public Result bash(String classPath, String script) throws IOException {
+        ProcessBuilder builder = process(classPath, List.of());
         Path bin = Files.createDirectories(Path.of(Objects.requireNonNull(env.get("HOME")), "bin"));
         Path launcher = Files.writeString(
                 bin.resolve("suil"), "#!/bin/sh\nexec '" + String.join("' '", builder.command()) + "' \"$@\"\n");

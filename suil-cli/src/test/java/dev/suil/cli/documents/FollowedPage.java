@@ -88,9 +88,7 @@ public record FollowedPage(String text) {
         StringBuilder printed = new StringBuilder();
         for (CodeBlock block : steps) {
             if (block.isFile()) {
-                Path file = suil.folder().resolve(block.argument());
-                Files.createDirectories(Objects.requireNonNull(file.getParent()));
-                Files.writeString(file, block.language().equals("diff") ? patched(file, block.code()) : block.code());
+                write(suil.folder(), block);
             } else {
                 for (String example : block.code().split("(?m)^(?=\\$ )")) {
                     printed.append(run(suil, example));
@@ -98,6 +96,12 @@ public record FollowedPage(String text) {
             }
         }
         return printed.toString();
+    }
+
+    static void write(Path folder, CodeBlock block) throws IOException {
+        Path file = folder.resolve(block.argument());
+        Files.createDirectories(Objects.requireNonNull(file.getParent()));
+        Files.writeString(file, block.language().equals("diff") ? patched(file, block.code()) : block.code());
     }
 
     private static String patched(Path file, String diff) throws IOException {

@@ -2,8 +2,6 @@ package dev.suil.cli.documents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.suil.cli.SuilCommand;
 import dev.suil.cli.releases.BuiltSuil;
 import dev.suil.cli.releases.Differences;
@@ -28,6 +26,17 @@ import org.junit.jupiter.api.io.TempDir;
 final class OldManualTest {
 
     private static final String CASES = "new: {}\napplied: {state: applied}\nother: {os: redhat/9}\n";
+
+    /** What scripts ask the workspace that a page has left. */
+    private static final String QUESTIONS = """
+
+            ```console
+            $ suil config --all
+            (any exit code)
+            $ suil nodes --ansible
+            (any exit code)
+            ```
+            """;
 
     private final BuiltSuil old = BuiltSuil.oldSide();
 
@@ -104,33 +113,23 @@ final class OldManualTest {
         });
     }
 
-    private boolean compareData(SuilCommand workspace, Differences differences) throws IOException {
-        String[] config = {"config", "--all", "--json"};
-        if (!differences.compare(workspace, workspace, "validate", "--json")
-                || !differences.compare(workspace, workspace, config)) {
-            return false;
-        }
-        compareValues(
-                "",
-                new ObjectMapper().readTree(old.run(workspace, config).out()),
-                new ObjectMapper()
-                        .readTree(BuiltSuil.newSide().run(workspace, config).out()),
-                differences);
-        return true;
+    /** The commands that need no host. */
+    @TestFactory
+    Stream<DynamicTest> commandsOfEachPageKeepTheirResults() throws IOException {
+        List<Path> pages = Pages.all(old.checkout()).stream()
+                .filter(page -> new FollowedPage(Pages.text(page)).hasCommands())
+                .map(old.checkout()::relativize)
+                .toList();
+        return each(pages, (page, workspace, differences) -> {
+            new ReplayedPage(Pages.text(old.checkout().resolve(page)) + QUESTIONS)
+                    .compareWithoutHosts(workspace.folder(), differences);
+            return true;
+        });
     }
 
-    private static void compareValues(String path, JsonNode before, JsonNode now, Differences differences) {
-        if (before.isObject()) {
-            before.properties()
-                    .forEach(entry -> compareValues(
-                            path + "." + entry.getKey(), entry.getValue(), now.path(entry.getKey()), differences));
-        } else if (before.isArray() && before.size() == now.size()) {
-            for (int i = 0; i < before.size(); i++) {
-                compareValues(path + "[]", before.get(i), now.path(i), differences);
-            }
-        } else if (!before.equals(now)) {
-            differences.add("the value of %s was %s, and is %s".formatted(path, before, now));
-        }
+    private boolean compareData(SuilCommand workspace, Differences differences) {
+        return differences.compare(workspace, workspace, "validate", "--json")
+                && differences.compare(workspace, workspace, "config", "--all", "--json");
     }
 
     /** The last test fails if the old release rejects most inputs, because they would then show nothing. */

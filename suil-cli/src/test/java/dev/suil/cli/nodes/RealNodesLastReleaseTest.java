@@ -1,5 +1,6 @@
 package dev.suil.cli.nodes;
 
+import static dev.suil.cli.nodes.WatchedHost.changes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
@@ -31,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The last release and this one apply the same input to twin hosts. What the old one applies and then finds converged,
- * the new one must too, with the same result. It must also have nothing to do on the old one's host.
+ * the new one must too, with the same result and in the same order. It must also have nothing to do on the old one's host.
  */
 @Tag(Tier.SUBJECT)
 @Tag(Subject.RELEASES)
@@ -47,10 +48,6 @@ final class RealNodesLastReleaseTest {
 
     /** The hosts reach no other machine, and a reboot needs its own tests. */
     private static final Pattern ELSEWHERE = Pattern.compile("://|\\d+\\.\\d+\\.\\d+\\.\\d+|example\\.|reboot");
-
-    private static final String ATTRIBUTES = """
-            find /etc /srv /opt /home /usr/local /var/www -xdev -printf 'path %p is %y %m %u:%g\\n' 2>/dev/null
-            systemctl list-unit-files --no-legend --state enabled,masked | awk '{ print "boot", $1, $2 }'""";
 
     /** For each apply of the old release, whether it has converged. */
     private static final List<Boolean> CONVERGED = new ArrayList<>();
@@ -188,33 +185,42 @@ final class RealNodesLastReleaseTest {
     }
 
     /** False if the old release does not, or if there is a difference. */
-    private boolean bothConverge() {
-        SuilCommand.Result applied = BuiltSuil.oldSide().run(old.suil(), APPLY);
-        boolean usable = applied.exit() == 0
+    private boolean bothConverge() throws IOException {
+        WatchedHost oldHost = new WatchedHost(nodes, OLD);
+        WatchedHost newHost = new WatchedHost(nodes, NEW);
+        SuilCommand.Result before = BuiltSuil.oldSide().run(old.suil(), APPLY);
+        SuilCommand.Result now = BuiltSuil.newSide().run(next.suil(), APPLY);
+        List<String> oldTimeline = oldHost.timeline();
+        List<String> newTimeline = newHost.timeline();
+        boolean usable = before.exit() == 0
                 && BuiltSuil.oldSide().run(old.suil(), CHECK).exit() == 0;
         CONVERGED.add(usable);
         if (!usable) {
+            differences.compareExits("apply", before, now);
             return false;
         }
-        boolean converges = differences.compare(applied, next.suil(), APPLY);
-        if (converges) {
-            differences.compare(old.suil(), next.suil(), "runs", "show", "last", "--json");
-            converges = differences.succeeds(next.suil(), CHECK);
-            differences.succeeds(old.suil(), CHECK);
+        if (!differences.compare("apply", before, asOnOldHost(now))) {
+            return false;
         }
+        differences.compareTimelines("apply", oldTimeline, newTimeline);
+        String[] show = {"runs", "show", "last", "--json"};
+        differences.compare(
+                "runs show", BuiltSuil.oldSide().run(old.suil(), show), asOnOldHost(BuiltSuil.newSide().run(next.suil(), show)));
+        boolean converges = differences.succeeds(next.suil(), CHECK);
+        differences.succeeds(old.suil(), CHECK);
         return converges;
     }
 
-    private void compare(Set<String> byOld, Set<String> byNew) {
-        changes(byOld, byNew).forEach(differences::addOfHost);
+    private SuilCommand.Result asOnOldHost(SuilCommand.Result result) {
+        String out = result.out()
+                .replace(nodes.host(NEW).address(), nodes.host(OLD).address())
+                .replace("web-02", "web-01")
+                .replace(scratch.resolve("new").toString(), scratch.resolve("old").toString());
+        return new SuilCommand.Result(result.exit(), out, result.err());
     }
 
-    /** What only {@code after} has, each with a {@code +}, and what it lacks, each with a {@code -}. */
-    private static Set<String> changes(Set<String> before, Set<String> after) {
-        Set<String> changes = new TreeSet<>();
-        after.stream().filter(line -> !before.contains(line)).forEach(line -> changes.add("+" + line));
-        before.stream().filter(line -> !after.contains(line)).forEach(line -> changes.add("-" + line));
-        return changes;
+    private void compare(Set<String> byOld, Set<String> byNew) {
+        differences.compareHosts("apply", byOld, byNew);
     }
 
     /** A line of the state without its value. */
@@ -223,9 +229,7 @@ final class RealNodesLastReleaseTest {
     }
 
     private Set<String> state(String host) throws IOException {
-        Set<String> state = HostDifferences.state(nodes, host);
-        state.addAll(lines(nodes.shell(host, ATTRIBUTES)));
-        return state;
+        return WatchedHost.state(nodes, host);
     }
 
     private static Set<String> lines(String text) {

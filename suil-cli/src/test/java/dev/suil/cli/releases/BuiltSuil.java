@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.lang.module.ModuleDescriptor.Version;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.channels.FileChannel;
@@ -30,6 +31,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public record BuiltSuil(Path checkout, ClassLoader classes) {
 
     private static final Path BUILDS = Path.of(System.getProperty("user.home"), ".cache/suil-releases");
+    private static final String JAR = "suil-cli/target/suil-cli.jar";
     private static final Map<String, BuiltSuil> LOADED = new ConcurrentHashMap<>();
 
     public static BuiltSuil oldSide() {
@@ -46,7 +48,7 @@ public record BuiltSuil(Path checkout, ClassLoader classes) {
             try {
                 Path checkout = build(revision);
                 URL jar =
-                        checkout.resolve("suil-cli/target/suil-cli.jar").toUri().toURL();
+                        checkout.resolve(JAR).toUri().toURL();
                 return new BuiltSuil(
                         checkout, new URLClassLoader(new URL[] {jar}, ClassLoader.getPlatformClassLoader()));
             } catch (IOException e) {
@@ -57,14 +59,14 @@ public record BuiltSuil(Path checkout, ClassLoader classes) {
 
     /** Builds a commit once for all runs on this machine. */
     private static Path build(String revision) throws IOException {
-        String commit = shell(
+        String commit = bash(
                 "git rev-parse -q --verify \"$1^{commit}\" || { echo \"no commit $1: run git fetch --unshallow\"; exit 1; }",
                 revision);
         Path checkout = Files.createDirectories(BUILDS).resolve(commit);
         try (FileChannel lock = FileChannel.open(
                 BUILDS.resolve(commit + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             lock.lock();
-            shell("""
+            bash("""
                     [ ! -e "$2/built" ] || exit 0
                     rm -rf "$2"; mkdir "$2"
                     git archive "$1" | tar -C "$2" -xf -
@@ -75,14 +77,19 @@ public record BuiltSuil(Path checkout, ClassLoader classes) {
         return checkout;
     }
 
-    private static String shell(String script, String... arguments) {
+    private static String bash(String script, String... arguments) {
         ProcessBuilder bash = new ProcessBuilder("bash", "-eo", "pipefail", "-c", script, "bash");
         bash.command().addAll(List.of(arguments));
         return HostNetwork.run(bash.directory(Path.of("..").toFile())).strip();
     }
 
-    boolean isLastRelease() {
-        return checkout.getFileName().toString().startsWith(Release.last().commit());
+    Version version() throws IOException {
+        return Version.parse(Files.readString(checkout.resolve("pom.xml")).split("</?version>", 3)[1]);
+    }
+
+    /** Runs a script in bash, with this side as {@code suil}. */
+    public SuilCommand.Result shell(SuilCommand where, String script) throws IOException {
+        return where.bash(checkout.startsWith(BUILDS) ? checkout.resolve(JAR).toString() : SuilCommand.classPath(), script);
     }
 
     /** Runs a command in the folder and with the environment of {@code where}. */

@@ -1,86 +1,138 @@
 package dev.suil.cli.releases;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.fail;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.suil.cli.SuilCommand;
+import dev.suil.cli.SuilCommand.Result;
+import dev.suil.cli.process.ExitCode;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** Collects what the new side does differently from the old one, for one input. */
+/** Collects what the new side does differently from the old one, for one input. Each difference is one line. */
 public final class Differences {
-
-    static final Path INTENDED = Path.of("src/test/releases/intended.txt");
-    private static final String HOST = "the new side's host has ";
 
     private final BuiltSuil old = BuiltSuil.oldSide();
     private final BuiltSuil next = BuiltSuil.newSide();
-    private final List<String> found = new ArrayList<>();
+    private final Set<Found> found = new LinkedHashSet<>();
+    private final StringBuilder printed = new StringBuilder();
+
+    private record Found(String command, String text) {
+        @Override
+        public String toString() {
+            return command + ": " + text;
+        }
+    }
+
+    private void add(String command, String text) {
+        found.add(new Found(command, text.strip().replaceAll("\\s*\n\\s*", " ")));
+    }
+
+    /** @param before the state of the old side's host, or its changes */
+    public void compareHosts(String command, Set<String> before, Set<String> now) {
+        Sequences lines = new Sequences(List.copyOf(before), List.copyOf(now));
+        lines.lost().forEach(line -> add(command, "the host lacks " + line));
+        lines.gained().forEach(line -> add(command, "the host has " + line));
+    }
 
     /**
-     * An entry of {@code intended.txt}.
-     *
-     * @param page in {@code docs}
-     * @param words a part of that page's line about it
+     * Compares what the hosts saw, in order. Two files may be written in any order, and {@link #compareHosts} says which
+     * have changed.
      */
-    record Intended(Pattern difference, String page, String words) {}
-
-    static List<Intended> intended() throws IOException {
-        return Pattern.compile("(?m)^([^#\\s].*)\n  (\\S+): (.*)$")
-                .matcher(Files.readString(INTENDED))
-                .results()
-                .map(entry ->
-                        new Intended(Pattern.compile(entry.group(1), Pattern.DOTALL), entry.group(2), entry.group(3)))
-                .toList();
+    public void compareTimelines(String command, List<String> before, List<String> now) {
+        Sequences events = new Sequences(Sequences.numbered(before), Sequences.numbered(now));
+        events.lost().stream().filter(Differences::isWork).forEach(one -> add(command, "the host did not see " + one));
+        events.gained().stream().filter(Differences::isWork).forEach(one -> add(command, "the host also saw " + one));
+        events.swapped((one, other) -> isWork(one) || isWork(other))
+                .forEach(pair -> add(command, "the host saw " + pair));
     }
 
-    /** @param line of a host's state, after {@code +} if only the new side has it, and after {@code -} if it lacks it */
-    public void addOfHost(String line) {
-        add(HOST + line);
+    private static boolean isWork(String event) {
+        return !event.startsWith("write ");
     }
 
-    public void add(String difference) {
-        found.add(difference);
+    /** Compares output that is no wording of suil. */
+    public void compareText(String command, String before, String now) {
+        if (!before.equals(now)) {
+            add(command, "prints '%s' instead of '%s'".formatted(now.strip(), before.strip()));
+        }
     }
 
     /**
-     * Runs a command with both sides. If the old one succeeds, the new one must too, and print all of its JSON keys.
+     * Runs a command with both sides.
      *
      * @return whether both succeeded
      */
     public boolean compare(SuilCommand forOld, SuilCommand forNew, String... arguments) {
-        SuilCommand.Result before = old.run(forOld, arguments);
-        return before.exit() == 0 && compare(before, forNew, arguments);
+        Result before = old.run(forOld, arguments);
+        return compare(String.join(" ", arguments), before, next.run(forNew, arguments)) && before.exit() == 0;
+    }
+
+    /**
+     * Compares the exit codes, and then the JSON.
+     *
+     * @return whether the exit codes are the same
+     */
+    public boolean compare(String command, Result before, Result now) {
+        boolean same = compareExits(command, before, now);
+        if (same && isJson(before)) {
+            JsonDifferences.between(before.out(), isJson(now) ? now.out() : "").forEach(text -> add(command, text));
+        }
+        return same;
     }
 
     /** Runs a command with the new side, which must succeed. */
     public boolean succeeds(SuilCommand workspace, String... arguments) {
-        return compare(new SuilCommand.Result(0, "", ""), workspace, arguments);
+        String[] asJson = Stream.concat(Stream.of(arguments), Stream.of("--json")).toArray(String[]::new);
+        return compareExits(String.join(" ", arguments), new Result(0, "", ""), next.run(workspace, asJson));
     }
 
-    /** @param before the result of the old side */
-    public boolean compare(SuilCommand.Result before, SuilCommand workspace, String... arguments) {
-        SuilCommand.Result now = next.run(workspace, arguments);
-        String command = String.join(" ", arguments);
-        if (now.exit() != 0) {
-            add("'%s' exits with %d:\n%s".formatted(command, now.exit(), now.all()));
-            return false;
+    /** Each reason for another exit code is a difference of its own, so that one does not excuse the others. */
+    public boolean compareExits(String command, Result before, Result now) {
+        printed.append(now.all());
+        if (before.exit() != now.exit()) {
+            reasons(now.exit() == 0 ? before : now)
+                    .forEach(reason ->
+                            add(command, "exits with %d instead of %d: %s".formatted(now.exit(), before.exit(), reason)));
         }
-        if (command.contains("--json")) {
-            Set<String> lost = keys(before.out());
-            lost.removeAll(keys(now.out()));
-            lost.forEach(key -> add("'%s' has lost %s".formatted(command, key)));
+        return before.exit() == now.exit();
+    }
+
+    static List<String> reasons(Result failed) {
+        JsonNode json = JsonDifferences.tree(isJson(failed) ? failed.out() : "");
+        List<String> reasons = new ArrayList<>(json.path("problems").findValuesAsText("message"));
+        for (JsonNode node : json.path("node_ended")) {
+            if (node.path("code").isTextual()) {
+                String message = node.path("message").asText();
+                reasons.addAll(
+                        message.contains("reviewed plan: ")
+                                ? List.of(message.split("reviewed plan: ", 2)[1].split("; ", -1))
+                                : List.of(message));
+            }
         }
-        return true;
+        for (JsonNode failures : json.path("tests").findValues("failures")) {
+            for (JsonNode failure : failures) {
+                List<String> changed = failure.asText()
+                        .lines()
+                        .filter(line -> line.matches("\\s*[-+].*"))
+                        .toList();
+                reasons.addAll(changed.isEmpty() ? List.of(failure.asText()) : changed);
+            }
+        }
+        if (failed.exit() == ExitCode.WOULD_CHANGE) {
+            json.path("resource_planned").findValuesAsText("resource").forEach(one -> reasons.add("plans " + one));
+            json.path("handler_planned").findValuesAsText("handler").forEach(one -> reasons.add("plans " + one));
+        }
+        return reasons.isEmpty() ? List.of(failed.all()) : reasons;
+    }
+
+    private static boolean isJson(Result result) {
+        return result.out().startsWith("{");
     }
 
     /**
@@ -98,41 +150,17 @@ public final class Differences {
 
     /** Fails unless each difference is an intended one. */
     public void assertNone(Object input) throws IOException {
-        List<String> unexplained = new ArrayList<>(found);
-        for (Intended one : intended()) {
-            if (one.page().equals("CHANGELOG.md") || !old.isLastRelease()) {
-                unexplained.removeIf(text ->
-                        one.difference().matcher(text + "\nfor " + input).find());
+        List<Found> unexplained = new ArrayList<>(found);
+        String output = printed.toString();
+        for (Intended entry : Intended.all()) {
+            if (entry.isBetween(old.version(), next.version())) {
+                entry.accepted()
+                        .forEach(accepted -> unexplained.removeIf(
+                                one -> accepted.excuses(one.text(), input + ": " + one.command(), output)));
             }
         }
-        if (found.stream().anyMatch(one -> one.startsWith(HOST))) {
-            // Other work has other events. The difference of the hosts is the one to explain.
-            unexplained.removeIf(one -> one.matches("'[^']*' has lost .*"));
+        if (!unexplained.isEmpty()) {
+            fail("differences for %s:%n%s", input, unexplained.stream().map(Found::toString).collect(joining("\n")));
         }
-        assertThat(unexplained).as("differences for %s", input).isEmpty();
-    }
-
-    /** The path and the type of each value, below the name of its event. */
-    static Set<String> keys(String json) {
-        Set<String> keys = new TreeSet<>();
-        try (MappingIterator<JsonNode> documents =
-                new ObjectMapper().readerFor(JsonNode.class).readValues(json)) {
-            documents.forEachRemaining(
-                    document -> addKeys(document.path("event").asText(), document, keys));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return keys;
-    }
-
-    private static void addKeys(String path, JsonNode value, Set<String> keys) {
-        keys.add(path);
-        if (!value.isNull()) {
-            keys.add(path + " as " + value.getNodeType());
-        }
-        if (value.isArray()) {
-            value.forEach(item -> addKeys(path + "[]", item, keys));
-        }
-        value.properties().forEach(entry -> addKeys(path + "." + entry.getKey(), entry.getValue(), keys));
     }
 }
