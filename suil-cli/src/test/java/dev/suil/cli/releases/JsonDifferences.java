@@ -30,7 +30,7 @@ final class JsonDifferences {
 
     /** Wording, and what differs from run to run. Only the type counts. */
     private static final Pattern FREE = Pattern.compile(".*\\.(message|hint|title|summary|operation|output|reason"
-            + "|seconds|took|started|ended|record|digests|commit|sent)|\\.(name|from|to)|.*\\.(risks|noted)\\[]");
+            + "|seconds|took|started|ended|record|digests|commit|sent)|\\.(name|by|from|to)|.*\\.(folders|risks|noted)\\[]");
 
     /** A release may warn of more. */
     private static final Pattern GROWS = Pattern.compile(".*\\.(notice|warnings|risk_planned|risks|noted)");
