@@ -60,8 +60,10 @@ public record ReplayedPage(String text) {
             String command = "command %d, %s".formatted(i + 1, now.line());
             if (differences.compare(command, before.result(), now.result())) {
                 differences.compareText(command, before.answer(), now.answer());
-                differences.compareHosts(command, before.seen().changes(), now.seen().changes());
-                differences.compareTimelines(command, before.seen().timeline(), now.seen().timeline());
+                differences.compareHosts(
+                        command, before.seen().changes(), now.seen().changes());
+                differences.compareTimelines(
+                        command, before.seen().timeline(), now.seen().timeline());
             }
         }
     }
@@ -91,7 +93,8 @@ public record ReplayedPage(String text) {
                     steps.add(step);
                     if (earlier.isEmpty()) {
                         assertExitsAsShown(example, step.result());
-                    } else if (step.result().exit() != earlier.get(steps.size() - 1).result().exit()) {
+                    } else if (step.result().exit()
+                            != earlier.get(steps.size() - 1).result().exit()) {
                         return steps;
                     }
                 }

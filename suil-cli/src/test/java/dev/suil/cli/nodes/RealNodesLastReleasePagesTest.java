@@ -88,7 +88,8 @@ final class RealNodesLastReleasePagesTest {
         PageHosts hosts = new PageHosts(false);
         hosts.reset();
 
-        hosts.asRoot("touch /srv/a; unit shop; logger -t command build it; systemctl reload shop; systemctl restart cron");
+        hosts.asRoot(
+                "touch /srv/a; unit shop; logger -t command build it; systemctl reload shop; systemctl restart cron");
 
         assertThat(hosts.look().timeline())
                 .containsExactly(

@@ -192,8 +192,8 @@ final class RealNodesLastReleaseTest {
         SuilCommand.Result now = BuiltSuil.newSide().run(next.suil(), APPLY);
         List<String> oldTimeline = oldHost.timeline();
         List<String> newTimeline = newHost.timeline();
-        boolean usable = before.exit() == 0
-                && BuiltSuil.oldSide().run(old.suil(), CHECK).exit() == 0;
+        boolean usable =
+                before.exit() == 0 && BuiltSuil.oldSide().run(old.suil(), CHECK).exit() == 0;
         CONVERGED.add(usable);
         if (!usable) {
             differences.compareExits("apply", before, now);
@@ -205,7 +205,9 @@ final class RealNodesLastReleaseTest {
         differences.compareTimelines("apply", oldTimeline, newTimeline);
         String[] show = {"runs", "show", "last", "--json"};
         differences.compare(
-                "runs show", BuiltSuil.oldSide().run(old.suil(), show), asOnOldHost(BuiltSuil.newSide().run(next.suil(), show)));
+                "runs show",
+                BuiltSuil.oldSide().run(old.suil(), show),
+                asOnOldHost(BuiltSuil.newSide().run(next.suil(), show)));
         boolean converges = differences.succeeds(next.suil(), CHECK);
         differences.succeeds(old.suil(), CHECK);
         return converges;
@@ -215,7 +217,9 @@ final class RealNodesLastReleaseTest {
         String out = result.out()
                 .replace(nodes.host(NEW).address(), nodes.host(OLD).address())
                 .replace("web-02", "web-01")
-                .replace(scratch.resolve("new").toString(), scratch.resolve("old").toString());
+                .replace(
+                        scratch.resolve("new").toString(),
+                        scratch.resolve("old").toString());
         return new SuilCommand.Result(result.exit(), out, result.err());
     }
 

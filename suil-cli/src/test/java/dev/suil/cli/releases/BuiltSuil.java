@@ -47,8 +47,7 @@ public record BuiltSuil(Path checkout, ClassLoader classes) {
         return LOADED.computeIfAbsent(revision, unknown -> {
             try {
                 Path checkout = build(revision);
-                URL jar =
-                        checkout.resolve(JAR).toUri().toURL();
+                URL jar = checkout.resolve(JAR).toUri().toURL();
                 return new BuiltSuil(
                         checkout, new URLClassLoader(new URL[] {jar}, ClassLoader.getPlatformClassLoader()));
             } catch (IOException e) {
@@ -89,7 +88,8 @@ public record BuiltSuil(Path checkout, ClassLoader classes) {
 
     /** Runs a script in bash, with this side as {@code suil}. */
     public SuilCommand.Result shell(SuilCommand where, String script) throws IOException {
-        return where.bash(checkout.startsWith(BUILDS) ? checkout.resolve(JAR).toString() : SuilCommand.classPath(), script);
+        return where.bash(
+                checkout.startsWith(BUILDS) ? checkout.resolve(JAR).toString() : SuilCommand.classPath(), script);
     }
 
     /** Runs a command in the folder and with the environment of {@code where}. */

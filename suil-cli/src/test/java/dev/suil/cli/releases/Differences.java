@@ -88,7 +88,8 @@ public final class Differences {
 
     /** Runs a command with the new side, which must succeed. */
     public boolean succeeds(SuilCommand workspace, String... arguments) {
-        String[] asJson = Stream.concat(Stream.of(arguments), Stream.of("--json")).toArray(String[]::new);
+        String[] asJson =
+                Stream.concat(Stream.of(arguments), Stream.of("--json")).toArray(String[]::new);
         return compareExits(String.join(" ", arguments), new Result(0, "", ""), next.run(workspace, asJson));
     }
 
@@ -97,8 +98,8 @@ public final class Differences {
         printed.append(now.all());
         if (before.exit() != now.exit()) {
             reasons(now.exit() == 0 ? before : now)
-                    .forEach(reason ->
-                            add(command, "exits with %d instead of %d: %s".formatted(now.exit(), before.exit(), reason)));
+                    .forEach(reason -> add(
+                            command, "exits with %d instead of %d: %s".formatted(now.exit(), before.exit(), reason)));
         }
         return before.exit() == now.exit();
     }
@@ -160,7 +161,9 @@ public final class Differences {
             }
         }
         if (!unexplained.isEmpty()) {
-            fail("differences for %s:%n%s", input, unexplained.stream().map(Found::toString).collect(joining("\n")));
+            fail(
+                    "differences for %s:%n%s",
+                    input, unexplained.stream().map(Found::toString).collect(joining("\n")));
         }
     }
 }

@@ -47,7 +47,8 @@ final class IntendedTest {
         List<String> missing = new ArrayList<>();
         for (String page : PAGES) {
             rows(page).stream()
-                    .filter(row -> entries.stream().noneMatch(one -> one.page().equals(page) && row.contains(one.words())))
+                    .filter(row ->
+                            entries.stream().noneMatch(one -> one.page().equals(page) && row.contains(one.words())))
                     .forEach(row -> missing.add("\n\n%s: %s\n  wrong:\n  right:".formatted(page, row)));
         }
 
@@ -64,7 +65,9 @@ final class IntendedTest {
             }
         }
 
-        assertThat(wrong).as("entries whose words are not in exactly one row of %s", PAGES).isEmpty();
+        assertThat(wrong)
+                .as("entries whose words are not in exactly one row of %s", PAGES)
+                .isEmpty();
     }
 
     @Test

@@ -28,15 +28,17 @@ final class JsonDifferences {
     /** The users' own values, in which no key has a meaning for suil. */
     private static final Pattern DATA = Pattern.compile("\\.(config|deployment|hostvars|values?)\\b");
 
-    /** Wording, and what differs from run to run. Only the type counts. */
-    private static final Pattern FREE = Pattern.compile(".*\\.(message|hint|title|summary|operation|output|reason"
-            + "|seconds|took|started|ended|record|digests|commit|sent)|\\.(name|by|from|to)|.*\\.(folders|risks|noted)\\[]");
+    /** Wording, the version, and what differs from run to run. Only the type counts. */
+    private static final Pattern FREE = Pattern.compile(
+            ".*\\.(message|hint|title|summary|operation|output|reason"
+                    + "|seconds|took|started|ended|record|digests|commit|sent)|\\.(name|by|from|to|suil)|.*\\.(folders|risks|noted)\\[]");
 
     /** A release may warn of more. */
     private static final Pattern GROWS = Pattern.compile(".*\\.(notice|warnings|risk_planned|risks|noted)");
 
     /** How suil divides its work is no promise, so only the first of each name that both have counts. */
-    private static final Pattern WORK = Pattern.compile(".*\\.(operation_\\w+|operations|step_\\w+|transfer_progressed)");
+    private static final Pattern WORK =
+            Pattern.compile(".*\\.(operation_\\w+|operations|step_\\w+|transfer_progressed)");
 
     /** Every release has these events. So if only the new side prints one, it plans more. */
     private static final List<String> PLANNED =
@@ -87,7 +89,9 @@ final class JsonDifferences {
         } else if (before.isObject() && now.isObject()) {
             before.properties()
                     .forEach(entry -> compare(path + "." + entry.getKey(), entry.getValue(), now.path(entry.getKey())));
-        } else if (is(FREE, path) ? !before.isNull() && before.getNodeType() != now.getNodeType() : !before.equals(now)) {
+        } else if (is(FREE, path)
+                ? !before.isNull() && before.getNodeType() != now.getNodeType()
+                : !before.equals(now)) {
             found.add("%s was %s, and is %s".formatted(path, before, now));
         }
     }
@@ -128,10 +132,11 @@ final class JsonDifferences {
         if (item.isValueNode()) {
             return is(FREE, path + "[]") ? "" : item.toString();
         }
-        return NAMES.stream()
-                .map(item::path)
-                .flatMap(value -> value.isTextual() ? Stream.of(value.asText()) : Stream.empty())
-                .collect(Collectors.joining(" "));
+        return (path.equals(".module_unchanged") ? List.of("node", "module") : NAMES)
+                .stream()
+                        .map(item::path)
+                        .flatMap(value -> value.isTextual() ? Stream.of(value.asText()) : Stream.empty())
+                        .collect(Collectors.joining(" "));
     }
 
     private static boolean is(Pattern kind, String path) {
