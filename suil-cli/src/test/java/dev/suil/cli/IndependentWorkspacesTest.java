@@ -70,7 +70,9 @@ final class IndependentWorkspacesTest extends PruningHost {
 
     /** In place of ssh, a command prints the token that it has got. */
     private String failedClone() throws IOException {
-        write("modules.yaml", "modules:\n  shared: {git: 'ssh://git.example.com/shared', version: " + "1".repeat(40) + "}");
+        write(
+                "modules.yaml",
+                "modules:\n  shared: {git: 'ssh://git.example.com/shared', version: " + "1".repeat(40) + "}");
         return GitModules.of(workspace())
                 .withCache(folder.resolve("cache"))
                 .withEnvironment(Map.of(

@@ -83,7 +83,9 @@ final class LargeStateTest extends PruningHost {
     @Test
     void planAndRecordWithAVeryLongNameOpen() throws IOException {
         String command = "true " + "x".repeat(60_000);
-        resources("{assert: " + command + ", command: 'true'}", "{command: 'touch HOST/ran; " + command + "', creates: HOST/ran}");
+        resources(
+                "{assert: " + command + ", command: 'true'}",
+                "{command: 'touch HOST/ran; " + command + "', creates: HOST/ran}");
         suil(0, "apply --all --dry-run --out HOST/plan.json");
 
         suil(0, "apply --plan HOST/plan.json --confirm");
@@ -98,7 +100,8 @@ final class LargeStateTest extends PruningHost {
         ObjectMapper json = new ObjectMapper();
         ObjectNode state = (ObjectNode) json.readTree(state().toFile());
         ObjectNode group = ((ArrayNode) state.at("/applied/groups")).addObject();
-        ArrayNode things = group.put("module", "site").put("workspace", "theirs").putArray("things");
+        ArrayNode things =
+                group.put("module", "site").put("workspace", "theirs").putArray("things");
         for (int i = 0; i < count; i++) {
             ObjectNode thing = things.addObject().put("key", "command " + i + "x".repeat(length));
             thing.putArray("removal").add("none");

@@ -69,7 +69,8 @@ public final class EvaluatedExports {
         Directory directory = ModuleSchemas.typed(
                 WorkspaceFacade.layered(workspace), workspace.resolve(Run.all().scope(Run.Scope.WORKSPACE)));
         ObjectNode results = Exports.evaluate(directory, exports);
-        results.setAll(NixEvaluation.exports(WorkspaceFacade.layered(workspace), directory, exports, ChildEnvironment.of(workspace.root())));
+        results.setAll(NixEvaluation.exports(
+                WorkspaceFacade.layered(workspace), directory, exports, ChildEnvironment.of(workspace.root())));
         return results;
     }
 

@@ -22,8 +22,9 @@ public final class GitCheck {
      * @throws SuilException if a needed file is in a stale submodule, or outside a sparse checkout
      */
     public static Checked of(OpenWorkspace workspace) {
-        CheckoutGaps gaps =
-                new CheckoutGaps(WorkspaceFacade.layered(workspace).data().revision(), new GitFromProgram(ChildEnvironment.of(workspace.root())));
+        CheckoutGaps gaps = new CheckoutGaps(
+                WorkspaceFacade.layered(workspace).data().revision(),
+                new GitFromProgram(ChildEnvironment.of(workspace.root())));
         Checked checked =
                 gaps.after(() -> workspace instanceof WorkspaceFacade own ? own.checkFiles() : ofWrapper(workspace));
         return new Checked(

@@ -121,7 +121,9 @@ public final class Editor {
             throw new CommandException(
                     ExitCode.FAILED,
                     Messages.text("Editor.failed", command, exit),
-                    exit == 127 || exit == 126 ? Messages.text("Editor.programHint") : children.note().orElse(null));
+                    exit == 127 || exit == 126
+                            ? Messages.text("Editor.programHint")
+                            : children.note().orElse(null));
         }
     }
 

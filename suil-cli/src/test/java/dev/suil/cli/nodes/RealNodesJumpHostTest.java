@@ -62,9 +62,14 @@ final class RealNodesJumpHostTest {
     /** The node has the jump host's address, or one by which only its host key or the host itself can tell. */
     @ParameterizedTest
     @CsvSource({
-        "ssh, same, forwarding", "openssh, same, forwarding", "ssh, same, firewall", "openssh, same, firewall",
-        "ssh, loopback, forwarding", "openssh, loopback, forwarding",
-        "ssh, other key type, forwarding", "user's master, loopback, forwarding"
+        "ssh, same, forwarding",
+        "openssh, same, forwarding",
+        "ssh, same, firewall",
+        "openssh, same, firewall",
+        "ssh, loopback, forwarding",
+        "openssh, loopback, forwarding",
+        "ssh, other key type, forwarding",
+        "user's master, loopback, forwarding"
     })
     void changeThatClosesTheJumpHostIsUndone(String connector, String address, String change) throws IOException {
         nodes.reset(JUMP);
@@ -203,12 +208,12 @@ final class RealNodesJumpHostTest {
                           {connector: %s, ssh_host: %s, ssh_user: deploy, ssh_key: %s, ssh_known_hosts_file: %s,
                            ssh_config_file: %s, ssh_proxy_jump: deploy@%s, ssh_connect_timeout: 2}
                         """.formatted(
-                        master ? "openssh" : connector,
-                        address.equals("same") ? jump.address() : "127.0.0.1",
-                        jump.identityFile(),
-                        known,
-                        config,
-                        jump.address()));
+                                master ? "openssh" : connector,
+                                address.equals("same") ? jump.address() : "127.0.0.1",
+                                jump.identityFile(),
+                                known,
+                                config,
+                                jump.address()));
     }
 
     private ExampleSite site() {

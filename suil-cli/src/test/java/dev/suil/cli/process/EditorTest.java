@@ -29,7 +29,8 @@ final class EditorTest {
                 "#!/bin/sh\nprintf '%s ' \"$*\" >'" + arguments + "'\nexit 0\nexec /usr/bin/vim \"$@\"\n");
         assertThat(vi.toFile().setExecutable(true)).isTrue();
 
-        Editor.of(Map.of("EDITOR", command, "PATH", folder + ":/usr/bin:/bin")).edit(folder.resolve("file"), ChildEnvironment.withoutWorkspace());
+        Editor.of(Map.of("EDITOR", command, "PATH", folder + ":/usr/bin:/bin"))
+                .edit(folder.resolve("file"), ChildEnvironment.withoutWorkspace());
 
         assertThat(arguments).content().contains("-n -i NONE", "/file");
     }

@@ -33,9 +33,7 @@ record FactsAtAddress(LoadedNode node, Supplier<LoadedNode> usual, List<Layer> o
             return List.of(folder(), own);
         }
         @Nullable String last = facts.lastSetAddress(own);
-        return last != null && !facts.hasHostFacts(own) && !hasAddress(usual.get())
-                ? List.of(own, last)
-                : List.of(own);
+        return last != null && !facts.hasHostFacts(own) && !hasAddress(usual.get()) ? List.of(own, last) : List.of(own);
     }
 
     /** The folder below {@code facts} for the address that the overrides give. */
@@ -67,7 +65,8 @@ record FactsAtAddress(LoadedNode node, Supplier<LoadedNode> usual, List<Layer> o
     }
 
     private static @Nullable Written setting(LoadedNode of, String key) {
-        @Nullable Entries<? extends Written> deployment = Contents.entries(of.data().get("deployment"));
+        @Nullable
+        Entries<? extends Written> deployment = Contents.entries(of.data().get("deployment"));
         @Nullable Written value = deployment == null ? null : deployment.get(key);
         return value instanceof Scalar scalar && scalar.isNull() ? null : value;
     }

@@ -168,7 +168,10 @@ public final class LayeredWorkspace {
     /** The OS that the last run has saved for a node, or that a source has. */
     public Optional<OsFacts> savedOs(String node) {
         return Names.isNode(node)
-                ? data.layers().os(node).value().or(() -> data.layers().os(factsFolder(node)).value())
+                ? data.layers()
+                        .os(node)
+                        .value()
+                        .or(() -> data.layers().os(factsFolder(node)).value())
                 : Optional.empty();
     }
 
@@ -178,7 +181,9 @@ public final class LayeredWorkspace {
             return node;
         }
         try (Cancellation cancellation = new Cancellation()) {
-            return new NodeLoader(data, Map.of(), List.of(), cancellation).load(node).factsFolder();
+            return new NodeLoader(data, Map.of(), List.of(), cancellation)
+                    .load(node)
+                    .factsFolder();
         }
     }
 

@@ -139,7 +139,8 @@ final class NodeLoader {
                 null);
     }
 
-    private LoadedNode complete(String name, String role, OwnFile own, OwnFile roleFile, List<String> factFolders, Problems problems) {
+    private LoadedNode complete(
+            String name, String role, OwnFile own, OwnFile roleFile, List<String> factFolders, Problems problems) {
         OwnFile generated = own.generated();
         Map<String, Label> below =
                 generated == null ? roleFile.labels() : Labels.join(roleFile.labels(), generated.labels());
@@ -162,7 +163,8 @@ final class NodeLoader {
         checkLabelsInPaths(labels, name, problems);
         NodeFiles files = new NodeFiles(name, role, texts, os, order);
         Environments environments = environments(files, own, problems);
-        return new LoadedNode(files, environments, layers.facts(), factFolders, problems.list(), () -> merge(files, listed));
+        return new LoadedNode(
+                files, environments, layers.facts(), factFolders, problems.list(), () -> merge(files, listed));
     }
 
     private Environments environments(NodeFiles node, OwnFile own, Problems problems) {

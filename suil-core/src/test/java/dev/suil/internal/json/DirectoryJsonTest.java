@@ -178,7 +178,8 @@ class DirectoryJsonTest {
                 config,
                 config,
                 List.of(),
-                Environments.ANY, name);
+                Environments.ANY,
+                name);
     }
 
     private static Mapping mapping(Object... keysAndValues) {

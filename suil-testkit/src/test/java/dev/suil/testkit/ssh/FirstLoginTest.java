@@ -44,7 +44,8 @@ class FirstLoginTest {
 
     private final Transport builtIn = new MinaConnector();
     private final List<String> notices = new ArrayList<>();
-    private OpenSshFallback fallback = new OpenSshFallback(Map.of(), ChildEnvironment.withoutWorkspace(), false, notices::add);
+    private OpenSshFallback fallback =
+            new OpenSshFallback(Map.of(), ChildEnvironment.withoutWorkspace(), false, notices::add);
 
     @TempDir
     Path folder = Path.of("");
@@ -94,7 +95,8 @@ class FirstLoginTest {
         String home = System.setProperty("user.home", folder.toString());
         try (SshServer open = SshServer.setUpDefaultServer();
                 Transport openSsh = OpenSshConnectorTest.unattended();
-                Transport attended = new MinaConnector(SshCredentials.ofUser(), deployment -> true, ChildEnvironment.withoutWorkspace())) {
+                Transport attended = new MinaConnector(
+                        SshCredentials.ofUser(), deployment -> true, ChildEnvironment.withoutWorkspace())) {
             open.setHost("127.0.0.1");
             open.setKeyPairProvider(new SimpleGeneratorHostKeyProvider());
             open.setUserAuthFactories(List.of(UserAuthNoneFactory.INSTANCE));
@@ -120,7 +122,10 @@ class FirstLoginTest {
         Path program = Files.writeString(folder.resolve("askpass"), "#!/bin/sh\necho right\n");
         site.run("chmod", "+x", program);
         fallback = new OpenSshFallback(
-                Map.of("SSH_ASKPASS", program.toString(), "SSH_ASKPASS_REQUIRE", "force"), ChildEnvironment.withoutWorkspace(), false, notices::add);
+                Map.of("SSH_ASKPASS", program.toString(), "SSH_ASKPASS_REQUIRE", "force"),
+                ChildEnvironment.withoutWorkspace(),
+                false,
+                notices::add);
         logsIn(site.to("web"));
         assertThat(notices).singleElement().asString().contains("openssh", "passphrase");
     }

@@ -67,7 +67,12 @@ public final class FactFiles {
     /** @param folders those below {@code facts} that serve the node, the preferred one first */
     public SuppliedFact ofHost(String node, List<String> folders, KeyPath path) {
         return saved(
-                node, folders, path, OF_HOST, path.segments().subList(1, path.segments().size()), List.of());
+                node,
+                folders,
+                path,
+                OF_HOST,
+                path.segments().subList(1, path.segments().size()),
+                List.of());
     }
 
     /** @param code the name of the module's folder */
@@ -86,11 +91,18 @@ public final class FactFiles {
                 && Boolean.TRUE.equals(Truth.ofWord(secret.text()))) {
             return new SuppliedFact(node, path, State.SECRET, null, Instant.EPOCH, secret.origin());
         }
-        return saved(node, folders, path, OF_MODULES, path.segments(), path.segments().subList(0, 2));
+        return saved(
+                node,
+                folders,
+                path,
+                OF_MODULES,
+                path.segments(),
+                path.segments().subList(0, 2));
     }
 
     /** @param asked what the file has, even as null, if the host was asked for the fact */
-    private SuppliedFact saved(String node, List<String> folders, KeyPath path, String name, List<String> keys, List<String> asked) {
+    private SuppliedFact saved(
+            String node, List<String> folders, KeyPath path, String name, List<String> keys, List<String> asked) {
         String folder = OsCache.FOLDER + "/" + folders.get(0) + "/";
         // A run writes the history last. In this order, an old value never gets a new time.
         FactHistory history = FactHistory.of(content(folder + FactHistory.FILE));

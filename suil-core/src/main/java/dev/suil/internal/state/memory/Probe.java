@@ -59,7 +59,8 @@ public record Probe(
     }
 
     private static Section whole(String name, String function) {
-        return Section.sharing(name, StateFolder.reading(function + " " + StateSize.READ)).allowing(StateSize.READ);
+        return Section.sharing(name, StateFolder.reading(function + " " + StateSize.READ))
+                .allowing(StateSize.READ);
     }
 
     /**
@@ -79,7 +80,13 @@ public record Probe(
     /** Returns a copy with the state that the run records give. Only format 0 kept the list of resources there. */
     public Probe withRecorded(HostMemory recorded) {
         return new Probe(
-                machine, recorded, recorded.resources().isEmpty() ? NO_STATE : 0, damagedCopy, unconfirmed, undone, journal);
+                machine,
+                recorded,
+                recorded.resources().isEmpty() ? NO_STATE : 0,
+                damagedCopy,
+                unconfirmed,
+                undone,
+                journal);
     }
 
     /** Returns the section that checks whether the host has undone, or will undo, an unconfirmed apply. */
@@ -112,7 +119,10 @@ public record Probe(
                 Machine.parse(answers),
                 memory.orElse(HostMemory.NONE),
                 memory.isPresent() ? format : NO_STATE,
-                memory.isPresent() ? null : "state.json.damaged-" + answers.get(3).output().sha256().substring(0, 8),
+                memory.isPresent()
+                        ? null
+                        : "state.json.damaged-"
+                                + answers.get(3).output().sha256().substring(0, 8),
                 !last.text().isEmpty(),
                 undone(last),
                 new String(answers.get(5).output().toArray(), StandardCharsets.UTF_8).strip());

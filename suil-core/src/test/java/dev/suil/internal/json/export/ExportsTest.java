@@ -212,7 +212,8 @@ class ExportsTest {
                 mapping("app", app),
                 data,
                 List.of(),
-                Environments.ANY, "a");
+                Environments.ANY,
+                "a");
         return new ResolvedRun(
                 Run.all(),
                 List.of(new Directory.Phase("main", 1, 0, List.of("a"))),

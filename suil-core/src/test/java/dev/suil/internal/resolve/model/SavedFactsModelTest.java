@@ -71,14 +71,19 @@ final class SavedFactsModelTest {
         write("facts/db/facts.yaml", "backup: {key: a, password: b, old: c}");
         FactFiles facts = new FactFiles(files());
 
-        assertEquals(List.of("a"), facts.ofModule("db", List.of("db"), "backup", OF_MODULE).texts());
+        assertEquals(
+                List.of("a"),
+                facts.ofModule("db", List.of("db"), "backup", OF_MODULE).texts());
         assertEquals(
                 State.SECRET,
-                facts.ofModule("db", List.of("db"), "backup", KeyPath.of("backup", "password")).state());
+                facts.ofModule("db", List.of("db"), "backup", KeyPath.of("backup", "password"))
+                        .state());
         assertEquals(
                 State.UNDECLARED,
-                facts.ofModule("db", List.of("db"), "backup", KeyPath.of("backup", "old")).state());
-        assertEquals(State.NEVER_READ, facts.ofHost("db", List.of("db"), OF_HOST).state());
+                facts.ofModule("db", List.of("db"), "backup", KeyPath.of("backup", "old"))
+                        .state());
+        assertEquals(
+                State.NEVER_READ, facts.ofHost("db", List.of("db"), OF_HOST).state());
     }
 
     private void assertSeries(List<Answer> series) throws IOException {

@@ -34,7 +34,8 @@ public final class RevisionCopies implements AutoCloseable {
     private int copies;
     private final Set<String> leaving = new TreeSet<>();
 
-    public RevisionCopies(Path workspace, Map<String, String> environment, ChildEnvironment children) throws IOException {
+    public RevisionCopies(Path workspace, Map<String, String> environment, ChildEnvironment children)
+            throws IOException {
         this.workspace = workspace;
         Map<String, String> own = new HashMap<>(environment);
         own.putIfAbsent("GIT_SSH_COMMAND", "ssh"); // saves asking Git for it at each call

@@ -20,7 +20,9 @@ public record WorkspaceCommit(String id, boolean dirty) {
     /** Runs {@code git} to find the commit; empty if git is not installed or the workspace has no commit. */
     public static Optional<WorkspaceCommit> of(Revision revision, ChildEnvironment children) {
         try {
-            return new CheckoutHistory(revision.folder(), GitProgram.offline(children)).of(revision).map(CheckoutHistory.State::commit);
+            return new CheckoutHistory(revision.folder(), GitProgram.offline(children))
+                    .of(revision)
+                    .map(CheckoutHistory.State::commit);
         } catch (GitException e) {
             return Optional.empty();
         }

@@ -45,7 +45,8 @@ final class NixPhases {
      */
     static OpenWorkspace ordered(OpenWorkspace workspace, Run run, int workers) {
         LayeredWorkspace layered = WorkspaceFacade.layered(workspace);
-        try (NixProgram nix = new NixProgram(Thread.currentThread()::isInterrupted, ChildEnvironment.of(workspace.root(), run))) {
+        try (NixProgram nix =
+                new NixProgram(Thread.currentThread()::isInterrupted, ChildEnvironment.of(workspace.root(), run))) {
             NixPlan plan = NixPlan.of(layered, nix).orElseThrow();
             // The run itself reports invalid data. Some becomes valid once the OS is known, so keep such nodes.
             List<Node> nodes = workspace.resolveForReading(inAnyPhase(run), KeyPath.of("phases")).nodes().stream()

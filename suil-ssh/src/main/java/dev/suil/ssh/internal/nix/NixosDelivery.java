@@ -59,7 +59,8 @@ public final class NixosDelivery implements PreparedBuild {
         if (systems.isEmpty()) {
             return;
         }
-        try (NixProgram nix = new NixProgram(context.interruption()::asked, context.source().children())) {
+        try (NixProgram nix =
+                new NixProgram(context.interruption()::asked, context.source().children())) {
             Map<String, NixosDelivery> built = new HashMap<>();
             context.interruption()
                     .compute(() -> systems.build(nix, workspace, whole.get(), context.settings()))

@@ -12,4 +12,5 @@ import java.nio.file.Path;
  * @param state the folder for facts and records
  * @param operator the user who started the run
  */
-public record RunSource(Path state, Run run, Operator operator, GitCheckout checkout, FactsFolder facts, ChildEnvironment children) {}
+public record RunSource(
+        Path state, Run run, Operator operator, GitCheckout checkout, FactsFolder facts, ChildEnvironment children) {}

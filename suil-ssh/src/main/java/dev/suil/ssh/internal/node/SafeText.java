@@ -43,7 +43,11 @@ public final class SafeText {
         this(revealers, sudoPassword, Map.of(), false);
     }
 
-    private SafeText(List<Revealer> revealers, @Nullable String sudoPassword, Map<String, String> replacements, boolean inPaths) {
+    private SafeText(
+            List<Revealer> revealers,
+            @Nullable String sudoPassword,
+            Map<String, String> replacements,
+            boolean inPaths) {
         this.inPaths = inPaths;
         this.revealers = List.copyOf(revealers);
         this.sudoPassword = sudoPassword;
@@ -70,7 +74,9 @@ public final class SafeText {
     private String replaced(String text) {
         String safe = text;
         for (Map.Entry<String, String> one : replacements.entrySet()) {
-            safe = inPaths ? safe.replace(one.getKey(), one.getValue()) : PlainSecretMask.outsidePaths(safe, one.getKey(), one.getValue());
+            safe = inPaths
+                    ? safe.replace(one.getKey(), one.getValue())
+                    : PlainSecretMask.outsidePaths(safe, one.getKey(), one.getValue());
         }
         return safe;
     }

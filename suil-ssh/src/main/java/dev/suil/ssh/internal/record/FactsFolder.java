@@ -86,7 +86,8 @@ public final class FactsFolder {
                 history.after(name, Instant.now(), before.keySet(), now.keySet())
                         .text());
         Stream.concat(before.keySet().stream(), now.keySet().stream())
-                .filter(path -> !apart.containsKey(node) || !Files.exists(folder.resolve(node).resolve(name)))
+                .filter(path -> !apart.containsKey(node)
+                        || !Files.exists(folder.resolve(node).resolve(name)))
                 .filter(path -> !Objects.equals(before.get(path), now.get(path)))
                 .forEach(path -> changed.computeIfAbsent(node, any -> ConcurrentHashMap.newKeySet())
                         .add(path));
@@ -123,7 +124,8 @@ public final class FactsFolder {
      * @param facts the facts for each resource, as maps, lists, strings, numbers and booleans
      */
     public void writeModule(String node, String module, Map<String, Object> facts) throws IOException {
-        PrivateFiles.update(folder.resolve(nameOf(node)).resolve("modules").resolve(module + ".yaml"), YamlWriter.write(facts));
+        PrivateFiles.update(
+                folder.resolve(nameOf(node)).resolve("modules").resolve(module + ".yaml"), YamlWriter.write(facts));
     }
 
     /** Writes each module's named facts. */

@@ -41,7 +41,8 @@ public record RecordedConfigs(String before, String after, List<String> hidden) 
     }
 
     private static @Nullable Value parsed(String yaml) {
-        return YamlReader.readPlain(yaml.getBytes(StandardCharsets.UTF_8), "config.yaml").root()
+        return YamlReader.readPlain(yaml.getBytes(StandardCharsets.UTF_8), "config.yaml")
+                                .root()
                         instanceof Mapping mapping
                 ? mapping
                 : null;
@@ -69,8 +70,7 @@ public record RecordedConfigs(String before, String after, List<String> hidden) 
                 && !scalar.isNull()
                 && other instanceof Scalar theirs
                 && theirs.text().contains(PlainSecretMask.MARK)) {
-            String text =
-                    PlainSecretMask.of(path.segments().get(path.segments().size() - 1), scalar.text());
+            String text = PlainSecretMask.of(path.segments().get(path.segments().size() - 1), scalar.text());
             if (text.equals(theirs.text()) || scalar.text().equals(theirs.text())) {
                 hidden.add(path.toString());
                 return theirs;

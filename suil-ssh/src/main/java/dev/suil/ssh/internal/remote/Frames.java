@@ -81,9 +81,7 @@ final class Frames {
                 line.write(buffer, from, end - from);
                 boolean frame = start && line.startsWith(mark);
                 if (length > limit) {
-                    throw allowance < free
-                            ? BadAnswerException.aboveHeap(limit)
-                            : BadAnswerException.larger(limit);
+                    throw allowance < free ? BadAnswerException.aboveHeap(limit) : BadAnswerException.larger(limit);
                 } else if (frame && line.size() >= FRAME) {
                     throw new BadAnswerException(Messages.text("Frames.statusLineTooLong", FRAME >> 10));
                 } else if (frame && complete) {

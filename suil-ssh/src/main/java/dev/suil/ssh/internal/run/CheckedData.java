@@ -54,7 +54,13 @@ final class CheckedData {
     private final Declarer declarer;
     private final ProblemCollector found = new ProblemCollector();
 
-    CheckedData(RunInputs inputs, Run run, RunSettings settings, Identities identities, ChildEnvironment children, boolean factsOnly) {
+    CheckedData(
+            RunInputs inputs,
+            Run run,
+            RunSettings settings,
+            Identities identities,
+            ChildEnvironment children,
+            boolean factsOnly) {
         this.children = children;
         this.state = inputs.surroundings().state();
         this.workers = inputs.surroundings().workers();

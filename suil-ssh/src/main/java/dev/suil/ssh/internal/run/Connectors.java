@@ -51,7 +51,7 @@ final class Connectors implements Transport {
         this.fallback = settings.openSshFallback()
                 ? new OpenSshFallback(
                         System.getenv(),
- children,
+                        children,
                         true,
                         text -> listener.on(new RunEvent.Notice(null, text, NoticeCode.OPENSSH_FALLBACK)))
                 : null;

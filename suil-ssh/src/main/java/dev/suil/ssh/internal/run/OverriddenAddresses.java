@@ -50,7 +50,11 @@ final class OverriddenAddresses {
         return directory.nodes().stream()
                 .filter(node -> !address(inputs.deployment(node)).equals(usual.get(node.name())))
                 .map(Node::name)
-                .collect(Collectors.toMap(name -> name, ResolvedRun.of(directory)::factsFolderAtAddress, (one, same) -> one, TreeMap::new));
+                .collect(Collectors.toMap(
+                        name -> name,
+                        ResolvedRun.of(directory)::factsFolderAtAddress,
+                        (one, same) -> one,
+                        TreeMap::new));
     }
 
     private static List<Object> address(Deployment to) {

@@ -52,8 +52,8 @@ public final class ChildEnvironment {
     /** Also hides the variables that the overrides of {@code run} name. */
     public static ChildEnvironment of(Path workspace, Run run) {
         ChildEnvironment children = of(workspace);
-        children.hideNames(
-                run.overrides().stream().flatMap(set -> TAG.matcher(set).results().map(found -> found.group(1))));
+        children.hideNames(run.overrides().stream()
+                .flatMap(set -> TAG.matcher(set).results().map(found -> found.group(1))));
         return children;
     }
 

@@ -98,7 +98,8 @@ final class CheckoutHistoryTest {
     }
 
     private void git(String words) throws GitException {
-        new GitProgram(System.getenv(), ChildEnvironment.withoutWorkspace()).run(top.resolve("site"), words.split(" ", -1));
+        new GitProgram(System.getenv(), ChildEnvironment.withoutWorkspace())
+                .run(top.resolve("site"), words.split(" ", -1));
     }
 
     private static GitProgram offline() {

@@ -66,7 +66,10 @@ final class ExpectedFacts {
         Set<Fact<?, ?>> expected = asked(declarer.assuming(context.facts().named(name))
                 .declare(node, host, null, context.settings().force()));
         expected.addAll(declarer.probes(node, host));
-        expected.addAll(new LeftoverCache(context.source().state(), context.facts().nameOf(name)).read().reads(host));
+        expected.addAll(
+                new LeftoverCache(context.source().state(), context.facts().nameOf(name))
+                        .read()
+                        .reads(host));
         return expected;
     }
 

@@ -146,8 +146,7 @@ public final class NodeRecorder {
         }
         Facts facts = session.reader().known();
         for (Desired module : desired()) {
-            if (module.touched()
-                    && !RemovalOrder.isOwn(module.module())) {
+            if (module.touched() && !RemovalOrder.isOwn(module.module())) {
                 context.facts().writeModule(session.name(), module.module(), safe.withoutSecrets(shown(module, facts)));
             }
         }

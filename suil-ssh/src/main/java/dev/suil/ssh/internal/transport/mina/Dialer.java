@@ -55,12 +55,18 @@ final class Dialer {
     private final JumpSessions jumpSessions = new JumpSessions();
 
     /** @param client called as late as possible, because it may still be starting */
-    Dialer(Supplier<SshClient> client, SshCredentials credentials, Predicate<Deployment> asks, ChildEnvironment children) {
+    Dialer(
+            Supplier<SshClient> client,
+            SshCredentials credentials,
+            Predicate<Deployment> asks,
+            ChildEnvironment children) {
         this.children = children;
         this.asks = asks;
         this.client = client;
         this.credentials = credentials;
-        this.configs = credentials.isOfUser() ? new SshConfigReader("ssh", System.getenv(), children) : SshConfigReader.withoutUser();
+        this.configs = credentials.isOfUser()
+                ? new SshConfigReader("ssh", System.getenv(), children)
+                : SshConfigReader.withoutUser();
     }
 
     /**
@@ -141,7 +147,8 @@ final class Dialer {
 
     private Proxy jump(Deployment deployment, List<JumpHost> route, Login login) throws TransportException {
         JumpHost last = route.get(route.size() - 1);
-        Target host = new Target(last.label(deployment), deployment, credentials, children, last.config(), true, null, null);
+        Target host =
+                new Target(last.label(deployment), deployment, credentials, children, last.config(), true, null, null);
         try {
             return new ProxyJump(
                     host.label(),

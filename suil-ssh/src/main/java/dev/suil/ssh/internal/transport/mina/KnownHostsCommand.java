@@ -53,7 +53,9 @@ final class KnownHostsCommand {
             throw new TransportException(
                     Kind.HOST_KEY_UNKNOWN,
                     Messages.text("KnownHostsCommand.failed", target.label(), e.getMessage()),
-                    target.children().withNote(Messages.text("Failures.orOpenSsh", Messages.text("KnownHostsCommand.failedHint"))),
+                    target.children()
+                            .withNote(
+                                    Messages.text("Failures.orOpenSsh", Messages.text("KnownHostsCommand.failedHint"))),
                     e);
         }
     }

@@ -26,7 +26,15 @@ public final class LockedKeys {
     /** Throws if {@code ssh} could log in to this host only by asking for a passphrase. */
     public static void checkForSsh(String label, Deployment deployment, SshConfig config, boolean jump)
             throws TransportException {
-        Target target = new Target(label, deployment, SshCredentials.ofUser(), ChildEnvironment.withoutWorkspace(), config, jump, null, null);
+        Target target = new Target(
+                label,
+                deployment,
+                SshCredentials.ofUser(),
+                ChildEnvironment.withoutWorkspace(),
+                config,
+                jump,
+                null,
+                null);
         List<KeyHeader> keys = deployment.keyPassword() == null ? onlyKeys(target) : List.of();
         if (!mayNeedNoKey(target, keys) && keys.stream().allMatch(key -> key.encrypted() || !key.isPrivate())) {
             throw failure(target, keys.get(0));

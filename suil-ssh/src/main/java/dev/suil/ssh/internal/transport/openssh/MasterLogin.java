@@ -56,7 +56,12 @@ final class MasterLogin implements AutoCloseable {
     private boolean closed;
     private boolean keySufficed;
 
-    MasterLogin(List<Hop> route, JumpMasters.Use jumps, Map<String, String> environment, ChildEnvironment children, UserTerminal user)
+    MasterLogin(
+            List<Hop> route,
+            JumpMasters.Use jumps,
+            Map<String, String> environment,
+            ChildEnvironment children,
+            UserTerminal user)
             throws IOException {
         this.route = route;
         this.jumps = jumps;

@@ -33,7 +33,8 @@ public final class OpenSshFallback implements AutoCloseable {
      * @param terminal whether ssh may ask questions on the terminal, if there is one
      * @param notice gets one message, before ssh first logs in
      */
-    public OpenSshFallback(Map<String, String> environment, ChildEnvironment children, boolean terminal, Consumer<String> notice) {
+    public OpenSshFallback(
+            Map<String, String> environment, ChildEnvironment children, boolean terminal, Consumer<String> notice) {
         this.openSsh = new OpenSshConnector(environment, children, terminal, true);
         this.notice = notice;
     }

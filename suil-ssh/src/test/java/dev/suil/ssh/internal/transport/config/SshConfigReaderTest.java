@@ -145,6 +145,8 @@ class SshConfigReaderTest {
 
     private SshConfig read(String program, String host, String text) throws IOException {
         Path file = Files.writeString(folder.resolve("config"), text);
-        return new SshConfigReader(program, Map.of("SSH_AUTH_SOCK", "/tmp/the agent"), ChildEnvironment.withoutWorkspace()).read(host, null, null, file);
+        return new SshConfigReader(
+                        program, Map.of("SSH_AUTH_SOCK", "/tmp/the agent"), ChildEnvironment.withoutWorkspace())
+                .read(host, null, null, file);
     }
 }

@@ -81,8 +81,9 @@ class RestrictionsTest {
                 "web",
                 DeploymentReader.read("web", new Mapping(new Entries.Builder<Value>().build(), Origin.file("data"))),
                 SshCredentials.ofUser(),
-ChildEnvironment.withoutWorkspace(),
-                new SshConfigReader("/does/not/exist/ssh", Map.of(), ChildEnvironment.withoutWorkspace()).read("web", null, null, file),
+                ChildEnvironment.withoutWorkspace(),
+                new SshConfigReader("/does/not/exist/ssh", Map.of(), ChildEnvironment.withoutWorkspace())
+                        .read("web", null, null, file),
                 false,
                 null,
                 null);

@@ -132,7 +132,8 @@ final class SshCorporaTest {
     private static String configured(String program, Path file, String host) {
         SshConfig config;
         try {
-            config = new SshConfigReader(program, Map.of(), ChildEnvironment.withoutWorkspace()).read(host, null, null, file);
+            config = new SshConfigReader(program, Map.of(), ChildEnvironment.withoutWorkspace())
+                    .read(host, null, null, file);
         } catch (IOException e) {
             return "refused";
         }
