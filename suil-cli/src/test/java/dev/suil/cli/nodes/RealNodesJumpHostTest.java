@@ -116,7 +116,7 @@ final class RealNodesJumpHostTest {
             SuilCommand.Result result = site.suil().run(ExampleSite.applyArguments("--all", "--parallel", "1"));
 
             assertThat(result.exit()).as(result.all()).isEqualTo(1);
-            assertThat(result.all()).contains("jump host");
+            assertThat(result.all()).contains("if the jump host has changed, correct its data");
         } finally {
             nodes.reset(JUMP);
         }

@@ -17,11 +17,11 @@ import dev.suil.ssh.internal.remote.Elevation;
 import dev.suil.ssh.internal.remote.Reading;
 import dev.suil.ssh.internal.remote.RootShell;
 import dev.suil.ssh.internal.transport.Banner;
+import dev.suil.ssh.internal.transport.ChangedHost;
 import dev.suil.ssh.internal.transport.Penalties;
 import dev.suil.ssh.internal.transport.SameHost;
 import dev.suil.ssh.internal.transport.Transport;
 import dev.suil.ssh.internal.transport.Transport.SshLogin;
-import dev.suil.ssh.internal.transport.config.ChangedHost;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -272,6 +272,11 @@ public final class NodeLink implements AutoCloseable {
                     .identify(Objects.requireNonNull(to, "never connected"), connection())
                     .orElse(null);
         }
+    }
+
+    /** Whether a change to another host can have locked suil out of this one. */
+    public boolean isBehindJumpHost() {
+        return changed != null && changed.behindJumpHost() && !jumpHost;
     }
 
     /** Whether {@link #readAgain} has found that this node is a jump host. */

@@ -3,7 +3,6 @@ package dev.suil.ssh.internal.transport;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.internal.transport.config.ChangedHost;
 import java.util.Optional;
 import java.util.function.Function;
 

@@ -210,7 +210,9 @@ public final class Confirmation {
                 : new NodeFailure(
                         FailureCode.LOCKED_OUT,
                         Messages.text("Confirmation.loginStillFails", first.stripTrailing(), still),
-                        Messages.text("Confirmation.consoleHint"));
+                        link.isBehindJumpHost()
+                                ? Messages.text("Confirmation.behindJumpHostHint")
+                                : Messages.text("Confirmation.consoleHint"));
     }
 
     /** A message suffix that lists what could not be undone; empty if everything was undone. */

@@ -7,12 +7,13 @@ import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.transport.Banner;
+import dev.suil.ssh.internal.transport.ChangedHost;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.ssh.internal.transport.SameHost;
 import dev.suil.ssh.internal.transport.UnsupportedByClientException;
-import dev.suil.ssh.internal.transport.config.ChangedHost;
 import dev.suil.ssh.internal.transport.config.JumpHost;
+import dev.suil.ssh.internal.transport.config.JumpHostMatch;
 import dev.suil.ssh.internal.transport.config.SshAddress;
 import dev.suil.ssh.internal.transport.config.SshConfig;
 import dev.suil.ssh.internal.transport.config.SshConfigReader;
@@ -284,7 +285,7 @@ final class Dialer {
     }
 
     ChangedHost identify(Deployment deployment, Connection open) throws TransportException {
-        return ChangedHost.of(deployment, open, configs);
+        return JumpHostMatch.of(deployment, open, configs);
     }
 
     boolean stopSharing(ChangedHost host) {

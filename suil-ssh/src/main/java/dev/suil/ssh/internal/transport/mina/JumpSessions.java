@@ -1,9 +1,10 @@
 package dev.suil.ssh.internal.transport.mina;
 
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.transport.ChangedHost;
 import dev.suil.ssh.internal.transport.HostKey;
-import dev.suil.ssh.internal.transport.config.ChangedHost;
 import dev.suil.ssh.internal.transport.config.JumpHost;
+import dev.suil.ssh.internal.transport.config.JumpHostMatch;
 import dev.suil.ssh.internal.transport.mina.ConnectionLimiter.Attempted;
 import java.io.IOException;
 import java.time.Duration;
@@ -69,7 +70,7 @@ final class JumpSessions {
 
     /** Forgets the sessions with {@code host} and through it. Returns whether there ever was one. */
     boolean stopSharing(ChangedHost host) {
-        Predicate<JumpHost> changed = jump -> host.is(jump, keys.get(jump));
+        Predicate<JumpHost> changed = jump -> JumpHostMatch.isSame(host, jump, keys.get(jump));
         sessions.keySet().removeIf(login -> login.route().stream().anyMatch(changed));
         return keys.keySet().stream().anyMatch(changed);
     }

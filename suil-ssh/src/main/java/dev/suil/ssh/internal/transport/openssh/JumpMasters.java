@@ -1,10 +1,11 @@
 package dev.suil.ssh.internal.transport.openssh;
 
 import dev.suil.internal.workspace.FileTrees;
+import dev.suil.ssh.internal.transport.ChangedHost;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.HostKey;
-import dev.suil.ssh.internal.transport.config.ChangedHost;
 import dev.suil.ssh.internal.transport.config.JumpHost;
+import dev.suil.ssh.internal.transport.config.JumpHostMatch;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -144,7 +145,7 @@ final class JumpMasters implements AutoCloseable {
     }
 
     private boolean is(ChangedHost host, JumpHost jump) {
-        return host.is(jump, keys.get(jump));
+        return JumpHostMatch.isSame(host, jump, keys.get(jump));
     }
 
     private static JumpHost jumpHost(Hop hop) {

@@ -6,14 +6,15 @@ import dev.suil.internal.workspace.Deployment.Credential;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.ChangedHost;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.ssh.internal.transport.LoginRetries;
 import dev.suil.ssh.internal.transport.SameHost;
 import dev.suil.ssh.internal.transport.Transport;
 import dev.suil.ssh.internal.transport.UnsupportedByClientException;
-import dev.suil.ssh.internal.transport.config.ChangedHost;
 import dev.suil.ssh.internal.transport.config.JumpHost;
+import dev.suil.ssh.internal.transport.config.JumpHostMatch;
 import dev.suil.ssh.internal.transport.config.SshAddress;
 import dev.suil.ssh.internal.transport.config.SshConfig;
 import dev.suil.ssh.internal.transport.config.SshConfigReader;
@@ -96,7 +97,7 @@ public final class OpenSshConnector implements Transport {
 
     @Override
     public Optional<ChangedHost> identify(Deployment deployment, Connection open) throws TransportException {
-        return Optional.of(ChangedHost.of(deployment, open, configs));
+        return Optional.of(JumpHostMatch.of(deployment, open, configs));
     }
 
     @Override

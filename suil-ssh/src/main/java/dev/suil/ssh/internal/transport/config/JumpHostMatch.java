@@ -4,6 +4,7 @@ import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.Exec;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.transport.ChangedHost;
 import dev.suil.ssh.internal.transport.HostKey;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -15,19 +16,15 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A node that an apply changes, with what identifies it among the jump hosts. It often has another name there.
- *
- * @param addresses each as host and port
- * @param key null if it is not known
- */
-public record ChangedHost(
-        String node, List<String> addresses, @Nullable HostKey key) {
+/** Recognises a node among the jump hosts. */
+public final class JumpHostMatch {
 
     private static final String MARK = "suil-connection:";
 
     /** {@code SSH_CONNECTION} up to the server's port, if the client has the server's address. */
     private static final String FROM_ITSELF = "(\\S+) \\d+ \\1 ";
+
+    private JumpHostMatch() {}
 
     /** @param open a connection with the settings of {@code node}, or with its bootstrap settings */
     public static ChangedHost of(Deployment node, Connection open, SshConfigReader configs) throws TransportException {
@@ -38,7 +35,10 @@ public record ChangedHost(
             addresses.add(route.get(route.size() - 1).config().hostAndPort());
         }
         return new ChangedHost(
-                node.node(), List.copyOf(addresses), open instanceof HostKey.Shown shown ? shown.hostKey() : null);
+                node.node(),
+                List.copyOf(addresses),
+                open instanceof HostKey.Shown shown ? shown.hostKey() : null,
+                !route.isEmpty());
     }
 
     /** A reverse tunnel also ends in a connection from the host itself, but has another port on the jump host. */
@@ -62,9 +62,9 @@ public record ChangedHost(
     }
 
     /** @param shown the jump host's key; null if it is not known */
-    public boolean is(JumpHost jump, @Nullable HostKey shown) {
-        return jump.address().host().equalsIgnoreCase(node)
-                || addresses.stream().anyMatch(jump.config().hostAndPort()::equalsIgnoreCase)
-                || (shown != null && shown.equals(key));
+    public static boolean isSame(ChangedHost host, JumpHost jump, @Nullable HostKey shown) {
+        return jump.address().host().equalsIgnoreCase(host.node())
+                || host.addresses().stream().anyMatch(jump.config().hostAndPort()::equalsIgnoreCase)
+                || (shown != null && shown.equals(host.key()));
     }
 }
