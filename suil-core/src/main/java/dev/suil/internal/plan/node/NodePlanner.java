@@ -11,10 +11,13 @@ import dev.suil.internal.state.memory.HostSteps;
 import dev.suil.internal.state.memory.RunElsewhere;
 import dev.suil.internal.state.prune.Bookkeeper;
 import dev.suil.internal.state.prune.Ledger;
+import dev.suil.internal.state.prune.LedgerEntry;
 import dev.suil.internal.state.prune.Leftover;
 import dev.suil.internal.state.prune.Leftovers;
 import dev.suil.internal.state.prune.RecordedFields;
 import dev.suil.internal.types.packages.AptForecast;
+import dev.suil.internal.types.service.UnitFiles;
+import dev.suil.plan.HandlerRef;
 import dev.suil.plan.NodePlan;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Fact;
@@ -87,6 +90,7 @@ public final class NodePlanner {
     public <E extends Exception> Result plan(
             Set<ResourceId> elsewhere, BiFunction<List<Desired>, Facts, List<Desired>> built, Host<E> host) throws E {
         List<Desired> own = RunElsewhere.in(declared.desired(), elsewhere);
+        Set<HandlerRef> pending = pending(own);
         RecordedFields recorded = new RecordedFields(ledger, own);
         Leftovers leftovers = new Leftovers(ledger, own, new NodeCircumstances(scope, declared));
         List<Leftover> listed = leftovers.judge(read(leftovers.reads(), host), List.of());
@@ -108,7 +112,7 @@ public final class NodePlanner {
         List<Desired> wanted = built.apply(desired, first);
         OpenConditions conditions = new OpenConditions();
         List<ModulePart> parts = RepositoriesFirst.parts(wanted, first);
-        NodePlan plan = Planner.plan(wanted, parts, first, declared.probe().pending(), conditions);
+        NodePlan plan = Planner.plan(wanted, parts, first, pending, conditions);
         NodePlan due = plan.without(conditions.notDue());
 
         // Some questions are worth asking only about what changes.
@@ -123,7 +127,7 @@ public final class NodePlanner {
                         && desired.stream()
                                 .anyMatch(
                                         module -> !Remarks.risks(module, facts).equals(Remarks.risks(module, first)))) {
-            plan = Planner.plan(wanted, parts, facts, declared.probe().pending(), new OpenConditions());
+            plan = Planner.plan(wanted, parts, facts, pending, new OpenConditions());
         }
         Set<String> secrets = declared.probe().memory().secrets();
         List<NodePlan.Leftover> rows = new ArrayList<>();
@@ -180,5 +184,19 @@ public final class NodePlanner {
             }
             return host.facts(Set.of());
         }
+    }
+
+    /** Without the handlers of the modules that only another workspace has: it is not known here whether they still exist. */
+    private Set<HandlerRef> pending(List<Desired> own) {
+        String ours = new NodeCircumstances(scope, declared).workspace();
+        Set<HandlerRef> pending = new LinkedHashSet<>(declared.probe().pending());
+        pending.removeIf(handler -> !handler.equals(UnitFiles.RELOAD)
+                && own.stream().noneMatch(module -> module.module().equals(handler.module()))
+                && ledger.entries().stream()
+                        .map(LedgerEntry::applied)
+                        .anyMatch(by -> by.module().equals(handler.module())
+                                && !by.workspace().isEmpty()
+                                && !by.workspace().equals(ours)));
+        return pending;
     }
 }
