@@ -95,6 +95,17 @@ final class LargeStateTest extends PruningHost {
         assertThat(suil(0, "runs show --json")).contains(command);
     }
 
+    @Test
+    void factThatCouldNotBeReadAgainCostsNoOtherFact() throws IOException {
+        Files.writeString(host.resolve("deep"), "[".repeat(300) + "]".repeat(300));
+        module("m", "{resources: [], facts: {deep: {command: cat HOST/deep, output: json}, id: {command: echo kept}}}");
+        write("data/roles/web.yaml", "{modules: [m], m: {ids: !LOOKUP {fact: m.id, self: include}}}");
+
+        assertThat(suil(0, "facts --all")).contains("the fact m.deep is too large");
+
+        assertThat(suil(0, "config --node a")).contains("kept");
+    }
+
     /** Adds objects of another workspace, which a run neither reads nor prunes. */
     private void addToLedger(int count, int length) throws IOException {
         ObjectMapper json = new ObjectMapper();

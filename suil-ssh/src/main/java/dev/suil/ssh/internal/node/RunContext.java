@@ -5,6 +5,8 @@ import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.state.memory.Probe;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Operation;
+import dev.suil.ssh.NoticeCode;
+import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.RunSettings;
@@ -80,7 +82,9 @@ public record RunContext(
 
     /** Caches each module's named facts, so that the next run knows what to read before it connects. */
     public void cache(String node, Map<String, Map<String, @Nullable Object>> named) throws NodeFailure {
-        cache(() -> facts().writeNamed(node, named));
+        cache(() -> facts().writeNamed(node, named)
+                .forEach(name -> listener.on(
+                        new RunEvent.Notice(node, Messages.text("RunContext.factTooLarge", name), NoticeCode.OTHER))));
     }
 
     /** Writes to the cache. A dry run ignores errors, because it must also work in a read-only workspace. */

@@ -19,6 +19,7 @@ import dev.suil.internal.yaml.YamlReader;
 import dev.suil.internal.yaml.YamlWriter;
 import dev.suil.problem.Problem;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -128,11 +129,37 @@ public final class FactsFolder {
                 folder.resolve(nameOf(node)).resolve("modules").resolve(module + ".yaml"), YamlWriter.write(facts));
     }
 
-    /** Writes each module's named facts. */
-    public void writeNamed(String node, Map<String, Map<String, @Nullable Object>> facts) throws IOException {
+    /** Writes each module's named facts. Returns those that it leaves out, because the file could not be read with them. */
+    public List<String> writeNamed(String node, Map<String, Map<String, @Nullable Object>> facts) throws IOException {
+        List<String> leftOut = new ArrayList<>();
         if (renews && !facts.isEmpty() || !facts.equals(named(node))) {
-            save(node, NAMED, YamlWriter.write(facts));
+            String text = YamlWriter.write(facts);
+            save(node, NAMED, isReadable(text) ? text : YamlWriter.write(fitting(facts, leftOut)));
         }
+        return leftOut;
+    }
+
+    private static Map<String, Map<String, @Nullable Object>> fitting(
+            Map<String, Map<String, @Nullable Object>> facts, List<String> leftOut) {
+        Map<String, Map<String, @Nullable Object>> kept = new LinkedHashMap<>();
+        facts.forEach((module, values) -> {
+            Map<String, @Nullable Object> own = new LinkedHashMap<>();
+            kept.put(module, own);
+            values.forEach((name, value) -> {
+                own.put(name, value);
+                if (!isReadable(YamlWriter.write(kept))) {
+                    own.remove(name);
+                    leftOut.add(module + "." + name);
+                }
+            });
+        });
+        return kept;
+    }
+
+    private static boolean isReadable(String yaml) {
+        return YamlReader.readPlain(yaml.getBytes(StandardCharsets.UTF_8), NAMED)
+                .problems()
+                .isEmpty();
     }
 
     /** Returns each module's cached named facts, or an empty map if they are missing or unreadable. */
