@@ -34,7 +34,10 @@ final class IndependentWorkspacesTest extends PruningHost {
                 Files.createDirectories(file.resolveSibling(""));
                 Files.writeString(file, layer.getValue());
             }
-            assertThat(plan(Suil.open(zip.getPath("/"), withState())).nodes()).hasSize(1);
+            OpenWorkspace opened = Suil.open(zip.getPath("/"), withState());
+            assertThat(plan(opened).nodes()).hasSize(1);
+            // This run starts no program before the file is closed.
+            assertThat(SuilRun.of(opened, Run.all(), RunSettings.defaults())).isNotNull();
         }
 
         assertThat(plan(Suil.open(workspace())).nodes()).hasSize(1);
