@@ -30,11 +30,13 @@ public record StoredFormat(long format, @Nullable String suil) {
 
     /** Makes parsers for stored files. Jackson would refuse to read a name or a string as long as it writes them. */
     public static JsonFactory json() {
-        return new JsonFactory()
-                .setStreamReadConstraints(StreamReadConstraints.builder()
-                        .maxNameLength(Integer.MAX_VALUE)
-                        .maxStringLength(Integer.MAX_VALUE)
-                        .build());
+        StreamReadConstraints.Builder limits = StreamReadConstraints.builder().maxStringLength(Integer.MAX_VALUE);
+        try {
+            limits = limits.maxNameLength(Integer.MAX_VALUE);
+        } catch (NoSuchMethodError e) {
+            // An application can bring Jackson 2.15, which has no limit for names.
+        }
+        return new JsonFactory().setStreamReadConstraints(limits.build());
     }
 
     /** Reads the format of a JSON object. Its other keys can have any shape. */
