@@ -1,7 +1,7 @@
 package dev.suil.cli.documents;
 
 import dev.suil.WorkspaceSecrets;
-import dev.suil.cli.SuilCommand;
+import dev.suil.cli.testing.SuilCommand;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

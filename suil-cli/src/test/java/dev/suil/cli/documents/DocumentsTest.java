@@ -2,7 +2,7 @@ package dev.suil.cli.documents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.cli.SuilCommand;
+import dev.suil.cli.testing.SuilCommand;
 import dev.suil.internal.host.LinuxTools;
 import dev.suil.internal.workspace.DeploymentKey;
 import dev.suil.testing.Tier;

@@ -3,8 +3,8 @@ package dev.suil.cli.documents;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.suil.cli.SuilCommand;
 import dev.suil.cli.git.Repository;
+import dev.suil.cli.testing.SuilCommand;
 import dev.suil.internal.secret.Age;
 import dev.suil.testkit.TestWorkspace;
 import dev.suil.testkit.ssh.EmbeddedNode;

@@ -3,7 +3,7 @@ package dev.suil.cli.documents;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.suil.cli.SuilCommand;
+import dev.suil.cli.testing.SuilCommand;
 import dev.suil.data.Origin;
 import java.io.EOFException;
 import java.io.IOException;

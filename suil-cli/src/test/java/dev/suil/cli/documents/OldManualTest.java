@@ -2,9 +2,9 @@ package dev.suil.cli.documents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.cli.SuilCommand;
 import dev.suil.cli.releases.BuiltSuil;
 import dev.suil.cli.releases.Differences;
+import dev.suil.cli.testing.SuilCommand;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;

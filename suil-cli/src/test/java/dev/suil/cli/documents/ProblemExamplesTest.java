@@ -2,7 +2,7 @@ package dev.suil.cli.documents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.cli.SuilCommand;
+import dev.suil.cli.testing.SuilCommand;
 import dev.suil.problem.ProblemCode;
 import dev.suil.testing.Expected;
 import java.io.IOException;

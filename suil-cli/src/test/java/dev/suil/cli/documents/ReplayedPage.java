@@ -2,11 +2,11 @@ package dev.suil.cli.documents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.cli.SuilCommand;
-import dev.suil.cli.SuilCommand.Result;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.releases.BuiltSuil;
 import dev.suil.cli.releases.Differences;
+import dev.suil.cli.testing.SuilCommand;
+import dev.suil.cli.testing.SuilCommand.Result;
 import dev.suil.internal.workspace.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,8 +3,8 @@ package dev.suil.cli.documents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.Main;
-import dev.suil.cli.SuilCommand;
 import dev.suil.cli.process.ProcessContext;
+import dev.suil.cli.testing.SuilCommand;
 import dev.suil.testing.Expected;
 import dev.suil.testing.Tier;
 import dev.suil.testkit.TestWorkspace;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.suil.cli.SuilCommand;
 import dev.suil.cli.process.ExitCode;
+import dev.suil.cli.testing.SuilCommand;
 import dev.suil.internal.schema.EditorSchemas;
 import dev.suil.ssh.RunSettings;
 import dev.suil.testing.Tier;

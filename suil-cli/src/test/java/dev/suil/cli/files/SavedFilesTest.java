@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.OsFacts;
-import dev.suil.cli.SuilCommand;
-import dev.suil.cli.SuilCommand.Result;
+import dev.suil.cli.testing.SuilCommand;
+import dev.suil.cli.testing.SuilCommand.Result;
 import dev.suil.internal.support.text.YamlFiles;
 import dev.suil.ssh.internal.record.FactsFolder;
 import dev.suil.testing.Tier;

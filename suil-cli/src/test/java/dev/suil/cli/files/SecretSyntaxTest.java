@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.contentOf;
 
 import dev.suil.DecryptedFile;
 import dev.suil.WorkspaceSecrets;
-import dev.suil.cli.SuilCommand;
+import dev.suil.cli.testing.SuilCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package dev.suil.cli.files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.WorkspaceSecrets;
-import dev.suil.cli.SuilCommand;
 import dev.suil.cli.documents.FollowedPage;
+import dev.suil.cli.testing.SuilCommand;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;

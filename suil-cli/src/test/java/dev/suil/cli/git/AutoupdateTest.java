@@ -2,8 +2,8 @@ package dev.suil.cli.git;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.cli.SuilCommand;
-import dev.suil.cli.SuilCommand.Result;
+import dev.suil.cli.testing.SuilCommand;
+import dev.suil.cli.testing.SuilCommand.Result;
 import dev.suil.testing.Tier;
 import dev.suil.testkit.TestWorkspace;
 import java.io.IOException;

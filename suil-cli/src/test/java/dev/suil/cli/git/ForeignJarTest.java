@@ -2,9 +2,9 @@ package dev.suil.cli.git;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.cli.ForeignJar;
-import dev.suil.cli.SuilCommand;
-import dev.suil.cli.SuilCommand.Result;
+import dev.suil.cli.testing.ForeignJar;
+import dev.suil.cli.testing.SuilCommand;
+import dev.suil.cli.testing.SuilCommand.Result;
 import dev.suil.testing.Tier;
 import dev.suil.testkit.TestWorkspace;
 import dev.suil.testkit.ssh.EmbeddedNode;

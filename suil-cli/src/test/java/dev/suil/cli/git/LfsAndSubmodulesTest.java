@@ -2,7 +2,7 @@ package dev.suil.cli.git;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.cli.SuilCommand;
+import dev.suil.cli.testing.SuilCommand;
 import dev.suil.internal.workspace.FileTrees;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Tier;

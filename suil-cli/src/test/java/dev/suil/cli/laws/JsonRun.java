@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.suil.cli.SuilCommand;
+import dev.suil.cli.testing.SuilCommand;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.suil.cli.laws;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.cli.SuilCommand;
 import dev.suil.cli.git.Repository;
 import dev.suil.cli.laws.InitWorkspace.Pruning;
+import dev.suil.cli.testing.SuilCommand;
 import dev.suil.testkit.ssh.EmbeddedNode;
 import java.io.IOException;
 import java.nio.file.Files;

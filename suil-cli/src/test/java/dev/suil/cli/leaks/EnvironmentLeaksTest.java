@@ -2,7 +2,7 @@ package dev.suil.cli.leaks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.cli.SuilCommand;
+import dev.suil.cli.testing.SuilCommand;
 import dev.suil.internal.secret.Age;
 import dev.suil.testing.Sample;
 import dev.suil.testing.Subject;

@@ -1,7 +1,7 @@
 package dev.suil.cli.releases;
 
 import dev.suil.cli.Main;
-import dev.suil.cli.SuilCommand;
+import dev.suil.cli.testing.SuilCommand;
 import dev.suil.testing.HostNetwork;
 import java.io.ByteArrayOutputStream;
 import java.io.File;

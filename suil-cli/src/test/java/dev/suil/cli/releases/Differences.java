@@ -4,9 +4,9 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.fail;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.suil.cli.SuilCommand;
-import dev.suil.cli.SuilCommand.Result;
 import dev.suil.cli.process.ExitCode;
+import dev.suil.cli.testing.SuilCommand;
+import dev.suil.cli.testing.SuilCommand.Result;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

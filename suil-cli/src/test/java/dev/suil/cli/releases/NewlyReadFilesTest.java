@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.suil.Node;
 import dev.suil.Run;
 import dev.suil.Suil;
-import dev.suil.cli.SuilCommand.Result;
+import dev.suil.cli.testing.SuilCommand.Result;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.SkippedInput;
 import dev.suil.testing.Subject;

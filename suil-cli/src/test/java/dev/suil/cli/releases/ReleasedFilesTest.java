@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.suil.cli.SuilCommand;
+import dev.suil.cli.testing.SuilCommand;
 import dev.suil.internal.json.RecordJson;
 import dev.suil.ssh.PastRun;
 import dev.suil.ssh.PastRuns;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.suil.cli.SuilCommand;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.command.Commands;
 import dev.suil.cli.command.Options;
+import dev.suil.cli.testing.SuilCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.suil.cli.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.cli.SuilCommand;
+import dev.suil.cli.testing.SuilCommand;
 import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.ssh.PastRuns;
 import dev.suil.testing.Tier;

@@ -2,9 +2,9 @@ package dev.suil.cli.screens;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.cli.SuilCommand;
 import dev.suil.cli.command.Commands;
 import dev.suil.cli.documents.ExampleWorld;
+import dev.suil.cli.testing.SuilCommand;
 import dev.suil.testing.Tier;
 import dev.suil.testkit.TestWorkspace;
 import java.io.IOException;

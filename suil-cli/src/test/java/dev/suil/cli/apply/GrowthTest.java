@@ -1,0 +1,196 @@
+package dev.suil.cli.apply;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.suil.cli.testing.PruningHost;
+import dev.suil.internal.workspace.FileTrees;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Ten times the work may cost twelve times as much. It counts the bytes that this process allocates, and those that it
+ * and the scripts of its host read. Neither depends on the machine's speed.
+ *
+ * <p>What a run with one item allocates is left out, so that it cannot hide any growth.
+ */
+@Tag(Tier.CI)
+@Tag(Subject.APPLY)
+@Needs(linux = true)
+final class GrowthTest extends PruningHost {
+
+    private static final String DRY_RUN = "apply --all --dry-run";
+    private static final String APPLY = "apply --all --confirm";
+
+    private final Map<String, List<Cost>> costs = new LinkedHashMap<>();
+
+    private record Cost(long allocated, long read) {
+        static Cost soFar() throws Exception {
+            Object allocated = ManagementFactory.getPlatformMBeanServer()
+                    .getAttribute(ManagementFactory.getThreadMXBean().getObjectName(), "TotalThreadAllocatedBytes");
+            String read = Files.readAllLines(Path.of("/proc/self/io")).get(0);
+            return new Cost((Long) allocated, Long.parseLong(read.substring("rchar: ".length())));
+        }
+
+        Cost minus(Cost other) {
+            return new Cost(allocated - other.allocated, read - other.read);
+        }
+    }
+
+    private interface Scenario {
+        void run(int size) throws Exception;
+    }
+
+    @Test
+    void tree() throws Exception {
+        check(200, size -> {
+            for (int i = 0; i < size; i++) {
+                write("modules/m/files/site/d" + i / 10 + "/f" + i, ("line " + i + "\n").repeat(20));
+            }
+            resources("{directory: HOST/site, source: site, purge: yes}");
+            converge();
+            write("modules/m/files/site/d0/f0", "other");
+            measure("one change", APPLY, "+other");
+            resources("{directory: HOST/moved, source: site}");
+            measure("leftovers", DRY_RUN + " --prune", "- file HOST/site/d0/f0");
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "line: HOST/f, text: 'new{{ item }} = 1', create: yes",
+                "line: HOST/f, text: 'old{{ item }} = 1', match: '^old{{ item }} ='",
+                "line: HOST/f, text: 'old{{ item }} = 0', absent: yes",
+                "line: HOST/f, text: 'new{{ item }} = 1', match: '^new{{ item }} ', section: main",
+                "block: HOST/f, content: text, marker: '# {mark} {{ item }}'"
+            })
+    void edits(String fields) throws Exception {
+        check(150, size -> {
+            Files.writeString(
+                    host.resolve("f"),
+                    IntStream.range(0, size)
+                            .mapToObj(i -> "old" + i + " = 0\n")
+                            .collect(Collectors.joining("", "[main]\n", "")));
+            resources(loop(size, fields));
+            converge();
+        });
+    }
+
+    @Test
+    void loops() throws Exception {
+        // Above 1 MiB an archive is streamed, and the host copies it twice more.
+        check(50, size -> {
+            resources(
+                    loop(size, "directory: 'HOST/d{{ item }}'"),
+                    loop(size, "file: 'HOST/f{{ item }}', content: 'text {{ item }}'"),
+                    loop(size, "link: 'HOST/l{{ item }}', target: 'f{{ item }}'"));
+            converge();
+        });
+    }
+
+    @Test
+    void users() throws Exception {
+        check(50, size -> {
+            resources(
+                    loop(size, "user: 'person{{ item }}'"),
+                    loop(
+                            size,
+                            "authorized_key: 'person{{ item }}', key: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI"
+                                    + "A".repeat(43)));
+            measure("dry run", DRY_RUN, "person0");
+        });
+    }
+
+    @Test
+    void nodes() throws Exception {
+        check(8, size -> {
+            for (int i = 1; i < size; i++) {
+                write("data/nodes/n" + i + ".yaml", "role: web");
+            }
+            resources(loop(10, "file: 'HOST/f{{ item }}', content: '{{ node.name }}'"));
+            measure("dry run", DRY_RUN, size + " would change");
+        });
+    }
+
+    @Test
+    void nodesWithoutHosts() throws Exception {
+        check(200, size -> {
+            for (int i = 1; i < size; i++) {
+                write("data/nodes/n" + i + ".yaml", "{role: web, m: {text: t" + i + "}}");
+            }
+            write("data/modules/m.yaml", "m: {text: usual}");
+            resources("{file: HOST/f, content: '{{ text }}'}");
+            measure("validate", "validate", size + " node");
+            measure("config", "config --all --json", "usual");
+        });
+    }
+
+    private static String loop(int size, String fields) {
+        return "{each: " + IntStream.range(0, size).boxed().toList() + ", " + fields + "}";
+    }
+
+    private void converge() throws Exception {
+        measure("dry run", DRY_RUN, "1 would change");
+        measure("first apply", APPLY, "1 changed");
+        measure("nothing to do", APPLY, "nothing to do");
+    }
+
+    private void measure(String step, String command, String expected) throws Exception {
+        List<ProcessHandle> others = ProcessHandle.current().children().toList();
+        Cost before = Cost.soFar();
+        String output = suil(0, command);
+        // Linux adds the reads of a child when it has ended, and the host's shell can outlive the run.
+        for (ProcessHandle child : ProcessHandle.current().children().toList()) {
+            if (!others.contains(child)) {
+                child.onExit().get(1, TimeUnit.MINUTES);
+            }
+        }
+        costs.computeIfAbsent(step, any -> new ArrayList<>()).add(Cost.soFar().minus(before));
+        assertThat(output).contains(expected);
+    }
+
+    private void check(int usual, Scenario scenario) throws Exception {
+        // The first round loads the classes.
+        for (int size : List.of(20, 1, 1 + usual, 1 + usual, 1 + 10 * usual)) {
+            runOnNewHost(size, scenario);
+        }
+        // The counters include all threads of this process, so an excess counts only if it repeats.
+        if (!costs.values().stream().allMatch(GrowthTest::isLinear)) {
+            runOnNewHost(1 + 10 * usual, scenario);
+        }
+        assertThat(costs.entrySet()).isNotEmpty().allMatch(step -> isLinear(step.getValue()), "linear growth");
+    }
+
+    private void runOnNewHost(int size, Scenario scenario) throws Exception {
+        stop();
+        FileTrees.delete(folder);
+        Files.createDirectory(folder);
+        host();
+        scenario.run(size);
+    }
+
+    private static boolean isLinear(List<Cost> rounds) {
+        long fixed = rounds.get(1).allocated();
+        long allocated = rounds.get(2).allocated() - fixed;
+        // The count of a shell that is killed at the end of a run is sometimes lost, so the usual size runs twice.
+        long read = Math.max(rounds.get(2).read(), rounds.get(3).read());
+        return rounds.stream()
+                .skip(4)
+                .anyMatch(large -> large.allocated() - fixed < 12 * allocated && large.read() < 12 * read);
+    }
+}

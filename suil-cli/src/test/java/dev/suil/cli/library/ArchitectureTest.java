@@ -1,0 +1,327 @@
+package dev.suil.cli.library;
+
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.GeneralCodingRules.ACCESS_STANDARD_STREAMS;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.Dependency;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
+import dev.suil.OpenWorkspace;
+import dev.suil.internal.module.config.TypeRecord;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Checks which packages may depend on each other. {@code docs/development/architecture.md} explains why. */
+@AnalyzeClasses(packages = "dev.suil", importOptions = MainClasses.class)
+final class ArchitectureTest {
+
+    /** The top-level internal packages of the core, lowest first. Each uses only those before it. */
+    private static final List<String> STACK = List.of(
+            "support",
+            "secret",
+            "yaml",
+            "revision",
+            "template",
+            "binding",
+            "workspace",
+            "json",
+            "resolve",
+            "statefolder",
+            "step",
+            "types",
+            "declared",
+            "module",
+            "host",
+            "state",
+            "plan",
+            "schema",
+            "check",
+            "importing",
+            "open");
+
+    /** They serve the first apply to a host of format 0 or 1. */
+    private static final String FOR_OLDER_HOSTS = "UpgradeWarnings|NewlyReadFiles|RecordedMemory";
+
+    private static final String REPORT = "dev.suil.ssh.internal.report";
+
+    private static final String NIXOS = "dev\\.suil\\.internal\\..*\\.(Nixos|BuiltSystem).*";
+
+    /** Classes in java.net that only name a location or load classes. They do not connect to anything by themselves. */
+    private static final Set<String> NAMES_OF_PLACES = Set.of(
+            "URI",
+            "URL",
+            "URLClassLoader",
+            "URLEncoder",
+            "URLDecoder",
+            "JarURLConnection",
+            "URISyntaxException",
+            "MalformedURLException",
+            "InetAddress",
+            "UnknownHostException");
+
+    @ArchTest
+    static final ArchRule onlyTheYamlPackageUsesTheYamlLibrary = onlyIn("org.snakeyaml..", "dev.suil.internal.yaml..");
+
+    @ArchTest
+    static final ArchRule onlyTheTemplatePackageUsesTheTemplateLibrary =
+            onlyIn("io.pebbletemplates..", "dev.suil.internal.template..");
+
+    @ArchTest
+    static final ArchRule onlyTheSecretPackageUsesTheAgeLibrary =
+            onlyIn("com.exceptionfactory.jagged..", "dev.suil.internal.secret..");
+
+    @ArchTest
+    static final ArchRule onlyTheMinaTransportAndTheEmbeddedNodeUseTheSshLibrary =
+            onlyIn("org.apache.sshd..", "dev.suil.ssh.internal.transport.mina..", "dev.suil.testkit..");
+
+    @ArchTest
+    static final ArchRule onlyTheArgumentsPackageUsesPicocli = onlyIn("picocli..", "dev.suil.cli.arguments..");
+
+    @ArchTest
+    static final ArchRule onlyArbitrariesNeedJqwik = onlyIn("net.jqwik..", "dev.suil.testkit.arbitraries..");
+
+    @ArchTest
+    static final ArchRule onlyTheNixPackageKnowsTheNixosType = noClasses()
+            .that()
+            .resideOutsideOfPackages("dev.suil.internal.types..", "dev.suil.ssh.internal.nix")
+            .and()
+            .haveNameNotMatching(NIXOS)
+            .should()
+            .dependOnClassesThat()
+            .haveNameMatching(NIXOS);
+
+    @ArchTest
+    static final ArchRule onlySuilRunConnectsNixToTheEngine = noClasses()
+            .that()
+            .resideInAPackage("dev.suil.ssh.internal..")
+            .and()
+            .resideOutsideOfPackage("dev.suil.ssh.internal.nix")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("dev.suil.ssh.internal.nix");
+
+    @ArchTest
+    static final ArchRule coreOpensNoConnection = noClasses()
+            .that(belongTo("suil-core"))
+            .should()
+            .dependOnClassesThat(describe(
+                    "reach the network",
+                    used -> used.getPackageName().startsWith("java.net.http")
+                            || (used.getPackageName().equals("java.net")
+                                    && !NAMES_OF_PLACES.contains(
+                                            used.getBaseComponentType().getSimpleName()))
+                            || used.getName().matches("java\\.nio\\.channels\\.\\w*(Socket|Datagram)\\w*")));
+
+    @ArchTest
+    static final ArchRule coreStartsNoProcess = noClasses()
+            .that(belongTo("suil-core"))
+            .should()
+            .dependOnClassesThat()
+            .haveNameMatching("java\\.lang\\.(Process|ProcessBuilder|ProcessHandle)(\\$.*)?")
+            .orShould()
+            .callMethodWhere(describe(
+                    "that runs a program or ends this one",
+                    call -> call.getTargetOwner().isEquivalentTo(Runtime.class)
+                            && !call.getName().matches("getRuntime|maxMemory")));
+
+    @ArchTest
+    static final ArchRule coreDoesNotDependOnOtherModules = noClasses()
+            .that(belongTo("suil-core"))
+            .should()
+            .dependOnClassesThat(resideInAnyPackage("dev.suil.ssh..", "dev.suil.cli..", "dev.suil.testkit.."));
+
+    @ArchTest
+    static final ArchRule sshDoesNotDependOnHigherModules = noClasses()
+            .that(belongTo("suil-ssh"))
+            .should()
+            .dependOnClassesThat(resideInAnyPackage("dev.suil.cli..", "dev.suil.testkit.."));
+
+    @ArchTest
+    static final ArchRule librariesDoNotPrint =
+            noClasses().that().resideOutsideOfPackage("dev.suil.cli..").should(ACCESS_STANDARD_STREAMS);
+
+    @ArchTest
+    static final ArchRule onlyMainEndsTheProcess = noClasses()
+            .that()
+            .doNotHaveFullyQualifiedName("dev.suil.cli.Main")
+            .should()
+            .callMethod(System.class, "exit", int.class)
+            .orShould()
+            .callMethod(Runtime.class, "halt", int.class);
+
+    @ArchTest
+    static final ArchRule noStateIsKeptInStaticFields =
+            fields().that().areStatic().should().beFinal().because("two runs in one program must not share state");
+
+    @ArchTest
+    static final ArchRule internalPackagesOfCoreAreFreeOfCycles =
+            slices().matching("dev.suil.internal.(**)").should().beFreeOfCycles();
+
+    @ArchTest
+    static final ArchRule internalPackagesOfSshAreFreeOfCycles =
+            slices().matching("dev.suil.ssh.internal.(**)").should().beFreeOfCycles();
+
+    @ArchTest
+    static final ArchRule packagesOfTheCommandLineAreFreeOfCycles =
+            slices().matching("dev.suil.cli.(**)").should().beFreeOfCycles();
+
+    @ArchTest
+    static final ArchRule openWorkspaceDoesNotCallItsImplementation = noClasses()
+            .that()
+            .belongToAnyOf(OpenWorkspace.class)
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("dev.suil.internal..");
+
+    @ArchTest
+    static final ArchRule packagesBelowOpenWorkspaceDoNotCallBack = noClasses()
+            .that()
+            .resideInAPackage("dev.suil.internal..")
+            .and()
+            .resideOutsideOfPackage("dev.suil.internal.open")
+            .should()
+            .dependOnClassesThat()
+            .haveNameMatching("dev[.]suil[.](OpenWorkspace|Suil|internal[.]open[.].*)");
+
+    @ArchTest
+    static final ArchRule importsHaveOneEntryPoint =
+            onlyIn("dev.suil.internal.importing.*..", "dev.suil.internal.importing..");
+
+    /** Counts compiled references, so a class that is used without an import counts too. */
+    @ArchTest
+    static void commandLineUsesFewInternalClasses(JavaClasses classes) {
+        assertThat(classes.stream()
+                        .filter(belongTo("suil-cli"))
+                        .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                        .map(used ->
+                                used.getTargetClass().getBaseComponentType().getName())
+                        .filter(name -> name.startsWith("dev.suil.") && name.contains(".internal."))
+                        .map(name -> name.replaceFirst("[$].*", ""))
+                        .distinct())
+                .as("internal classes in the command line; what other programs need too belongs in the API")
+                .hasSizeBetween(1, 30);
+    }
+
+    @ArchTest
+    static void packagesOfCoreFormAStack(JavaClasses classes) {
+        List<JavaClass> stacked = classes.stream()
+                .filter(type -> !topLevelPackage(type).matches("|released"))
+                .toList();
+        assertThat(stacked.stream().map(ArchitectureTest::topLevelPackage).distinct())
+                .containsExactlyInAnyOrderElementsOf(STACK);
+        assertThat(stacked.stream()
+                        .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                        .filter(use -> STACK.indexOf(topLevelPackage(use.getTargetClass()))
+                                > STACK.indexOf(topLevelPackage(use.getOriginClass())))
+                        .map(Dependency::getDescription))
+                .as("uses of a package that is higher in the stack")
+                .isEmpty();
+    }
+
+    @ArchTest
+    static void everyPackageIsNullMarked(JavaClasses classes) {
+        assertThat(classes.stream().map(JavaClass::getPackage).distinct())
+                .allSatisfy(pkg -> assertThat(pkg.isAnnotatedWith(NullMarked.class))
+                        .as("%s is @NullMarked", pkg.getName())
+                        .isTrue());
+    }
+
+    @ArchTest
+    static void topLevelClassesHaveUniqueNames(JavaClasses classes) {
+        assertThat(classes.stream()
+                        .filter(JavaClass::isTopLevelClass)
+                        .filter(type -> !type.isAnnotatedWith(Deprecated.class))
+                        .map(JavaClass::getSimpleName)
+                        .filter(name -> !name.equals("package-info")))
+                .doesNotHaveDuplicates();
+    }
+
+    @ArchTest
+    static void allModulesAreChecked(JavaClasses classes) {
+        assertThat(List.of("suil-core", "suil-ssh", "suil-testkit", "suil-cli"))
+                .allSatisfy(module -> assertThat(classes.stream().anyMatch(belongTo(module)))
+                        .as(module)
+                        .isTrue());
+    }
+
+    @ArchTest
+    static final ArchRule codeForOlderReleasesHasOnlyTheseEntries = noClasses()
+            .that()
+            .resideOutsideOfPackage("..internal.released..")
+            .should()
+            .dependOnClassesThat(describe(
+                    "are inside released",
+                    used -> used.getPackageName().contains(".internal.released")
+                            && !used.getSimpleName()
+                                    .matches(
+                                            "ReleasedPlan|CorrectedRows|OlderSteps|StoredDigests|NotInOlderDigests|HostEdits|"
+                                                    + FOR_OLDER_HOSTS)));
+
+    @ArchTest
+    static final ArchRule reportsUseNoType = noClasses()
+            .that()
+            .resideInAPackage(REPORT)
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("dev.suil.internal.types..", "dev.suil.internal.state..");
+
+    /** The compiler puts a text that is compared into the class, where no rule can see it. */
+    @ArchTest
+    static void reportsKnowNoTypeByNameAndTakeNoTextApart(JavaClasses classes) throws IOException {
+        String types = TypeRecord.installed().stream().map(TypeRecord::name).collect(Collectors.joining("|"));
+        // A noun after a number is only counted.
+        Pattern guess = Pattern.compile("(?<!, |\\\\)\"(" + types
+                + "|leftover) ?\"|\\.split\\(|type\\(\\)\\s*\\.(equals|matches|startsWith)\\(");
+        try (Stream<Path> files = Files.list(Path.of("../suil-ssh/src/main/java", REPORT.replace('.', '/')))) {
+            assertThat(files.toList())
+                    .hasSizeGreaterThan(10)
+                    .allSatisfy(file -> assertThat(Files.readString(file)).doesNotContainPattern(guess));
+        }
+    }
+
+    /** The package directly below {@code dev.suil.internal}; empty for other classes. */
+    private static String topLevelPackage(JavaClass type) {
+        String name = type.getBaseComponentType().getName();
+        return name.startsWith("dev.suil.internal.") ? name.split("[.]", 5)[3] : "";
+    }
+
+    private static ArchRule onlyIn(String library, String... packages) {
+        return noClasses()
+                .that()
+                .resideOutsideOfPackages(packages)
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage(library);
+    }
+
+    /** Classes that a Maven module produced, from its folder or its jar. */
+    private static DescribedPredicate<JavaClass> belongTo(String module) {
+        return describe(
+                "belong to " + module,
+                type -> type.getSource()
+                        .map(source -> folderAndJar(source.getUri(), module))
+                        .orElse(false));
+    }
+
+    private static boolean folderAndJar(URI place, String module) {
+        String text = place.toString();
+        return text.contains("/" + module + "/target/") || text.contains("/" + module + "-");
+    }
+}
