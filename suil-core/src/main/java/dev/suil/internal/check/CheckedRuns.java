@@ -19,18 +19,12 @@ import dev.suil.internal.workspace.CacheFolder;
 import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.problem.Problem;
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Checks runs that are only displayed, without loading Java module code. suil caches a check without findings, and
@@ -80,9 +74,7 @@ public final class CheckedRuns {
             modules.addAll(node.moduleNames());
         });
         try {
-            for (Path code : ClassPath.of(homes.surroundings().loader()).entries()) {
-                state.add(code);
-            }
+            state.add(ClassPath.of(homes.surroundings().loader()).stamp());
             state.add(homes.edition().name());
             homes.surroundings().types().forEach(type -> state.add(type.getName()));
             for (String module : modules) {
@@ -181,21 +173,6 @@ public final class CheckedRuns {
                 known.put(collection, part);
             }
             return part;
-        }
-
-        /** Adds the names, sizes and times of a file, or of all files in a folder, as Git does to find changes. */
-        void add(Path fileOrFolder) throws IOException {
-            List<String> files = new ArrayList<>();
-            Files.walkFileTree(fileOrFolder, new SimpleFileVisitor<>() {
-                @Override
-                public FileVisitResult visitFile(Path file, BasicFileAttributes is) {
-                    files.add(file + "\n" + is.size() + " "
-                            + is.lastModifiedTime().to(TimeUnit.NANOSECONDS) + " " + is.fileKey());
-                    return FileVisitResult.CONTINUE;
-                }
-            });
-            Collections.sort(files);
-            files.forEach(this::add);
         }
 
         void add(String text) {
