@@ -127,12 +127,12 @@ final class RealNodesLeavesNothingTest {
                           content: x
                           owner: nosuch
                         """),
-                new Failure("a file that its program refuses", "", """
+                new Failure("a file that its program refuses", "'write /srv/f/new' failed its validation", """
                         - file: /srv/f/new
                           content: x
                           validate: "! grep x %s"
                         """),
-                new Failure("a line that its program refuses", "", """
+                new Failure("a line that its program refuses", "'edit /srv/f/new' failed its validation", """
                         - line: /srv/f/new
                           text: x
                           create: true
@@ -158,11 +158,12 @@ final class RealNodesLeavesNothingTest {
                           target: tree
                           owner: nosuch
                         """),
-                new Failure("an archive that ends in the middle", "", """
+                new Failure("an archive that ends in the middle", "Unexpected EOF in archive", """
                         - archive: /srv/f/full
                           source: cut.tar
                         """),
-                new Failure("an archive that ends in the middle, for a new directory", "", """
+                new Failure(
+                        "an archive that ends in the middle, for a new directory", "Unexpected EOF in archive", """
                         - archive: /srv/f/new/app
                           source: cut.tar
                         """),
@@ -201,7 +202,7 @@ final class RealNodesLeavesNothingTest {
                 new Failure("a package that cannot be configured", "unwilling", """
                         - package: needy
                         """),
-                new Failure("a repository that does not answer", "", """
+                new Failure("a repository that does not answer", "does not have a Release file", """
                         - repository: other
                           uris: file:///srv/f/gone
                           suites: ./
@@ -220,7 +221,7 @@ final class RealNodesLeavesNothingTest {
                           home: /proc/bob
                           password: "*"
                         """),
-                new Failure("a group with the number of another", "", """
+                new Failure("a group with the number of another", "the gid 0 belongs to another group", """
                         - group: typists
                           gid: 0
                         """),
@@ -228,7 +229,7 @@ final class RealNodesLeavesNothingTest {
                         - locale: xx_XX.UTF-8
                           default: true
                         """),
-                new Failure("a host's name that it may not have", "", """
+                new Failure("a host's name that it may not have", "'set the hostname to other' failed", """
                         - hostname: other
                         """));
     }
