@@ -46,7 +46,7 @@ final class ImportAnsibleTest {
 
     @BeforeEach
     void createFolder() throws IOException {
-        workspace = Files.createDirectory(folder.resolve("workspace"));
+        workspace = Files.createDirectory(folder.toRealPath().resolve("workspace"));
     }
 
     @ParameterizedTest

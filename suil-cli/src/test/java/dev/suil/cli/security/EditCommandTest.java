@@ -77,7 +77,7 @@ final class EditCommandTest {
 
     @Test
     void changedSecretIsReencryptedAndOthersArePreserved() throws IOException {
-        edit("sed -i 's/old word/new word/' \"$1\"");
+        edit("sed -i.old 's/old word/new word/' \"$1\"");
 
         String[] lines = before.split("\n");
         assertThat(Files.readString(file))
@@ -89,10 +89,10 @@ final class EditCommandTest {
 
     @Test
     void plainTextIsInAPrivateFolderAndIsDeletedWithTheEditorFiles() throws IOException {
-        edit("stat -c '%a' \"$1\" \"$(dirname \"$1\")\" >\"$HOME/modes\"; echo \"$1\" >\"$HOME/path\";"
+        edit("ls -ld \"$(dirname \"$1\")\" \"$1\" | cut -c1-10 >\"$HOME/modes\"; echo \"$1\" >\"$HOME/path\";"
                 + " cp \"$1\" \"$1~\"; env >\"$HOME/env\"; cat \"$1\" >\"$HOME/seen\"");
 
-        assertThat(home("modes")).isEqualTo("600\n700\n");
+        assertThat(home("modes")).isEqualTo("drwx------\n-rw-------\n");
         Path copy = Path.of(home("path").strip());
         assertThat(copy).hasFileName("a.yaml").startsWithRaw(scratch.resolve("run"));
         assertThat(home("seen")).contains("password:   !SECRET \"old word\"   # why\n");
@@ -104,7 +104,7 @@ final class EditCommandTest {
 
     @Test
     void invalidEditChangesNothingAndShowsNoSecret() throws IOException {
-        SuilCommand.Result result = edit("sed -i 's/!SECRET \"old word\"/*old/' \"$1\"");
+        SuilCommand.Result result = edit("sed -i.old 's/!SECRET \"old word\"/*old/' \"$1\"");
 
         assertThat(result.exit()).isEqualTo(ExitCode.DATA);
         assertThat(result.err()).contains("in line 4", "nothing was changed").doesNotContain("old word");
@@ -127,7 +127,7 @@ final class EditCommandTest {
     void editedTextIsKeptIfItCannotBeWritten() throws IOException {
         for (String obstacle : List.of("echo 'by: another' >>" + file, "rm -r " + file.getParent())) {
             SuilCommand.Result result =
-                    edit("sed -i 's/old word/new word/' \"$1\"; echo \"$1\" >\"$HOME/path\"; " + obstacle);
+                    edit("sed -i.old 's/old word/new word/' \"$1\"; echo \"$1\" >\"$HOME/path\"; " + obstacle);
 
             Path copy = Path.of(home("path").strip());
             assertThat(result.exit()).isEqualTo(ExitCode.FAILED);

@@ -13,6 +13,7 @@ import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.SuilRun;
+import dev.suil.testing.Needs;
 import dev.suil.testing.Tier;
 import dev.suil.testkit.ModuleTest;
 import dev.suil.testkit.TestWorkspace;
@@ -161,6 +162,7 @@ class EmbeddedRunTest {
     }
 
     @Test
+    @Needs(linux = true)
     void aSimulatedHostChangesOnlyItsFolderUnlessTheTestAllowsMore(@TempDir Path outside) throws IOException {
         Path file = outside.resolve("file");
         ModuleTest test = ModuleTest.of(

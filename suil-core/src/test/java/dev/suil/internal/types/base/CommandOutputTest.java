@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.suil.resource.Command;
 import dev.suil.resource.FactException;
+import dev.suil.testing.Needs;
 import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -73,6 +74,7 @@ final class CommandOutputTest {
     /** The job waits for a pipe that nobody writes to before the read has ended. */
     @ParameterizedTest
     @CsvSource({"cat pipe & echo started, started' takes longer than", "sh start.sh, keeps its output open"})
+    @Needs(linux = true)
     void backgroundJobDoesNotOutlastTheLimit(String start, String message, @TempDir Path folder) throws IOException {
         Files.writeString(folder.resolve("start.sh"), "cat pipe &\n");
         String line = "cd %s; mkfifo pipe; %s".formatted(folder, start);

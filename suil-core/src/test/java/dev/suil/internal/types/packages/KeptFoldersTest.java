@@ -3,6 +3,7 @@ package dev.suil.internal.types.packages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.support.text.Bundled;
+import dev.suil.testing.Needs;
 import dev.suil.testing.Tier;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A folder that a package has set up outlasts its removal, in which dpkg deletes every empty folder. */
 @Tag(Tier.VERIFY)
+@Needs(linux = true)
 final class KeptFoldersTest {
 
     @TempDir
