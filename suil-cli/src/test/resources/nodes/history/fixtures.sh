@@ -2,8 +2,6 @@
 # shellcheck shell=sh
 set -e
 export DEBIAN_FRONTEND=noninteractive GIT_AUTHOR_DATE='1700000000 +0000' GIT_COMMITTER_DATE='1700000000 +0000'
-apt-get -qq update
-apt-get -qqy --no-install-recommends install curl git nginx-light nftables locales >/dev/null
 printf '[user]\nname = Bob\nemail = bob@example.com\n[protocol "file"]\nallow = always\n' >/etc/gitconfig
 mkdir -p /var/www/html/d /var/www/html/e
 cd /var/www/html

@@ -4,8 +4,6 @@ set -e
 export DEBIAN_FRONTEND=noninteractive
 downloads=/srv/downloads
 
-apt-get install -y --no-install-recommends busybox curl
-
 serve_downloads() { # as https://downloads.example.com, on this host
   local tls=/usr/local/share/ca-certificates/downloads
   [ ! -d "$downloads" ] || return 0

@@ -20,7 +20,6 @@ package() { # NAME VERSION [FIELD]
 } >Packages
 echo 'deb [trusted=yes] file:/var/lib/debs ./' >/etc/apt/sources.list.d/debs.list
 apt-get -qq update
-apt-get -qqy --no-install-recommends install curl git nftables >/dev/null
 printf '[user]\nname = Bob\nemail = bob@example.com\n' >/etc/gitconfig
 
 # "mark NAME" lets the observer count how often a command has run.

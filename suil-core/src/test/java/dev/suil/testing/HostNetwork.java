@@ -21,7 +21,7 @@ public final class HostNetwork {
             Path.of("../suil-testkit/nodes/nodes").toAbsolutePath().normalize();
     private static final Path FOLDER = Path.of("/tmp/suil-nodes");
     private static final int FIRST = 91;
-    private static final int LAST = 120;
+    private static final int LAST = 250;
 
     private static HostNetwork own;
 

@@ -108,6 +108,20 @@ public final class Hosts {
         }
     }
 
+    /**
+     * Gives hosts a clean disk that has packages. It is cached, so use it where installing is not what a test is about.
+     *
+     * @param packages the arguments of {@code apt-get install}, or an empty string
+     */
+    public void resetWith(String packages, String... names) {
+        if (packages.isBlank()) {
+            reset(names);
+        } else {
+            require(names);
+            HostNetwork.run(script(("reset " + String.join(" ", names) + " --with " + packages).split("\\s+")));
+        }
+    }
+
     /** Prepares a call of the {@code nodes} script. */
     public ProcessBuilder script(String... words) {
         used = true;

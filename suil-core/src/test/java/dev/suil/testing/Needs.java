@@ -41,6 +41,6 @@ public @interface Needs {
     /** The test runs as root. */
     boolean root() default false;
 
-    /** The test uses this machine as a host. */
+    /** The test uses this machine as a host, or needs GNU's tools for another reason. */
     boolean linux() default false;
 }

@@ -7,12 +7,15 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import static org.junit.platform.launcher.EngineFilter.includeEngines;
 import static org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder.request;
 
+import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherFactory;
 
 final class OutcomeListsTest {
@@ -37,16 +40,34 @@ final class OutcomeListsTest {
     }
 
     @Test
-    void laterRunRepeatsOnlyTheMethodsThatDidNotRunWhole(@TempDir Path first, @TempDir Path second) {
+    void totalsCoverAllRuns(@TempDir Path record) throws IOException {
+        run(Examples.class, record, new EarlierRun(""));
+        run(Rows.class, record, new EarlierRun(""));
+
+        assertThat(Totals.of(record)).startsWith("Tests run: 5, Failures: 1, Skipped: 4.");
+    }
+
+    @Test
+    void laterRunRepeatsOnlyTheMethodsThatDidNotPassWhole(@TempDir Path first, @TempDir Path second) {
         run(Rows.class, first, new EarlierRun(""));
-        run(Rows.class, second, new EarlierRun(first.toString()));
+        run(Rows.class, second, new EarlierRun(first.resolve("passed").toString()));
 
         assertThat(first.resolve("ran")).content().hasLineCount(4);
-        assertThat(second.resolve("ran")).content().hasLineCount(1).contains("oneRowIsSkipped");
+        assertThat(second.resolve("ran")).content().hasLineCount(3).contains("oneRowIsSkipped", "oneRowFails");
+    }
+
+    @Test
+    void nothingHasPassedInAClassThatFailsAtItsEnd(@TempDir Path record) {
+        run(FailsLast.class, record, new EarlierRun(""));
+
+        assertThat(record.resolve("ran")).content().hasLineCount(1);
+        assertThat(record.resolve("passed")).doesNotExist();
     }
 
     private static void run(Class<?> tests, Path record, EarlierRun earlier) {
-        LauncherFactory.create()
+        LauncherFactory.create(LauncherConfig.builder()
+                        .enablePostDiscoveryFilterAutoRegistration(false)
+                        .build())
                 .execute(request()
                         .selectors(selectClass(tests))
                         .filters(includeEngines("junit-jupiter"), earlier)
@@ -71,6 +92,16 @@ final class OutcomeListsTest {
 
         @Test
         void passes() {}
+    }
+
+    static final class FailsLast {
+        @Test
+        void passes() {}
+
+        @AfterAll
+        static void fails() {
+            throw new IllegalStateException();
+        }
     }
 
     /** An input of the tests above. Surefire does not run nested classes. */

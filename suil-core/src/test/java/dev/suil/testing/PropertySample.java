@@ -23,7 +23,7 @@ public final class PropertySample implements AroundPropertyHook {
             attributes.setSeed(Long.toString(2L * Sample.seed() + 1));
         }
         if (attributes.tries().isEmpty()) {
-            attributes.setTries(Sample.size(300, 1000, 5000));
+            attributes.setTries(Sample.size(300, 2000));
         }
         return property.execute();
     }

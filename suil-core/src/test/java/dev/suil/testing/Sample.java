@@ -12,9 +12,9 @@ import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.params.provider.Arguments;
 
 /**
- * How much of a large table runs. {@code -Dsuil.sample} is {@code few} (the default), {@code more} (as in
- * {@code .ci/run SUBJECT}) or {@code all}. {@code -Dsuil.seed=N} draws other rows and other random input, and
- * {@code -Dsuil.rows=PATTERN} takes the rows whose names contain the pattern.
+ * How much of a large table runs: a few rows, or all of them if the run is a {@link Part} of the whole suite.
+ * {@code -Dsuil.seed=N} draws other rows and other random input, and {@code -Dsuil.rows=PATTERN} takes the rows whose
+ * names contain the pattern.
  */
 public final class Sample {
 
@@ -28,33 +28,28 @@ public final class Sample {
         return Integer.parseInt(System.getProperty("suil.seed", "0"));
     }
 
-    /** One of three values, by the size of the sample. */
-    public static <T> T size(T few, T more, T all) {
-        String size = System.getProperty("suil.sample", "few");
-        return switch (size) {
-            case "few" -> few;
-            case "more" -> more;
-            case "all" -> all;
-            default -> throw new IllegalArgumentException("-Dsuil.sample is '" + size + "': use few, more or all");
-        };
+    /** One of two values: for a sample, or for the whole suite. */
+    public static <T> T size(T few, T all) {
+        return isAll() ? all : few;
     }
 
     public static boolean isAll() {
-        return size(false, false, true);
+        return Part.ofThisRun().isPresent();
     }
 
     /**
-     * Draws rows, and keeps their order. A larger sample contains the smaller one.
+     * Draws from rows that run together, and keeps their order. In the whole suite, the part of their class has them all.
+     * For rows that can run apart, use {@link SampleSource}.
      *
      * @param table a name, so that tests which share their rows draw different ones
      */
-    public static <T> List<T> of(String table, List<T> rows, int few, int more) {
+    public static <T> List<T> of(String table, List<T> rows, int few) {
         String pattern = System.getProperty("suil.rows", "");
         List<T> chosen = pattern.isEmpty()
-                ? draw(rows, size(few, more, ALL), new Random(table.hashCode() + 7919L * seed()))
+                ? draw(rows, size(few, ALL), new Random(table.hashCode() + 7919L * seed()))
                 : matching(rows, Pattern.compile(pattern));
         if (chosen.size() < rows.size()) {
-            System.out.printf("%s: %d of %d rows (-Dsuil.sample=all runs all)%n", table, chosen.size(), rows.size());
+            System.out.printf("%s: %d of %d rows (-Dsuil.part=1/1 runs all)%n", table, chosen.size(), rows.size());
         }
         return chosen;
     }

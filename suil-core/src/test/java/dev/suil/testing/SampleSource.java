@@ -1,5 +1,7 @@
 package dev.suil.testing;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -14,23 +16,24 @@ import org.junit.jupiter.params.provider.ArgumentsSource;
 import org.junit.jupiter.params.support.ParameterDeclarations;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/** Like JUnit's {@code @MethodSource}, but runs only a {@link Sample} of the rows. */
+/** Like JUnit's {@code @MethodSource}, but runs only a {@link Sample} of the rows, or those of one {@link Part}. */
 @ArgumentsSource(SampleSource.Provider.class)
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})
 public @interface SampleSource {
 
-    /** A method of the test's class that returns all rows, as a stream or a list. */
+    /** A method of the test's class that returns all rows, as a stream or a list, in a fixed order. */
     String value();
 
-    /** The number of rows by default. */
+    /** The number of rows in a sample. */
     int few() default 1;
-
-    /** The number of rows in {@code .ci/run SUBJECT}. */
-    int more() default Sample.ALL;
 
     /** Calls the method, and draws the rows. */
     final class Provider extends AnnotationBasedArgumentsProvider<SampleSource> {
+
+        /** JUnit fails a table without rows, so the test is aborted instead. That counts as no skipped test. */
+        static final String IN_OTHER_PARTS = "other parts have all of its rows";
+
         @Override
         protected Stream<Arguments> provideArguments(
                 ParameterDeclarations parameters, ExtensionContext context, SampleSource source) {
@@ -41,8 +44,11 @@ public @interface SampleSource {
                     method, context.getTestInstance().orElse(null));
             List<?> rows = all instanceof Stream<?> stream ? stream.toList() : (List<?>) all;
             String table = context.getTestMethod().map(Method::getName).orElse(type.getSimpleName());
-            return Sample.of(table, rows, source.few(), source.more()).stream()
-                    .map(row -> row instanceof Arguments arguments ? arguments : Arguments.of(row));
+            List<?> chosen = context.getConfigurationParameter(Part.PROPERTY, Part::parse)
+                    .<List<?>>map(part -> part.rows(type.getName(), Sample.of(table, rows, Sample.ALL)))
+                    .orElseGet(() -> Sample.of(table, rows, source.few()));
+            assumeTrue(rows.isEmpty() || !chosen.isEmpty(), IN_OTHER_PARTS);
+            return chosen.stream().map(row -> row instanceof Arguments arguments ? arguments : Arguments.of(row));
         }
     }
 }

@@ -9,16 +9,22 @@ public final class Subject {
     /** Runs on fleets: dry runs, handlers, phases, reboots and history. */
     public static final String APPLY = "apply";
 
+    /** The manual's commands that build or measure suil. For a release, and not in 'all'. */
+    public static final String BUILD = "build";
+
     /** Logins, sudo, the SSH clients, and lost connections. */
     public static final String CONNECTIONS = "connections";
 
-    /** Compose, with podman and Docker. */
+    /** Compose, with podman. */
     public static final String CONTAINERS = "containers";
 
     /** The tutorial, the cookbook, the help, the screens and the installation. */
     public static final String DOCUMENTS = "documents";
 
-    /** Failed applies, going back, and power cuts. */
+    /** Hosts with their own kernel: SELinux and Docker. Slow, and in no other subject. */
+    public static final String EMULATED = "emulated";
+
+    /** Failed applies, rollbacks, and power cuts. */
     public static final String FAILURES = "failures";
 
     /** Edits of the data on hosts that have the old data, and the recipes for releases. */

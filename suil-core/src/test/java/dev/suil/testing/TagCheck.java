@@ -32,7 +32,7 @@ public final class TagCheck implements PostDiscoveryFilter {
     }
 
     static Optional<String> mistake(Set<String> tags, AnnotatedElement type, AnnotatedElement method) {
-        boolean beyondVerify = !Collections.disjoint(tags, Set.of(Tier.CI, Tier.SUBJECT, Tier.LONG));
+        boolean beyondVerify = !Collections.disjoint(tags, Set.of(Tier.CI, Tier.SUBJECT));
         for (String tag : tags) {
             if (!TIERS.contains(tag) && !SUBJECTS.contains(tag)) {
                 return Optional.of("has the unknown tag '" + tag + "': use the constants of Tier and Subject");
@@ -41,7 +41,9 @@ public final class TagCheck implements PostDiscoveryFilter {
         if (needsHosts(method) || needsPackages(method) || needsPackages(type) && !needsHosts(type)) {
             return Optional.of("has misplaced needs: declare hosts and their packages together, on its class");
         } else if (needsHosts(type) && !beyondVerify) {
-            return Optional.of("needs hosts: tag it with Tier.CI, Tier.SUBJECT or Tier.LONG, and a Subject");
+            return Optional.of("needs hosts: tag it with Tier.CI or Tier.SUBJECT, and a Subject");
+        } else if (needsEmulation(type) && !tags.contains(Subject.EMULATED)) {
+            return Optional.of("needs an emulated host, which runs alone: tag it with Subject.EMULATED");
         } else if (!tags.isEmpty() && Collections.disjoint(tags, TIERS)) {
             return Optional.of("belongs to no tier: tag it with a Tier, one of " + TIERS);
         } else if (beyondVerify && Collections.disjoint(tags, SUBJECTS)) {
@@ -53,6 +55,11 @@ public final class TagCheck implements PostDiscoveryFilter {
     private static boolean needsHosts(AnnotatedElement element) {
         Needs needs = element.getAnnotation(Needs.class);
         return needs != null && needs.hosts().length > 0;
+    }
+
+    private static boolean needsEmulation(AnnotatedElement element) {
+        return needsHosts(element)
+                && Stream.of(element.getAnnotation(Needs.class).hosts()).anyMatch(host -> host.contains(" vm="));
     }
 
     private static boolean needsPackages(AnnotatedElement element) {

@@ -15,6 +15,17 @@ final class TagCheckTest {
     @Needs(packages = "socat")
     private static final class OnlyPackages {}
 
+    @Needs(hosts = "vm-01@trixie vm=plain")
+    private static final class Emulated {}
+
+    @Test
+    void emulatedHostNeedsItsSubject() {
+        assertThat(TagCheck.mistake(Set.of(Tier.SUBJECT, Subject.TYPES), Emulated.class, Object.class))
+                .hasValueSatisfying(mistake -> assertThat(mistake).contains("Subject.EMULATED"));
+        assertThat(TagCheck.mistake(Set.of(Tier.SUBJECT, Subject.EMULATED), Emulated.class, Object.class))
+                .isEmpty();
+    }
+
     @Test
     void packagesApartFromTheirHostsAreAMistake() {
         Set<String> tags = Set.of(Tier.SUBJECT, Subject.TYPES);
@@ -24,7 +35,8 @@ final class TagCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"slow, unknown tag 'slow'", "nixos, belongs to no tier", "ci, has no subject", "long, has no subject"})
+    @CsvSource({"slow, unknown tag 'slow'", "nixos, belongs to no tier", "ci, has no subject", "subject, has no subject"
+    })
     void testThatNoCommandWouldRunIsAMistake(String tag, String message) {
         assertThat(TagCheck.mistake(Set.of(tag), Object.class, Object.class).orElseThrow())
                 .contains(message);

@@ -4,8 +4,8 @@ package dev.suil.testing;
  * Tags that name the first command that runs a test. A test without tags runs in {@code mvn test}, where it cannot start
  * a process.
  *
- * <p>A method has the tags of its class too. Of several tiers, the first of {@link #LONG}, {@link #CI},
- * {@link #SUBJECT} and {@link #VERIFY} counts.
+ * <p>A method has the tags of its class too. Of several tiers, the first of {@link #CI}, {@link #SUBJECT} and
+ * {@link #VERIFY} counts.
  */
 public final class Tier {
 
@@ -15,11 +15,8 @@ public final class Tier {
     /** {@code .ci/run}: the test is part of its subject's sample. */
     public static final String CI = "ci";
 
-    /** {@code .ci/run SUBJECT}. */
+    /** {@code .ci/run SUBJECT} and {@code .ci/run all}. */
     public static final String SUBJECT = "subject";
-
-    /** {@code .ci/run long}: the test needs an emulated machine, or takes many minutes. */
-    public static final String LONG = "long";
 
     private Tier() {}
 }

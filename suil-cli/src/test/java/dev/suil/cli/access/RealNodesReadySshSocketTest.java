@@ -55,7 +55,7 @@ final class RealNodesReadySshSocketTest {
     }
 
     @ParameterizedTest
-    @SampleSource(value = "hosts", more = 1)
+    @SampleSource("hosts")
     void moduleReplacesTheSocketWithTheService(SocketHost host) {
         ExampleSite site = site(host, "sshd", "");
 
@@ -75,7 +75,7 @@ final class RealNodesReadySshSocketTest {
     }
 
     @ParameterizedTest
-    @SampleSource(value = "hosts", more = 1)
+    @SampleSource("hosts")
     void reloadPutsTheSettingInForce(SocketHost host) {
         String item = "{file: /etc/ssh/sshd_config.d/env.conf, content: SetEnv COLOUR=blue, notify: reload ssh}";
 
@@ -86,7 +86,7 @@ final class RealNodesReadySshSocketTest {
     }
 
     @ParameterizedTest
-    @SampleSource(value = "hosts", more = 1)
+    @SampleSource("hosts")
     void enabledServiceKeepsRunning(SocketHost host) {
         site(host, "own", "{service: ssh, enabled: yes}").apply("--all");
 
@@ -94,7 +94,7 @@ final class RealNodesReadySshSocketTest {
     }
 
     @ParameterizedTest
-    @SampleSource(value = "hosts", more = 1)
+    @SampleSource("hosts")
     void undoReturnsToTheSocket(SocketHost host) {
         assertUndone(host, site(host, "own, sshd", NO_LOGIN));
 
@@ -103,7 +103,7 @@ final class RealNodesReadySshSocketTest {
     }
 
     @ParameterizedTest
-    @SampleSource(value = "hosts", more = 1)
+    @SampleSource("hosts")
     void undoStartsASocketThatFailedWithItsService(SocketHost host) {
         String item = "{line: /etc/ssh/sshd_config, text: Prot 22, validate: 'true %s', notify: restart ssh}";
         ExampleSite site = site(host, "own", item);
@@ -114,7 +114,7 @@ final class RealNodesReadySshSocketTest {
     }
 
     @ParameterizedTest
-    @SampleSource(value = "hosts", more = 1)
+    @SampleSource("hosts")
     void goingBackStartsASocketThatFailedWithItsService(SocketHost host) {
         // Without a pause between its starts, the service has reached its limit before suil goes back.
         String item = "{line: /etc/ssh/sshd_config, text: Prot 22, validate: 'true %s', notify: restart ssh}";

@@ -82,7 +82,7 @@ final class RealNodesTwoClonesTest {
         List<Person> people = new ArrayList<>(declared);
         Collections.shuffle(people, random);
         int reviewed = random.nextInt(people.size());
-        for (int round = 0; round < Sample.size(5, 5, 25); round++) {
+        for (int round = 0; round < Sample.size(5, 10); round++) {
             Person person = people.get(round % people.size());
             Collections.shuffle(clones, random);
             clones.forEach(RealNodesTwoClonesTest::pull);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.suil.cli.testing.PruningHost;
 import dev.suil.internal.workspace.FileTrees;
 import dev.suil.testing.Needs;
+import dev.suil.testing.SampleSource;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import java.lang.management.ManagementFactory;
@@ -20,7 +21,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Ten times the work may cost twelve times as much. It counts the bytes that this process allocates, and those that it
@@ -70,15 +70,17 @@ final class GrowthTest extends PruningHost {
         });
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
+    static List<String> edits() {
+        return List.of(
                 "line: HOST/f, text: 'new{{ item }} = 1', create: yes",
                 "line: HOST/f, text: 'old{{ item }} = 1', match: '^old{{ item }} ='",
                 "line: HOST/f, text: 'old{{ item }} = 0', absent: yes",
                 "line: HOST/f, text: 'new{{ item }} = 1', match: '^new{{ item }} ', section: main",
-                "block: HOST/f, content: text, marker: '# {mark} {{ item }}'"
-            })
+                "block: HOST/f, content: text, marker: '# {mark} {{ item }}'");
+    }
+
+    @ParameterizedTest
+    @SampleSource(value = "edits", few = 2)
     void edits(String fields) throws Exception {
         check(150, size -> {
             Files.writeString(

@@ -105,8 +105,8 @@ public record MeetingItems(int number, String family, List<Item> items, List<Int
     }
 
     /** The draws for the seed of this run. */
-    public static List<MeetingItems> draws() {
-        return IntStream.range(0, 400)
+    public static List<MeetingItems> draws(int perFamily) {
+        return IntStream.range(0, perFamily * MeetingFamily.ALL.size())
                 .mapToObj(number -> draw(number, new Random(7919L * Sample.seed() + 104729L * number)))
                 .toList();
     }

@@ -7,7 +7,7 @@ import dev.suil.cli.testing.ExampleSite;
 import dev.suil.cli.testing.RealNodes;
 import dev.suil.cli.testing.SuilCommand;
 import dev.suil.testing.Needs;
-import dev.suil.testing.Sample;
+import dev.suil.testing.SampleSource;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import java.io.IOException;
@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** If declarations can hold together, they do, also after one of them is pruned. If they cannot, nothing is changed. */
 @Tag(Tier.CI)
@@ -37,11 +36,11 @@ final class RealNodesCombinationsTest {
     private String functions;
 
     static List<MeetingItems> draws() {
-        return Sample.of("combinations", MeetingItems.draws(), 10, 80);
+        return MeetingItems.draws(12);
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("draws")
+    @SampleSource(value = "draws", few = 10)
     void declarationsHoldTogetherOrAreRefused(MeetingItems drawn) throws IOException {
         functions = drawn.functions();
         String before = shell(drawn.preparation() + "\neverything");

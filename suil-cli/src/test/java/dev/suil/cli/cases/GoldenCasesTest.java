@@ -43,7 +43,7 @@ final class GoldenCasesTest {
                     .toList();
         }
         Stream.Builder<DynamicTest> tests = Stream.builder();
-        for (Path file : Sample.of("cases", files, Sample.ALL, Sample.ALL)) {
+        for (Path file : Sample.of("cases", files, Sample.ALL)) {
             String name = file.toString().replace(".txt", "");
             Case wanted = Case.read(root.resolve(file));
             if (wanted.startsProcess() == withProcess) {

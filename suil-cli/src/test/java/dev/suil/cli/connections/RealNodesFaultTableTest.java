@@ -67,7 +67,7 @@ final class RealNodesFaultTableTest {
     Stream<DynamicTest> everyFaultIsHandledAtEveryStep(@TempDir Path scratch) throws Exception {
         RealNodes nodes = RealNodes.of();
         List<Host> hosts = nodes.named("fault-");
-        List<Place> chosen = Sample.of("faults", all(), 6, 12);
+        List<Place> chosen = Sample.of("faults", all(), 6);
         BlockingQueue<Host> free = new ArrayBlockingQueue<>(hosts.size(), false, hosts);
         Map<String, Object> results = Collections.synchronizedMap(new TreeMap<>());
         ExecutorService pool = Executors.newFixedThreadPool(hosts.size());

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Many runs on many hosts. Each run has something new to do, and random faults affect it.
  * Every run must end with a complete record. After the last run, all hosts must be correct.
  */
-@Tag(Tier.LONG)
+@Tag(Tier.SUBJECT)
 @Tag(Subject.CONNECTIONS)
 @Needs(
         hosts = {
@@ -64,7 +64,7 @@ final class RealNodesSoakTest {
 
     @Test
     void everyRunUnderFaultsEndsAndIsRecordedAndTheHostsConverge(@TempDir Path scratch) throws Exception {
-        int runs = Sample.size(10, 10, 40);
+        int runs = Sample.size(10, 40);
         long seed = Sample.seed() + 1L;
         Random random = new Random(seed);
         ExampleSite site = site(scratch);

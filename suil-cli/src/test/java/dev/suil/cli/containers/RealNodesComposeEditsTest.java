@@ -28,14 +28,14 @@ import org.junit.jupiter.params.provider.Arguments;
  * After each kind of edit to an application, a client of its container sees the new behaviour, or the apply fails.
  */
 @ParameterizedClass(name = "{0} {1}")
-@SampleSource(value = "programs", more = 1)
+@SampleSource("programs")
 @Tag(Tier.SUBJECT)
 @Tag(Subject.CONTAINERS)
 @Needs(
-        hosts = {"web-01", "web-03@trixie", "vm-01@trixie vm=plain"},
+        hosts = {"web-01", "web-03@trixie"},
         packages = {Debs.PODMAN, "docker-compose"},
         programs = "curl")
-final class RealNodesComposeEditsTest {
+class RealNodesComposeEditsTest {
 
     private static final String FOLDER = "/opt/compose/edits/";
 
@@ -79,12 +79,10 @@ final class RealNodesComposeEditsTest {
 
     static Stream<Arguments> programs() {
         return Stream.of(
-                        Arguments.of("web-03", "docker-compose"),
-                        Arguments.of("web-03", "podman-compose"),
-                        Arguments.of("web-01", "docker-compose"),
-                        Arguments.of("web-01", "podman-compose"),
-                        Arguments.of("vm-01", "docker-compose"))
-                .filter(RealNodesComposeTest::isQuickOrWanted);
+                Arguments.of("web-03", "docker-compose"),
+                Arguments.of("web-03", "podman-compose"),
+                Arguments.of("web-01", "docker-compose"),
+                Arguments.of("web-01", "podman-compose"));
     }
 
     @BeforeEach
@@ -92,12 +90,9 @@ final class RealNodesComposeEditsTest {
         host = node + ".example.com";
         engine = node.startsWith("vm-") ? "docker" : "podman";
         if (!RealNodes.of(host).shell(host, "cat /srv/program 2>/dev/null || :").equals(program)) {
-            nodes.reset(host);
             String packages =
                     engine.equals("docker") ? "docker.io" : "podman crun netavark aardvark-dns iptables nftables";
-            nodes.shell(
-                    host,
-                    "apt-get -q update && apt-get -q -y --no-install-recommends install " + packages + " " + program);
+            nodes.resetWith(packages + " " + program + " busybox-static curl", host);
             nodes.script("past", host, "container-images");
             nodes.shell(host, "! command -v dockerd || systemctl enable --now docker");
             nodes.shell(host, engine + " import -c 'CMD [\"sh\", \"/run.sh\"]' /srv/images/1.tar localhost/shop:1");

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.suil.cli.testing.Debs;
 import dev.suil.cli.testing.RealNodes;
 import dev.suil.testing.Needs;
-import dev.suil.testing.Sample;
 import dev.suil.testing.SampleSource;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
@@ -16,16 +15,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 
-/**
- * Applications of containers, with each engine and compose program of Debian. Docker needs a host with its own kernel.
- */
+/** Applications of containers, with podman and each compose program of Debian. */
 @Tag(Tier.SUBJECT)
 @Tag(Subject.CONTAINERS)
 @Needs(
-        hosts = {"web-01", "web-03@trixie", "vm-01@trixie vm=plain"},
+        hosts = {"web-01", "web-03@trixie"},
         packages = {Debs.READY, Debs.PODMAN, "docker-compose", "docker-registry"},
         programs = "curl")
-final class RealNodesComposeTest {
+class RealNodesComposeTest {
 
     private static final String SHOP = """
             modules: [base, nginx, shop]
@@ -62,28 +59,18 @@ final class RealNodesComposeTest {
 
     static Stream<Arguments> engines() {
         return Stream.of(
-                        Arguments.of("web-03", "podman", "podman-compose"),
-                        Arguments.of("web-03", "podman", "docker-compose"),
-                        Arguments.of("web-01", "podman", "podman-compose"),
-                        Arguments.of("web-01", "podman", "docker-compose"),
-                        Arguments.of("vm-01", "docker", "docker-compose"))
-                .filter(RealNodesComposeTest::isQuickOrWanted);
+                Arguments.of("web-03", "podman", "podman-compose"),
+                Arguments.of("web-03", "podman", "docker-compose"),
+                Arguments.of("web-01", "podman", "podman-compose"),
+                Arguments.of("web-01", "podman", "docker-compose"));
     }
 
     static Stream<Arguments> newestEngines() {
-        return Stream.of(
-                        Arguments.of("web-03", "podman", "podman-compose"),
-                        Arguments.of("vm-01", "docker", "docker-compose"))
-                .filter(RealNodesComposeTest::isQuickOrWanted);
-    }
-
-    /** The emulated host takes hours, so no sample draws it. */
-    static boolean isQuickOrWanted(Arguments row) {
-        return Sample.isAll() || !row.get()[0].equals("vm-01");
+        return engines().limit(1);
     }
 
     @ParameterizedTest
-    @SampleSource(value = "engines", more = 1)
+    @SampleSource("engines")
     void applicationFollowsItsFileAndKeepsItsData(String node, String engine, String program) {
         ComposeShop shop = shop(node, engine, program);
 
@@ -100,7 +87,7 @@ final class RealNodesComposeTest {
     }
 
     @ParameterizedTest
-    @SampleSource(value = "engines", more = 1)
+    @SampleSource("engines")
     void prunedApplicationComesBackFromARegistryWithItsData(String node, String engine, String program) {
         ComposeShop shop = shop(node, engine, program);
         shop.applyShop(0, "");

@@ -22,9 +22,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the documented commands that build, test or measure suil, in a copy of the project. */
-@Tag(Tier.LONG)
-@Tag(Subject.DOCUMENTS)
+/** Runs the documented commands that build, test or measure suil, in a copy of the project. They run only a few tests. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.BUILD)
 @Needs(
         root = true,
         programs = {"ansible", "gpg", "hiera", "jq", "mvn", "octocatalog-diff", "puppet", "/usr/bin/time"})
@@ -33,9 +33,9 @@ final class BuildCommandsTest {
     private static final Pattern COMMAND =
             Pattern.compile("(?s)(\\w+=\\S+ )?(mvn |gpg |\\.ci/run|\\S+/nodes |suil-cli/bin/).*");
 
-    /** The two commands in the README, which {@code .ci/run} runs, and that script itself. */
+    /** The two commands in the README and the linters, which {@code .ci/run} runs, and that script itself. */
     private static final Pattern RUN_BY_CI =
-            Pattern.compile("((mvn verify|suil-cli/bin/suil( demo)?)( +#.*)?\n?)+|\\.ci/run.*\n?");
+            Pattern.compile("((mvn verify|mvn -Plint|suil-cli/bin/suil( demo)?)( +#.*)?\n?)+|\\.ci/run.*\n?");
 
     @TempDir
     static Path scratch;
@@ -45,7 +45,11 @@ final class BuildCommandsTest {
         Files.createDirectories(scratch.resolve("suil/.mvn"));
         Files.write(
                 scratch.resolve("suil/.mvn/maven.config"),
-                List.of("-B", "-Dmaven.repo.local=" + scratch.resolve("m2"), "-Dsuil.fuzz.count=200"));
+                List.of(
+                        "-B",
+                        "-Dmaven.repo.local=" + scratch.resolve("m2"),
+                        "-Dsuil.fuzz.count=200",
+                        "-Dsurefire.includes=**/SampleTest.java,**/ArgumentsTest.java"));
         run("""
                 tar -C '%s' --exclude=.git --exclude=target -cf - . | tar -xf -
                 cp -al ~/.m2/repository ../m2 2>/dev/null || cp -aT ~/.m2/repository ../m2

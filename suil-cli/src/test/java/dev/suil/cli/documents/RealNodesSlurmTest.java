@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the scripts in {@code docs/sharding.md} on three Slurm workers. They apply the web nodes, then the database. */
-@Tag(Tier.LONG)
+@Tag(Tier.SUBJECT)
 @Tag(Subject.DOCUMENTS)
 @Needs(
         hosts = {"worker-01", "worker-02", "worker-03", "db-01", "web-01", "web-02", "web-03"},

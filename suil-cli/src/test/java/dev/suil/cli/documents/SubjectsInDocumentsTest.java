@@ -14,7 +14,7 @@ final class SubjectsInDocumentsTest {
     void ciSectionsExist() throws IOException {
         assertThat(BuildCommandsTest.commands().filter(command -> command.startsWith(".ci/run ")))
                 .flatMap(command -> List.of(command.split(" ")))
-                .filteredOn(word -> !word.matches("\\.ci/run|long|readme|SUBJECT[.]*|--help"))
+                .filteredOn(word -> !word.matches("\\.ci/run|all|missing|readme|SUBJECT[.]*|[0-9K]+/[0-9N]+|--help"))
                 .isNotEmpty()
                 .isSubsetOf(TagCheck.SUBJECTS);
     }

@@ -62,7 +62,7 @@ final class RealNodesDaemonsTest {
     }
 
     @ParameterizedTest
-    @SampleSource(value = "daemons", more = 3)
+    @SampleSource("daemons")
     void clientGetsAnAnswerAfterEveryApply(String name) throws IOException {
         daemon = table().get(name);
         process = daemon.getOrDefault("process", name);

@@ -69,7 +69,7 @@ final class RealNodesGroupsTest {
 
     @ParameterizedTest
     @Tag(Tier.SUBJECT)
-    @SampleSource(value = "cases", few = 4, more = 12)
+    @SampleSource(value = "cases", few = 4)
     void aloneEqualsJoined(GroupCase given) throws IOException {
         Side alone = new Side("alone-01.example.com");
         Side joined = new Side("joined-01.example.com");

@@ -99,7 +99,7 @@ final class RealNodesPowerCutTest {
 
     @ParameterizedTest
     @Tag(Tier.CI)
-    @SampleSource(value = "steps", more = 6)
+    @SampleSource("steps")
     void unconfirmedApplyIsUndoneWhole(String event, int passing, boolean journal) throws Exception {
         cutAt(event, passing, journal);
 
@@ -121,7 +121,7 @@ final class RealNodesPowerCutTest {
 
     @ParameterizedTest
     @Tag(Tier.CI)
-    @SampleSource(value = "stepsOfGroups", few = 1, more = 4)
+    @SampleSource(value = "stepsOfGroups", few = 1)
     void unconfirmedShortcutsAreUndoneWhole(String event, int passing, boolean journal) throws Exception {
         site.file("modules/own/module.yaml", GROUPS);
 
@@ -140,7 +140,7 @@ final class RealNodesPowerCutTest {
 
     @ParameterizedTest
     @Tag(Tier.SUBJECT)
-    @SampleSource(value = "stepsOfAccounts", few = 1, more = 2)
+    @SampleSource(value = "stepsOfAccounts", few = 1)
     void halfDoneGroupOfAccountsLeavesNoAccess(String moment, boolean journal) throws Exception {
         String add = moment.startsWith("after") ? "/usr/sbin/useradd \"$@\";" : "";
         nodes.shell(HOST, """

@@ -8,6 +8,7 @@ import dev.suil.cli.testing.RealNodes;
 import dev.suil.cli.testing.SuilCommand;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Sample;
+import dev.suil.testing.SampleSource;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import java.io.IOException;
@@ -28,7 +29,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The history does not matter. One host gets the old data and then the new, with pruning. Its twin gets only the new
@@ -55,6 +55,7 @@ final class RealNodesHistoryLawTest {
     @BeforeAll
     static void prepareBothHosts() {
         RealNodes nodes = RealNodes.of(USED, NEW);
+        nodes.resetWith("curl git nginx-light nftables locales", USED, NEW);
         Stream.of(USED, NEW).parallel().forEach(host -> {
             nodes.copy(host, FieldEdit.FILES.resolve("fixtures.sh"), "/root/fixtures.sh");
             nodes.copy(host, FieldEdit.FILES.resolve("state.sh"), "/root/state.sh");
@@ -67,14 +68,13 @@ final class RealNodesHistoryLawTest {
 
     /** The small sample leaves out the databases, whose servers take a minute to install. */
     static List<FieldEdit> fields() throws IOException {
-        List<FieldEdit> edits = FieldEdit.all(Sample.seed()).stream()
-                .filter(edit -> Sample.size(!edit.field().matches("(mariadb|postgresql)_.*"), true, true))
+        return FieldEdit.all(Sample.seed()).stream()
+                .filter(edit -> Sample.isAll() || !edit.field().matches("(mariadb|postgresql)_.*"))
                 .toList();
-        return Sample.of("fields", edits, 5, 100);
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource
+    @SampleSource(value = "fields", few = 5)
     void fields(FieldEdit edit) {
         Function<String, Twin> prepared = host -> new Twin(host, edit.name(), edit.preparation());
         CompletableFuture<Outcome> twin = CompletableFuture.supplyAsync(
@@ -103,11 +103,11 @@ final class RealNodesHistoryLawTest {
     }
 
     static List<ReleaseDraw> releases() {
-        return Sample.of("releases", ReleaseDraw.draws(Sample.seed()), 3, 40);
+        return ReleaseDraw.draws(Sample.seed());
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource
+    @SampleSource(value = "releases", few = 3)
     void releases(ReleaseDraw drawn) {
         CompletableFuture<Outcome> twin =
                 CompletableFuture.supplyAsync(() -> new Twin(NEW, drawn.name(), drawn.preparation())

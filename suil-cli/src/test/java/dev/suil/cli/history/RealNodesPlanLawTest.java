@@ -6,7 +6,7 @@ import dev.suil.cli.testing.ExampleSite;
 import dev.suil.cli.testing.RealNodes;
 import dev.suil.cli.testing.SuilCommand;
 import dev.suil.testing.Needs;
-import dev.suil.testing.Sample;
+import dev.suil.testing.SampleSource;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import java.io.IOException;
@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Holds the reports against a real host, as {@link PlanLaw} says: for written edits, also of ready modules, and for a
@@ -62,11 +61,11 @@ final class RealNodesPlanLawTest {
     static List<WrittenEdit> edits() throws IOException {
         List<WrittenEdit> all = new ArrayList<>(WrittenEdit.in("edits.txt"));
         all.addAll(WrittenEdit.in("history.txt"));
-        return Sample.of("edits", all, 5, Sample.ALL);
+        return all;
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource
+    @SampleSource(value = "edits", few = 5)
     void edits(WrittenEdit edit) {
         ExampleSite site = site("edit", edit.side("sh", ' '));
         edit.write(site, '-');
@@ -101,18 +100,14 @@ final class RealNodesPlanLawTest {
 
     /** A position has a failing command there. The others fail a validation in the middle of a batch, or a handler. */
     static List<String> failures() {
-        return Sample.of(
-                "failures",
-                Stream.concat(
-                                Stream.of("reload", "validation", "handler"),
-                                IntStream.rangeClosed(0, STEPS.size()).mapToObj(Integer::toString))
-                        .toList(),
-                3,
-                Sample.ALL);
+        return Stream.concat(
+                        Stream.of("reload", "validation", "handler"),
+                        IntStream.rangeClosed(0, STEPS.size()).mapToObj(Integer::toString))
+                .toList();
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource
+    @SampleSource(value = "failures", few = 3)
     void failures(String failure) {
         String name = "fault" + failure;
         ExampleSite site = site(name, "unit " + name);

@@ -68,7 +68,7 @@ record ReleaseDraw(int number, Step step, boolean alias, List<Item> items) {
     }
 
     static List<ReleaseDraw> draws(int seed) {
-        return IntStream.range(0, 200)
+        return IntStream.range(0, 8 * Step.values().length)
                 .mapToObj(number -> draw(number, new Random(7919L * seed + 104729L * number)))
                 .toList();
     }

@@ -39,6 +39,7 @@ public record WrittenEdit(String name, Map<String, String> parts) {
 
     /** Installs what the edits use. */
     public static void prepare(RealNodes nodes, String host) {
+        nodes.resetWith("curl git nftables", host);
         nodes.copy(host, FILES.resolve("prepare.sh"), "/root/prepare.sh");
         nodes.shell(host, "sh /root/prepare.sh");
     }

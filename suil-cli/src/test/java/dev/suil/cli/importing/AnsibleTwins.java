@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Two hosts for {@link AnsiblePair}s: Ansible builds one, and suil the other. */
+/** Three hosts for {@link AnsiblePair}s: one gets the plays, one the modules, and one the drafts of the imported plays. */
 record AnsibleTwins(RealNodes nodes) {
 
     static final String PACKAGES = """
@@ -17,6 +17,7 @@ record AnsibleTwins(RealNodes nodes) {
 
     static final String ANSIBLE = "web-01.example.com";
     static final String SUIL = "web-02.example.com";
+    static final String DRAFT = "web-03.example.com";
     private static final Path SCRIPTS = Path.of("src/test/resources/nodes/pairs");
 
     /** The text of all pairs, with real keys in place of the shortened ones. */
@@ -42,14 +43,14 @@ record AnsibleTwins(RealNodes nodes) {
         Files.copy(SCRIPTS.resolve("ask"), shared.resolve("ask"));
         Path archive = shared.resolveSibling("pairs.tar");
         HostNetwork.run(new ProcessBuilder("tar", "-C", shared + "/..", "-cf", archive.toString(), "pairs"));
-        Stream.of(ANSIBLE, SUIL).parallel().forEach(host -> {
+        nodes.resetWith("busybox curl acl python3-apt", ANSIBLE);
+        nodes.resetWith("busybox curl", SUIL, DRAFT);
+        Stream.of(ANSIBLE, SUIL, DRAFT).parallel().forEach(host -> {
             nodes.copy(host, archive, "/root/pairs.tar");
             nodes.shell(
                     host,
                     "cd /root && tar -xf pairs.tar && chmod +x pairs/ask && bash pairs/before >log 2>&1 || ! tail log");
         });
-        nodes.shell(
-                ANSIBLE, "DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends acl python3-apt");
     }
 
     String ask(String host, AnsiblePair pair, String option) {

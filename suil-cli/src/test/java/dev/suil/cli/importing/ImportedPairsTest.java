@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Imports the play of each {@link AnsiblePair}. {@link RealNodesImportedPairsTest} applies the complete drafts. */
+/** Imports the play of each {@link AnsiblePair}. {@link ImportedPairs} applies the complete drafts. */
 final class ImportedPairsTest {
 
     static final Set<String> WITH_GAPS = Set.of(

@@ -29,13 +29,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Lets Ansible judge everyday work. Each {@link AnsiblePair} is applied to twin hosts, and again after a change. Both
- * hosts must give the same answers, and the change must keep the {@link PlanLaw}.
+ * hosts must give the same answers, and the change must keep the {@link PlanLaw}. The same answers judge the
+ * {@link ImportedPairs}.
  * {@code -Dsuil.rows='timer|drop-in'} runs only the pairs with such names.
  */
 @Tag(Tier.CI)
 @Tag(Subject.DOCUMENTS)
 @Needs(
-        hosts = {"web-01", "web-02"},
+        hosts = {"web-01", "web-02", "web-03"},
         programs = {"ansible-playbook", "/usr/lib/python3/dist-packages/ansible_collections/ansible/posix"},
         packages = AnsibleTwins.PACKAGES)
 final class RealNodesAnsiblePairsTest {
@@ -56,7 +57,7 @@ final class RealNodesAnsiblePairsTest {
     @TestFactory
     Stream<DynamicTest> bothHostsGiveTheSameAnswers() throws IOException {
         Path shared = Files.createDirectories(scratch.resolve("pairs"));
-        List<AnsiblePair> pairs = Sample.of("pairs", AnsiblePair.in(AnsibleTwins.pageWithKeys(shared)), 3, Sample.ALL);
+        List<AnsiblePair> pairs = Sample.of("pairs", AnsiblePair.in(AnsibleTwins.pageWithKeys(shared)), 3);
         twins.prepare(pairs, shared);
         Map<String, String> before = new HashMap<>();
         for (AnsiblePair pair : pairs) {
@@ -64,6 +65,7 @@ final class RealNodesAnsiblePairsTest {
             twins.ask(SUIL, pair, "");
         }
 
+        ImportedPairs drafts = new ImportedPairs(twins, pairs, Files.createDirectory(scratch.resolve("drafts")));
         List<Map<String, String>> ansible = new ArrayList<>(List.of(before));
         List<Map<String, Outcome>> suil = new ArrayList<>();
         for (Round round : Round.values()) {
@@ -74,12 +76,15 @@ final class RealNodesAnsiblePairsTest {
                     outcomes.put(pair.name(), apply(pair, round));
                 }
                 suil.add(outcomes);
-                ansible.add(playbook.answers());
+                drafts.apply(round);
+                Map<String, String> answers = playbook.answers();
+                ansible.add(answers);
+                drafts.compare(round, answers);
             }
         }
         return pairs.stream()
-                .map(pair ->
-                        DynamicTest.dynamicTest(pair.name(), () -> judge(pair, of(pair, ansible), of(pair, suil))));
+                .map(pair -> DynamicTest.dynamicTest(
+                        pair.name(), () -> judge(pair, of(pair, ansible), of(pair, suil), drafts.faults(pair))));
     }
 
     private static <T> List<T> of(AnsiblePair pair, List<Map<String, T>> rounds) {
@@ -87,9 +92,10 @@ final class RealNodesAnsiblePairsTest {
     }
 
     /** The first of Ansible's answers is the one before any apply. */
-    private static void judge(AnsiblePair pair, List<String> ansible, List<Outcome> suil) {
+    private static void judge(AnsiblePair pair, List<String> ansible, List<Outcome> suil, List<String> draftFaults) {
         System.out.println(pair + ": " + String.join("\n  then: ", ansible));
         assertSoftly(softly -> {
+            softly.assertThat(draftFaults).as("%s: its imported play", pair).isEmpty();
             for (Round round : Round.values()) {
                 String wanted = ansible.get(round.index() + 1);
                 Outcome got = suil.get(round.index());

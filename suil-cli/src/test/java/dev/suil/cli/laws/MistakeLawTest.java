@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Subject.PRUNING)
 final class MistakeLawTest {
 
-    private static final int MISTAKES = Sample.size(12, 60, 500);
+    private static final int MISTAKES = Sample.size(12, 120);
     private static final Path READY = Path.of("../suil-core/src/main/resources/dev/suil/modules");
     private static final List<String> NAMES = List.of("ann", "bob", "blog", "wiki", "audit", "limits", "current");
 

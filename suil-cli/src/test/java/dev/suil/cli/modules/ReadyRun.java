@@ -7,6 +7,7 @@ import dev.suil.cli.testing.ExampleSite;
 import dev.suil.cli.testing.RealNodes;
 import dev.suil.cli.testing.SuilCommand;
 import dev.suil.cli.types.TypeSteps;
+import dev.suil.testing.Hosts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +70,8 @@ public final class ReadyRun {
                         || TypeSteps.list(test, "releases").contains(release))
                 .map(LawRun::host)
                 .toList();
-        nodes.reset(hosts.toArray(String[]::new));
+        String packages = String.join(" ", TypeSteps.list(test, "packages"));
+        Hosts.current().resetWith(pasts.length > 0 ? "" : packages, hosts.toArray(String[]::new));
         ExampleSite site = ExampleSite.copy(FILES.resolve("empty"), scratch, nodes.host(hosts.get(0)))
                 .file("modules.yaml", "modules: {" + module + ": {builtin: true}}\n");
         if (module.equals("postgresql")) {
@@ -80,8 +82,9 @@ public final class ReadyRun {
         for (String host : hosts) {
             site.node(nodes.host(host), "server", "deploy", "  workspace: ours");
             Stream.of(pasts).forEach(past -> nodes.script("past", host, past));
-            List<String> packages = TypeSteps.list(test, "packages");
-            nodes.shell(host, "apt-get -q update && apt-get -q -y install " + String.join(" ", packages));
+            if (pasts.length > 0) {
+                nodes.shell(host, "apt-get -q update && apt-get -q -y install " + packages);
+            }
             nodes.shell(host, "set -e\n" + TypeSteps.scalar(test, "before"));
         }
 

@@ -2,13 +2,10 @@ package dev.suil.cli.modules;
 
 import dev.suil.cli.testing.Debs;
 import dev.suil.testing.Needs;
-import dev.suil.testing.Tier;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The same modules on Debian 13. */
-@Tag(Tier.LONG)
 @Needs(
         hosts = {"web-01@trixie", "web-02@trixie", "web-03@trixie"},
         packages = Debs.ROLES)

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.snakeyaml.engine.v2.nodes.Node;
 
 /** Tests the built-in modules together: the example workspace on five hosts, and the web server from the tour. */
-@Tag(Tier.LONG)
+@Tag(Tier.SUBJECT)
 @Tag(Subject.MODULES)
 @Needs(
         hosts = {"lb-01", "web-01@trixie", "web-02", "db-01", "ops-01@trixie"},

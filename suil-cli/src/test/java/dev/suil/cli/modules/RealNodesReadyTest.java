@@ -29,7 +29,7 @@ final class RealNodesReadyTest {
     }
 
     @ParameterizedTest
-    @SampleSource(value = "modules", more = 4)
+    @SampleSource("modules")
     void moduleWorksAndFollowsDataChangesAndIsUninstalledByPruning(String module, @TempDir Path scratch)
             throws IOException {
         new ReadyRun(scratch).check(module, List.of("bookworm", "trixie"));

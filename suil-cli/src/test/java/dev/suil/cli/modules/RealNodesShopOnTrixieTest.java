@@ -2,11 +2,8 @@ package dev.suil.cli.modules;
 
 import dev.suil.cli.testing.Debs;
 import dev.suil.testing.Needs;
-import dev.suil.testing.Tier;
-import org.junit.jupiter.api.Tag;
 
 /** The same shop, with the other release on each host. */
-@Tag(Tier.LONG)
 @Needs(
         hosts = {"lb-01@trixie", "web-01", "web-02@trixie", "store-01@trixie", "ops-01"},
         packages = {Debs.READY, "strace"})

@@ -32,8 +32,7 @@ abstract class NixHosts {
     }
 
     void install(String host) throws IOException {
-        nodes.reset(host);
-        nodes.shell(host, "apt-get update -q && apt-get install -qy --no-install-recommends nix-bin && apt-get clean");
+        nodes.resetWith("nix-bin", host);
         nodes.shell(host, Files.readString(NixSite.FIXTURE.resolve("install.sh")));
     }
 

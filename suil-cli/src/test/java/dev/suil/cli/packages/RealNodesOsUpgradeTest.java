@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Upgrades a host from Debian 12 to 13, and applies the same data again. */
-@Tag(Tier.LONG)
+@Tag(Tier.SUBJECT)
 @Tag(Subject.PACKAGES)
 @Needs(hosts = "lb-01", packages = RealNodesOsUpgradeTest.PACKAGES, programs = "curl")
 final class RealNodesOsUpgradeTest {

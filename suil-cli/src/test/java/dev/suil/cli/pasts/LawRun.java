@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.Arguments;
@@ -28,6 +30,9 @@ import org.junit.jupiter.params.provider.Arguments;
  */
 public final class LawRun {
 
+    private static final Path PASTS = Path.of("../suil-testkit/nodes/pasts");
+    private static final Pattern INSTALL =
+            Pattern.compile("(?:#.*\n)*apt-get -q -y --no-install-recommends install( [\\w -]+)\n");
     private static final Path MODULES = Path.of("../suil-core/src/main/resources/dev/suil/modules");
     private static final Map<String, String> HOSTS = Map.of(
             "bookworm", "web-01.example.com",
@@ -85,10 +90,7 @@ public final class LawRun {
     }
 
     private ExampleSite prepare(LawCase law, String host) throws IOException {
-        RealNodes.of(host).reset(host);
-        if (!law.packages().isEmpty()) {
-            nodes.shell(host, "apt-get -q -y --no-install-recommends install " + String.join(" ", law.packages()));
-        }
+        nodes.resetWith(String.join(" ", law.packages()) + firstPackages(law.pasts()), host);
         law.pasts().forEach(past -> nodes.script("past", host, past));
         return ExampleSite.copy(Path.of("src/test/resources/nodes/ready/empty"), scratch, nodes.host(host))
                 .file(
@@ -97,6 +99,12 @@ public final class LawRun {
                                 .map(module -> "  " + module + ": {builtin: true}\n")
                                 .collect(Collectors.joining("", "modules:\n", "")))
                 .node(nodes.host(host), "server", "deploy");
+    }
+
+    /** What the first past installs before it does anything else. */
+    private static String firstPackages(List<String> pasts) throws IOException {
+        Matcher install = INSTALL.matcher(pasts.isEmpty() ? "" : Files.readString(PASTS.resolve(pasts.get(0) + ".sh")));
+        return install.lookingAt() ? install.group(1) : "";
     }
 
     private void apply(ExampleSite site, String host, LawCase.Step step, String when) {

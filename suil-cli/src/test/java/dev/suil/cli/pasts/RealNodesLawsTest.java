@@ -27,7 +27,7 @@ final class RealNodesLawsTest {
     }
 
     @ParameterizedTest(name = "{0} {1}")
-    @SampleSource(value = "cases", more = 8)
+    @SampleSource("cases")
     void lawsHold(String name, String release, @TempDir Path scratch) throws IOException {
         new LawRun(scratch).check(name, release);
     }

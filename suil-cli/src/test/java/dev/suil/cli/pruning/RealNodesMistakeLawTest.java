@@ -46,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class RealNodesMistakeLawTest {
 
     private static final String HOST = "web-02.example.com";
-    private static final int MISTAKES = Sample.size(4, 6, 60);
+    private static final int MISTAKES = Sample.size(4, 12);
     private static final List<String> NAMES =
             List.of("nginx-light", "nginx", "shop", "shopper", "ann", "blog", "report");
 

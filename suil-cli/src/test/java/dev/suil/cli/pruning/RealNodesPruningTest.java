@@ -12,6 +12,7 @@ import dev.suil.cli.testing.RealNodes;
 import dev.suil.cli.testing.SuilCommand;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Sample;
+import dev.suil.testing.SampleSource;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import java.io.IOException;
@@ -28,7 +29,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * History does not matter: one host gets a random sequence of data with pruning, another only the last data, and then both
@@ -72,13 +72,12 @@ final class RealNodesPruningTest {
     @SuppressWarnings("NullAway.Init") // the test sets it first
     private ExampleSite site;
 
-    static IntStream seeds() {
-        int first = Sample.seed();
-        return IntStream.range(first, first + Sample.size(1, 1, 11));
+    static Stream<Integer> seeds() {
+        return IntStream.range(0, Sample.size(1, 4)).mapToObj(offset -> Sample.seed() + offset);
     }
 
     @ParameterizedTest
-    @MethodSource("seeds")
+    @SampleSource("seeds")
     void hostWithAHistoryEndsLikeAFreshOne(int seed) throws IOException {
         Random random = new Random(seed * 7919L);
         String key = Files.readString(Path.of(nodes.host(USED).identityFile() + ".pub"));

@@ -8,6 +8,7 @@ import dev.suil.cli.testing.RealNodes;
 import dev.suil.cli.testing.WatchedHost;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Sample;
+import dev.suil.testing.SampleSource;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import java.io.IOException;
@@ -20,7 +21,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Both sides follow a page of files and commands. After each command, the exit code, the JSON and the host must agree. */
 @Tag(Tier.SUBJECT)
@@ -42,7 +42,7 @@ final class RealNodesLastReleasePagesTest {
 
     /** These go on from the tour, and name no other machine than its host. */
     static List<String> oldManual() {
-        List<String> pages = List.of(
+        return List.of(
                 "dry-runs",
                 "failed-applies",
                 "handlers",
@@ -53,11 +53,10 @@ final class RealNodesLastReleasePagesTest {
                 "pruning",
                 "reliability",
                 "saved-plans");
-        return Sample.of("pages", pages, 2, Sample.ALL);
     }
 
     @ParameterizedTest
-    @MethodSource
+    @SampleSource(value = "oldManual", few = 2)
     void oldManual(String name) throws IOException {
         Path docs = BuiltSuil.oldSide().checkout().resolve("docs");
         FollowedPage page = FollowedPage.of(docs.resolve("reference/" + name + ".md"));
@@ -69,15 +68,14 @@ final class RealNodesLastReleasePagesTest {
     }
 
     static List<String> inputs() throws IOException {
-        List<String> headings = Files.readAllLines(INPUTS).stream()
+        return Files.readAllLines(INPUTS).stream()
                 .filter(line -> line.startsWith("## "))
                 .map(line -> line.substring("## ".length()))
                 .toList();
-        return Sample.of("inputs", headings, Sample.ALL, Sample.ALL);
     }
 
     @ParameterizedTest
-    @MethodSource
+    @SampleSource(value = "inputs", few = Sample.ALL)
     void inputs(String heading) throws IOException {
         FollowedPage page = FollowedPage.of(INPUTS);
         compare(heading, page.opening(), page.section(heading));

@@ -7,7 +7,7 @@ import dev.suil.cli.testing.ExampleSite;
 import dev.suil.cli.testing.RealNodes;
 import dev.suil.cli.testing.SuilCommand;
 import dev.suil.testing.Needs;
-import dev.suil.testing.Sample;
+import dev.suil.testing.SampleSource;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import java.io.IOException;
@@ -17,7 +17,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** The last release saves a plan for each written edit, and this one applies it. */
 @Tag(Tier.SUBJECT)
@@ -41,17 +40,13 @@ final class RealNodesLastReleasePlansTest {
     }
 
     static List<WrittenEdit> edits() throws IOException {
-        return Sample.of(
-                "saved edits",
-                WrittenEdit.in("edits.txt").stream()
-                        .filter(edit -> !edit.parts().containsKey("fails"))
-                        .toList(),
-                3,
-                Sample.ALL);
+        return WrittenEdit.in("edits.txt").stream()
+                .filter(edit -> !edit.parts().containsKey("fails"))
+                .toList();
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource
+    @SampleSource(value = "edits", few = 3)
     void edits(WrittenEdit edit) throws IOException {
         ExampleSite site = WrittenEdit.site(nodes, HOST, scratch, edit.side("sh", ' '));
         edit.write(site, '-');

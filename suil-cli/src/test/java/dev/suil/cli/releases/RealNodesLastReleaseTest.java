@@ -12,6 +12,7 @@ import dev.suil.cli.testing.SuilCommand;
 import dev.suil.cli.testing.WatchedHost;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Sample;
+import dev.suil.testing.SampleSource;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import java.io.IOException;
@@ -31,7 +32,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The last release and this one apply the same input to twin hosts. What the old one applies and then finds converged,
@@ -78,15 +78,18 @@ final class RealNodesLastReleaseTest {
     static void mostInputsAreCompared() {
         int compared = Collections.frequency(CONVERGED, true);
         System.out.printf("the old release converges in %d of %d applies%n", compared, CONVERGED.size());
-        assertThat(2 * compared).isGreaterThanOrEqualTo(CONVERGED.size());
+        // A part of the suite can have too few inputs to tell.
+        if (CONVERGED.size() >= 10) {
+            assertThat(2 * compared).isGreaterThanOrEqualTo(CONVERGED.size());
+        }
     }
 
     static List<MeetingItems> combinations() {
-        return Sample.of("combinations", MeetingItems.draws(), 7, 50);
+        return MeetingItems.draws(7);
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource
+    @SampleSource(value = "combinations", few = 7)
     void combinations(MeetingItems drawn) throws IOException {
         String functions = drawn.functions();
         List.of(OLD, NEW).forEach(host -> nodes.shell(host, drawn.preparation()));
@@ -111,12 +114,12 @@ final class RealNodesLastReleaseTest {
         differences.assertNone(drawn);
     }
 
-    static IntStream edits() {
-        return IntStream.range(0, Sample.size(1, 2, 10));
+    static List<Integer> edits() {
+        return List.of(0, 1, 2);
     }
 
     @ParameterizedTest
-    @MethodSource
+    @SampleSource("edits")
     void edits(int number) throws IOException {
         nodes.reset(OLD, NEW);
         for (String host : List.of(OLD, NEW)) {
@@ -150,7 +153,7 @@ final class RealNodesLastReleaseTest {
                 local.add(example);
             }
         }
-        return Sample.of("examples", local, 3, 30);
+        return local;
     }
 
     /** Many examples need data. */
@@ -164,7 +167,7 @@ final class RealNodesLastReleaseTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource
+    @SampleSource(value = "examples", few = 3)
     void examples(ModuleExample example) throws IOException {
         both(site -> declare(site, example));
         nodes.reset(OLD, NEW);

@@ -202,7 +202,7 @@ final class RealNodesHostileUserTest {
         // Without the backups of the account files.
         String state = "/usr/bin/find /etc ! -name '*-' -printf '%p %u %g %m %s\\n' | sort";
         String before = nodes.shell(HOST, state);
-        for (int call = 1; call <= Sample.size(2, 6, CALLS); call++) {
+        for (int call = 1; call <= Sample.size(2, CALLS); call++) {
             nodes.shell(HOST, """
                 cd /srv/www && /usr/bin/rm -rf ./* .ssh* && mkdir .ssh && echo '# mine' >.ssh/authorized_keys
                 /usr/bin/chown -R www /srv/www; echo %d >/run/armed; /usr/bin/chown www /run/armed

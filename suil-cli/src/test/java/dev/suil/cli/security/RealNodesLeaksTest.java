@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Searches for leaks of secrets. Secrets of many forms and the node's password go through every command on a real host.
  * The commands succeed, or fail at every step. Then every place that the secrets could reach is searched. With
- * {@code -Dsuil.sample=all}, every run is repeated at every verbosity, and the memory of each run is searched.
+ * {@code -Dsuil.part=1/1}, every run is repeated at every verbosity, and the memory of each run is searched.
  */
 @Tag(Tier.SUBJECT)
 @Tag(Subject.SECURITY)

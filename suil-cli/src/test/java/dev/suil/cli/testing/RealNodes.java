@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
 public final class RealNodes {
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration PAUSE = Duration.ofMillis(100);
 
     private final Hosts hosts = Hosts.current();
 
@@ -137,6 +139,11 @@ public final class RealNodes {
         hosts.reset(names);
     }
 
+    /** Resets hosts to a clean disk that has these packages, without those that they recommend. */
+    public void resetWith(String packages, String... names) {
+        hosts.resetWith(packages.isBlank() ? "" : "--no-install-recommends " + packages, names);
+    }
+
     /** Makes sshd log every command that it starts, in addition to every login. */
     public void logCommands(String host) {
         shell(host, "echo 'LogLevel VERBOSE' >/etc/ssh/sshd_config.d/verbose.conf && systemctl reload ssh");
@@ -173,7 +180,7 @@ public final class RealNodes {
         long end = System.nanoTime() + PATIENCE.toNanos();
         while (!condition.getAsBoolean()) {
             assertThat(System.nanoTime()).as("still waiting for %s", what).isLessThan(end);
-            Thread.onSpinWait();
+            LockSupport.parkNanos(PAUSE.toNanos());
         }
     }
 }

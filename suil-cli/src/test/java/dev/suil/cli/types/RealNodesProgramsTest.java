@@ -72,7 +72,7 @@ final class RealNodesProgramsTest {
     }
 
     @ParameterizedTest
-    @SampleSource(value = "types", few = 2, more = 6)
+    @SampleSource(value = "types", few = 2)
     void typeNeedsOnlyTheListedPrograms(String type) throws Exception {
         TypeSteps test = Objects.requireNonNull(TypeSteps.all().get(type));
         ExampleSite site = site(type);

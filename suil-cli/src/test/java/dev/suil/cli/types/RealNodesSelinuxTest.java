@@ -25,8 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
  * host, and each builds on the one before.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag(Tier.LONG)
-@Tag(Subject.TYPES)
+@Tag(Tier.SUBJECT)
+@Tag(Subject.EMULATED)
 @Needs(hosts = "selinux-01@trixie vm=selinux")
 final class RealNodesSelinuxTest {
 

@@ -51,7 +51,7 @@ final class RealNodesTypesTest {
 
     @BeforeEach
     void hostsAreNew() throws Exception {
-        types.keySet().retainAll(Sample.of("types", List.copyOf(types.keySet()), 4, 12));
+        types.keySet().retainAll(Sample.of("types", List.copyOf(types.keySet()), 4));
         nodes.reset(HOSTS.toArray(String[]::new));
         site = ExampleSite.in(scratch, nodes.host(HOSTS.get(0)))
                 .file("data/common.yaml", "# every layer is where it is by default\n");

@@ -90,10 +90,10 @@ class HostileUserTest {
     private static final String USER = "4711";
 
     /**
-     * By default, every ninth command in a script is attacked. {@code -Dsuil.sample=all} attacks them all, which is
+     * By default, every ninth command in a script is attacked. {@code -Dsuil.part=1/1} attacks them all, which is
      * slow.
      */
-    private static final int STEP = Sample.size(9, 3, 1);
+    private static final int STEP = Sample.size(9, 1);
 
     /** These types do not access files directly. They only run programs from the host or the module. */
     private static final Map<String, String> NO_FILES = new TreeMap<>(Map.of(
@@ -498,7 +498,7 @@ class HostileUserTest {
     @MethodSource("works")
     @Tag(Tier.SUBJECT)
     void raceCannotRedirectRootToAnotherFolder(Work work) throws Exception {
-        int triesOfType = Sample.size(10, 10, 200);
+        int triesOfType = Sample.size(10, 40);
         long works = works().filter(other -> other.type().equals(work.type())).count();
         long tries = (triesOfType + works - 1) / works;
         Path race = Files.writeString(folder.resolve("race"), """

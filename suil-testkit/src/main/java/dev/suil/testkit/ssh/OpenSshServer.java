@@ -156,6 +156,8 @@ public final class OpenSshServer implements AutoCloseable {
     public static void keygen(Path file, String type, String passphrase, String... more) throws IOException {
         List<String> command = new ArrayList<>(
                 List.of("ssh-keygen", "-q", "-t", type, "-N", passphrase, "-C", "test", "-f", file.toString()));
+        // By default, each use of the passphrase is slow on purpose.
+        command.addAll(List.of("-a", "1"));
         command.addAll(List.of(more));
         run(command.toArray(String[]::new));
     }

@@ -87,7 +87,7 @@ class DiffLawTest {
             List<EmbeddedNode> hosts = List.of(a, b);
             Path before = write(hosts);
             changes(before, false);
-            for (int step = 0; step < Sample.size(10, 30, 30); step++) {
+            for (int step = 0; step < Sample.size(10, 30); step++) {
                 String edits = edit(step) + (random.nextBoolean() ? ", " + edit(random.nextInt(100)) : "");
                 Path after = write(hosts);
                 Set<String> changed = changes(after, true);

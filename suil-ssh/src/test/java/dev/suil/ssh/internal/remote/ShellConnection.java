@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -155,7 +156,7 @@ public final class ShellConnection implements Connection {
                     .toList();
             processes.forEach(ProcessHandle::destroyForcibly);
             while (processes.stream().anyMatch(ShellExec::holdsFiles)) {
-                Thread.onSpinWait();
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
             }
             for (AutoCloseable stream : List.of(stdin(), stdout(), stderr())) {
                 try {

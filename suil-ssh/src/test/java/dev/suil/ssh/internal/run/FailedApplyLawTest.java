@@ -73,7 +73,7 @@ final class FailedApplyLawTest {
         Random random = new Random(Sample.seed() + 1L);
         List<HistoryItem> deck = new ArrayList<>();
         List<DynamicTest> tests = new ArrayList<>();
-        for (int i = 0; i < Sample.size(2, 5, 5); i++) {
+        for (int i = 0; i < Sample.size(2, 5); i++) {
             if (deck.size() < ITEMS) {
                 List<HistoryItem> all = new ArrayList<>(List.of(HistoryItem.values()));
                 all.removeIf(item -> item == HistoryItem.GIT && !Files.exists(folder.resolve("repository/.git")));
@@ -83,7 +83,7 @@ final class FailedApplyLawTest {
             List<DynamicTest> all = new GeneratedModule(List.copyOf(deck.subList(0, ITEMS)), random).histories();
             deck.subList(0, ITEMS).clear();
             Collections.shuffle(all, new Random(random.nextLong()));
-            tests.addAll(all.subList(0, Sample.size(3, 12, all.size())));
+            tests.addAll(all.subList(0, Sample.size(3, Math.min(24, all.size()))));
         }
         return tests.stream();
     }

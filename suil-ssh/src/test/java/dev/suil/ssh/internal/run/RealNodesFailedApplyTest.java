@@ -118,7 +118,7 @@ final class RealNodesFailedApplyTest {
                 }
             }
         }
-        return Sample.of("histories", tests, 2, 15);
+        return Sample.of("histories", tests, 2);
     }
 
     /** After the declarations are dropped, exactly the things that were made by hand are in force. */

@@ -127,7 +127,7 @@ final class RunEngineTest extends RunEngineFixture {
                                         declared(file("one", "1\n"), "note"),
                                         declared(command(
                                                 "wait",
-                                                "[ ! -e " + hang + " ] || sleep 20; touch " + root.resolve("waited"))),
+                                                "[ ! -e " + hang + " ] || sleep 5; touch " + root.resolve("waited"))),
                                         declared(file("two", "2\n"))),
                                 Map.of("note", Operation.of("note", "echo ran >>" + root.resolve("noted")))));
         watcher = event -> {
