@@ -45,7 +45,7 @@
     <jackson-jq.version>1.6.2</jackson-jq.version>
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <pebble.version>4.1.2</pebble.version>
-    <java-diff-utils.version>4.16</java-diff-utils.version>
+    <java-diff-utils.version>4.18</java-diff-utils.version>
     <jagged.version>1.0.0</jagged.version>
     <sshd.version>2.20.1</sshd.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -62,16 +62,19 @@
     <jmh.version>1.37</jmh.version>
 
     <!-- The tags of the tests that run after packaging. dev.suil.testing.Tier describes them. -->
-    <suil.tags>verify &amp; !(ci | subject | long)</suil.tags>
+    <suil.tags>verify &amp; !(ci | subject)</suil.tags>
     <!-- Lists the tests that ran, and those that were skipped. -->
     <suil.record>${maven.multiModuleProjectDirectory}/target/tests</suil.record>
     <!-- The phase that builds the jars with sources and Javadoc, in the profiles that have them. -->
     <suil.documents>package</suil.documents>
-    <suil.forks>2</suil.forks>
+    <!-- Tests often wait for a shell or a host, so three at a time fill two cores. -->
+    <suil.forks>1.5C</suil.forks>
+    <!-- With 'true', Surefire names each test class, and prints the totals of each module. -->
+    <suil.progress>false</suil.progress>
     <!-- How a test without tags starts a process: see the profile no-process. -->
     <suil.launch>POSIX_SPAWN</suil.launch>
     <!-- Most tests are short, so the optimizing compiler costs more than it saves. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dfile.encoding=UTF-8</argLine>
   </properties>
 
   <dependencyManagement>
@@ -242,7 +245,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
@@ -254,11 +257,11 @@
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-assembly-plugin</artifactId>
@@ -267,12 +270,25 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.5.1</version>
+          <version>3.6.4</version>
+        </plugin>
+        <plugin>
+          <groupId>com.diffplug.spotless</groupId>
+          <artifactId>spotless-maven-plugin</artifactId>
+          <version>3.12.0</version>
+          <configuration>
+            <java>
+              <palantirJavaFormat>
+                <version>2.103.0</version>
+              </palantirJavaFormat>
+              <removeUnusedImports/>
+            </java>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.vafer</groupId>
           <artifactId>jdeb</artifactId>
-          <version>1.14</version>
+          <version>1.15</version>
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
@@ -282,6 +298,13 @@
             <forkCount>${suil.forks}</forkCount>
             <!-- A test that -Dtest names is in one module only. suil-core checks that some module has it. -->
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+            <!-- The user's locale and Git settings do not reach the tests, also if a hook of Git starts them. -->
+            <environmentVariables>
+              <LC_ALL>C.UTF-8</LC_ALL>
+              <GIT_CONFIG_GLOBAL>${project.basedir}/../suil-core/src/test/resources/gitconfig</GIT_CONFIG_GLOBAL>
+              <GIT_CONFIG_NOSYSTEM>1</GIT_CONFIG_NOSYSTEM>
+            </environmentVariables>
+            <excludedEnvironmentVariables>LANGUAGE,GIT_DIR,GIT_WORK_TREE,GIT_INDEX_FILE,GIT_CONFIG_COUNT,GIT_CONFIG_PARAMETERS</excludedEnvironmentVariables>
             <systemPropertyVariables>
               <jqwik.database>${project.build.directory}/jqwik-${surefire.forkNumber}</jqwik.database>
               <jqwik.reporting.onlyfailures>true</jqwik.reporting.onlyfailures>
@@ -292,7 +315,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.1</version>
+          <version>3.16.0</version>
           <configuration>
             <useModulePath>false</useModulePath>
             <showWarnings>true</showWarnings>
@@ -305,7 +328,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.4.0</version>
           <executions>
             <execution>
               <phase>${suil.documents}</phase>
@@ -501,6 +524,10 @@
         <plugins>
           <plugin>
             <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <printSummary>${suil.progress}</printSummary>
+              <redirectTestOutputToFile>true</redirectTestOutputToFile>
+            </configuration>
             <executions>
               <execution>
                 <id>default-test</id>
@@ -577,42 +604,39 @@
       </build>
     </profile>
     <profile>
-      <!-- Active unless -Dquick: 'mvn verify' checks the format, and runs Error Prone and NullAway. -->
-      <id>checks</id>
-      <activation>
-        <property>
-          <name>!quick</name>
-        </property>
-      </activation>
+      <!-- 'mvn -Plint' checks the format, and runs Error Prone and NullAway. They use the compiler's internals, which
+           .mvn/jvm.config opens, and crash on JDK 27. -->
+      <id>lint</id>
       <properties>
-        <suil.errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepOpt:NullAway:OnlyNullMarked=true -Xep:MissingSummary:OFF -Xep:InvalidBlockTag:OFF -Xep:StringSplitter:OFF -Xep:EffectivelyPrivate:OFF -Xep:OperatorPrecedence:OFF -Xep:ArrayRecordComponent:OFF -Xep:UnusedVariable:WARN</suil.errorprone>
+        <suil.errorprone>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/lint/.* -XepOpt:NullAway:OnlyNullMarked=true -Xep:MissingSummary:OFF -Xep:InvalidBlockTag:OFF -Xep:StringSplitter:OFF -Xep:EffectivelyPrivate:OFF -Xep:OperatorPrecedence:OFF -Xep:ArrayRecordComponent:OFF ${suil.warnings}</suil.errorprone>
+        <!-- No warning fails the build. -XepDisableAllWarnings here saves their time. -->
+        <suil.warnings>-Xep:UnusedVariable:WARN</suil.warnings>
       </properties>
       <build>
+        <defaultGoal>test-compile</defaultGoal>
+        <!-- Otherwise the compiler would skip what 'mvn test' has compiled. -->
+        <directory>${project.basedir}/target/lint</directory>
         <plugins>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
-            <version>3.11.0</version>
-            <configuration>
-              <java>
-                <palantirJavaFormat>
-                  <version>2.103.0</version>
-                </palantirJavaFormat>
-                <removeUnusedImports/>
-              </java>
-            </configuration>
             <executions>
               <execution>
                 <goals>
                   <goal>check</goal>
                 </goals>
-                <phase>pre-integration-test</phase>
+                <phase>validate</phase>
               </execution>
             </executions>
           </plugin>
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-Xlint:all,-processing,-serial,-options</arg>
+              </compilerArgs>
               <annotationProcessorPaths combine.children="append">
                 <path>
                   <groupId>com.google.errorprone</groupId>
@@ -626,41 +650,19 @@
                 </path>
               </annotationProcessorPaths>
             </configuration>
-            <!-- The linters compile into folders of their own, so 'mvn test' does not wait for them. The goal 'compile'
-                 would make such a folder the module's artifact. .mvn/jvm.config gives them access to the compiler. -->
             <executions>
               <execution>
-                <id>lint-main</id>
-                <phase>pre-integration-test</phase>
-                <goals>
-                  <goal>testCompile</goal>
-                </goals>
+                <id>default-compile</id>
                 <configuration>
-                  <compileSourceRoots>${project.build.sourceDirectory}</compileSourceRoots>
-                  <outputDirectory>${project.build.directory}/lint-main</outputDirectory>
-                  <generatedTestSourcesDirectory>${project.build.directory}/lint-generated</generatedTestSourcesDirectory>
-                  <compilerArgs>
-                    <arg>-XDcompilePolicy=simple</arg>
-                    <arg>--should-stop=ifError=FLOW</arg>
-                    <arg>-Xlint:all,-processing,-serial,-options</arg>
+                  <compilerArgs combine.children="append">
                     <arg>${suil.errorprone} -Xep:NullAway:ERROR</arg>
                   </compilerArgs>
                 </configuration>
               </execution>
               <execution>
-                <id>lint-test</id>
-                <phase>pre-integration-test</phase>
-                <goals>
-                  <goal>testCompile</goal>
-                </goals>
+                <id>default-testCompile</id>
                 <configuration>
-                  <compileSourceRoots>${project.build.testSourceDirectory}</compileSourceRoots>
-                  <outputDirectory>${project.build.directory}/lint-test</outputDirectory>
-                  <generatedTestSourcesDirectory>${project.build.directory}/lint-generated</generatedTestSourcesDirectory>
-                  <compilerArgs>
-                    <arg>-XDcompilePolicy=simple</arg>
-                    <arg>--should-stop=ifError=FLOW</arg>
-                    <arg>-Xlint:all,-processing,-serial,-options</arg>
+                  <compilerArgs combine.children="append">
                     <arg>${suil.errorprone} -Xep:NullAway:OFF</arg>
                   </compilerArgs>
                 </configuration>

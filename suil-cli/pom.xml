@@ -159,6 +159,7 @@
               <goal>copy-dependencies</goal>
             </goals>
             <configuration>
+              <silent>true</silent>
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>
@@ -180,6 +181,51 @@
     </plugins>
   </build>
   <profiles>
+    <profile>
+      <!-- Surefire is quiet about tests that pass, so the last module prints the totals. -->
+      <id>totals</id>
+      <activation>
+        <property>
+          <name>!test</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>test-totals</id>
+                <phase>test</phase>
+                <goals>
+                  <goal>java</goal>
+                </goals>
+                <configuration>
+                  <skip>${maven.test.skip}</skip>
+                  <classpathScope>test</classpathScope>
+                  <mainClass>dev.suil.testing.Totals</mainClass>
+                  <arguments>${suil.record}</arguments>
+                </configuration>
+              </execution>
+              <execution>
+                <id>verify-totals</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>java</goal>
+                </goals>
+                <configuration>
+                  <skip>${maven.test.skip}</skip>
+                  <classpathScope>test</classpathScope>
+                  <mainClass>dev.suil.testing.Totals</mainClass>
+                  <arguments>${suil.record}</arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>coverage</id>
       <build>

@@ -70,7 +70,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${java.home}/bin/java</executable>
               <sourceRoot>${project.build.directory}/generated-sources/resources</sourceRoot>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
@@ -150,7 +150,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>java</executable>
+                  <executable>${java.home}/bin/java</executable>
                   <arguments>
                     <argument>-XX:TieredStopAtLevel=1</argument>
                     <argument>${project.build.testSourceDirectory}/dev/suil/testing/TestNames.java</argument>
