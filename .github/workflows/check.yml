@@ -5,7 +5,7 @@ on:
   workflow_call:
     inputs:
       argument:
-        description: A subject, 'readme', or nothing for the usual checks
+        description: The arguments of .ci/run, or nothing for the usual checks
         type: string
         default: ""
 
@@ -15,7 +15,8 @@ permissions:
 jobs:
   run:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    # A part with an emulated host takes hours.
+    timeout-minutes: ${{ inputs.argument && 360 || 90 }}
     # .ci/run needs root on Debian. Its hosts need namespaces, loop devices, and a /tmp that is not an overlay.
     container:
       image: debian:12
@@ -39,12 +40,16 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 22
-      - uses: mamba-org/setup-micromamba@v2
-      - run: SUIL_CI_JDK25=$JAVA_HOME_25_X64 .ci/run ${ARGUMENT:+"$ARGUMENT"}
+      - uses: mamba-org/setup-micromamba@v3
+      - run: |
+          read -ra words <<<"$ARGUMENT"
+          echo "NAME=$(tr -c 'a-z0-9\n' - <<<"${ARGUMENT:-ci}")" >>"$GITHUB_ENV"
+          SUIL_CI_JDK25=$JAVA_HOME_25_X64 .ci/run "${words[@]}"
+        shell: bash
         env:
           ARGUMENT: ${{ inputs.argument }}
       - uses: actions/upload-artifact@v6
         if: ${{ !cancelled() }}
         with:
-          name: class-times-${{ inputs.argument || 'ci' }}
+          name: class-times-${{ env.NAME }}
           path: target/class-times.tsv

@@ -7,7 +7,7 @@ on:
   workflow_dispatch:
     inputs:
       subject:
-        description: A subject of .ci/run, or nothing for the usual checks
+        description: Subjects of .ci/run, or nothing for the usual checks
 
 permissions:
   contents: read
@@ -18,9 +18,31 @@ jobs:
     with:
       argument: ${{ inputs.subject }}
 
-  # The job above runs the README's commands on JDK 25.
+  # The job above runs 'mvn -Plint', and the README's commands on JDK 25.
   jdk-17:
     if: ${{ !inputs.subject }}
     uses: ./.github/workflows/check.yml
     with:
       argument: readme
+
+  verify:
+    if: ${{ !inputs.subject }}
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { os: macos-latest, java: 25 }
+          # The newest JDK.
+          - { os: ubuntu-24.04, java: 27 }
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: ${{ matrix.java }}
+      - run: suil-cli/bin/suil demo
+      - run: mvn -B verify
