@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -42,14 +43,7 @@ final class BuildCommandsTest {
 
     @BeforeAll
     static void copyProject() throws IOException {
-        Files.createDirectories(scratch.resolve("suil/.mvn"));
-        Files.write(
-                scratch.resolve("suil/.mvn/maven.config"),
-                List.of(
-                        "-B",
-                        "-Dmaven.repo.local=" + scratch.resolve("m2"),
-                        "-Dsuil.fuzz.count=200",
-                        "-Dsurefire.includes=**/SampleTest.java,**/ArgumentsTest.java"));
+        Files.createDirectories(scratch.resolve("suil"));
         run("""
                 tar -C '%s' --exclude=.git --exclude=target -cf - . | tar -xf -
                 cp -al ~/.m2/repository ../m2 2>/dev/null || cp -aT ~/.m2/repository ../m2
@@ -57,6 +51,15 @@ final class BuildCommandsTest {
                 mkdir -m 700 "$GNUPGHOME"
                 gpg --batch --passphrase '' --quick-generate-key release@example.com ed25519
                 """.formatted(Path.of("..").toAbsolutePath()));
+        Files.write(
+                scratch.resolve("suil/.mvn/maven.config"),
+                List.of(
+                        "-B",
+                        "-Dmaven.repo.local=" + scratch.resolve("m2"),
+                        "-Dsuil.progress=true",
+                        "-Dsuil.fuzz.count=200",
+                        "-Dsurefire.includes=**/SampleTest.java,**/ArgumentsTest.java"),
+                StandardOpenOption.APPEND);
     }
 
     @AfterAll
