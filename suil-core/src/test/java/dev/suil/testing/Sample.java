@@ -48,7 +48,7 @@ public final class Sample {
         List<T> chosen = pattern.isEmpty()
                 ? draw(rows, size(few, ALL), new Random(table.hashCode() + 7919L * seed()))
                 : matching(rows, Pattern.compile(pattern));
-        if (chosen.size() < rows.size()) {
+        if (pattern.isEmpty() && chosen.size() < rows.size()) {
             System.out.printf("%s: %d of %d rows (-Dsuil.part=1/1 runs all)%n", table, chosen.size(), rows.size());
         }
         return chosen;
@@ -65,7 +65,8 @@ public final class Sample {
         List<T> found =
                 rows.stream().filter(row -> pattern.matcher(name(row)).find()).toList();
         if (found.isEmpty()) {
-            throw new IllegalArgumentException("-Dsuil.rows=" + pattern + " matches no row. The first rows are "
+            throw new IllegalArgumentException("-Dsuil.rows=" + pattern
+                    + " matches no row. It is a regular expression, such as 'one|other'. The first rows are "
                     + rows.stream().limit(10).map(Sample::name).toList());
         }
         return found;

@@ -56,7 +56,7 @@ record CaseResult(int exit, String out, String err, Path workspace) {
             Object hit = left.stream()
                     .filter(found -> OrderedJson.difference(problem, found) == null)
                     .findFirst()
-                    .orElseGet(() -> fail("no problem %s among %s", problem, left));
+                    .orElseGet(() -> fail("expected the problem %s, but found only %s", problem, left));
             left.remove(hit);
         }
         assertThat(left).as("unexpected problems").isEmpty();
