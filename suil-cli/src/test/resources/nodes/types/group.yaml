@@ -1,12 +1,16 @@
 items:
   - {group: shop, gid: 2000}
   - {group: g}
+  - {group: team, members: [root, daemon]}
 edits: |
   group: a, gid: (1|2), system: (no|yes)
+  group: a, members: ([root]|[root, daemon]|[])
   group: a, absent: (no|yes)
 host_edits: |
   group: NAME, gid: (3NUMBER|4NUMBER)
     ask: getent group NAME
+  group: NAME, members: ([root]|[daemon, bin]|[])
+    ask: getent group NAME | cut -d : -f 4
   group: NAME, system: (no|!yes)
   group: NAME, absent: (no|yes)
 steps:
@@ -28,6 +32,13 @@ steps:
     state: getent group printers
     expected: |
       printers:x:3301:
+  - before: gpasswd -M bin,sys printers
+    resources:
+      - group: printers
+        members: [sys, lp]
+    state: getent group printers
+    expected: |
+      printers:x:3301:lp,sys
   - resources:
       - group: [printers, daemons]
         absent: true

@@ -26,6 +26,9 @@ final class SummaryText {
     private int leftovers;
     private int waiting;
 
+    /** The leftovers that give access, and that pruning does not remove. */
+    private int open;
+
     /** Whether a failure names no command of its own. */
     private boolean again;
 
@@ -48,9 +51,10 @@ final class SummaryText {
             PlannedLeftover leftover = e.leftover();
             if (leftover.waits()) {
                 waiting++;
-            } else if (leftover.fate().equals(PlannedLeftover.PRUNABLE)
-                    || leftover.fate().equals(PlannedLeftover.KEPT) && leftover.access()) {
+            } else if (leftover.fate().equals(PlannedLeftover.PRUNABLE)) {
                 leftovers++;
+            } else if (leftover.fate().equals(PlannedLeftover.KEPT) && leftover.access()) {
+                open++;
             }
         } else if (event instanceof RunEvent.NodeEnded e && e.code() != null) {
             again |= !Set.of(
@@ -99,6 +103,10 @@ final class SummaryText {
         }
         if (leftovers > 0) {
             text.append(Messages.text("SummaryText.leftovers", RunText.count(leftovers, "leftover")))
+                    .append('\n');
+        }
+        if (open > 0) {
+            text.append(Messages.text("SummaryText.open", RunText.count(open, "leftover")))
                     .append('\n');
         }
         return text + (again && record != null && !readingOnly ? Messages.text("SummaryText.again", retry) + "\n" : "");

@@ -303,6 +303,11 @@ final class RealNodesCookbookTest {
         sh("sed \"s/User deploy/User ann/; s,IdentityFile.*,IdentityFile $HOME/ann.ssh,\" ~/ssh_config >~/ann.config");
         String asAnn = " --all --set deployment.ssh_config_file=" + home.resolve("ann.config");
 
+        // This host had her before suil, with a key that the data never names, and a job that runs.
+        nodes.shell(TWO, """
+                useradd -m -G sudo ann; install -d -o ann ~ann/.ssh; cp ~deploy/.ssh/authorized_keys ~ann/.ssh/authorized_keys2
+                systemd-run -q --scope --uid ann setsid -f sleep infinity >/dev/null 2>&1""");
+
         fleet.follow("Give each person their own keys");
 
         SuilCommand ann =
@@ -313,7 +318,10 @@ final class RealNodesCookbookTest {
 
         fleet.follow("Remove a person");
 
-        assertThat(nodes.shell(ONE, "cat /etc/passwd")).doesNotContain("ann:");
+        for (String host : List.of(ONE, TWO)) {
+            assertThat(nodes.shell(host, "cat /etc/passwd /etc/group /etc/sudoers.d/*; pgrep -ax sleep || :"))
+                    .doesNotContain("ann", "infinity");
+        }
         assertThat(sh(ann, "git pull; ! suil secrets check")).contains("secret.wrong-key");
     }
 

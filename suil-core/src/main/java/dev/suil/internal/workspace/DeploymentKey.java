@@ -35,7 +35,8 @@ public enum DeploymentKey {
     WATCH(Takes.WAIT),
     ON_FAILURE(Takes.FAILURE),
     WORKSPACE(Takes.TEXT),
-    PRUNE(Takes.PRUNING);
+    PRUNE(Takes.PRUNING),
+    ADOPT_ACCESS(Takes.BOOLEAN);
 
     /** The kind of value that a key takes. */
     public enum Takes {

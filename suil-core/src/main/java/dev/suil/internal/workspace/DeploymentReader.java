@@ -343,6 +343,11 @@ public final class DeploymentReader {
         return REVIEWED.equals(new DeploymentReader(node.deployment().entries()).word(DeploymentKey.PRUNE));
     }
 
+    /** Whether pruning also ends declared access that the host had before suil. */
+    public static boolean adoptsAccess(Node node) {
+        return new DeploymentReader(node.deployment().entries()).flag(DeploymentKey.ADOPT_ACCESS, false);
+    }
+
     /** Whether a node has a host. Runs skip nodes without one, but lookups and exports see them. */
     public static boolean hasHost(Node node) {
         return connector(node.deployment()) != Connector.NONE;

@@ -80,9 +80,9 @@ public final class NewWorkspace {
         String template = template();
         int end = template.indexOf("\n\n");
         int start = template.indexOf("deployment:");
-        return deployment.isEmpty()
-                ? template
-                : template.substring(0, start) + deployment.stripTrailing() + template.substring(end);
+        String connection = deployment.isEmpty() ? template.substring(start, end) : deployment.stripTrailing();
+        return template.substring(0, start) + connection + "\n" + Messages.text("NewWorkspace.adoption")
+                + template.substring(end);
     }
 
     /** Adds layers, lowest first, to the hierarchy in {@code common}, if that is written as in a new workspace. */

@@ -9,6 +9,7 @@ import dev.suil.plan.StepInfo.Kind;
 import dev.suil.resource.Access;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param handlers those that run because of it, in order
  * @param possibleRisks the risks that depend on what else the host has
  * @param needsPruning whether it happens only in a run that prunes
+ * @param caveats sentences that a report shows once, for all steps
  * @param listed false if only reports have it
  */
 public record DiffStep(
@@ -28,6 +30,7 @@ public record DiffStep(
         List<String> possibleRisks,
         @Nullable String title,
         boolean needsPruning,
+        Set<String> caveats,
         Scope scope,
         boolean listed) {
 
@@ -42,7 +45,7 @@ public record DiffStep(
 
     /** A step that is about no resource. */
     static DiffStep of(Difference difference, StepFacts facts) {
-        return new DiffStep(difference, facts, List.of(), List.of(), List.of(), null, false, Scope.OWN, true);
+        return new DiffStep(difference, facts, List.of(), List.of(), List.of(), null, false, Set.of(), Scope.OWN, true);
     }
 
     /** @param handlers the names of those that it notifies */
@@ -72,36 +75,51 @@ public record DiffStep(
                 possibleRisks,
                 title,
                 false,
+                Set.of(),
                 Scope.OWN,
                 true);
     }
 
     DiffStep with(Difference other) {
-        return new DiffStep(other, facts, handlers, remarks, possibleRisks, title, needsPruning, scope, listed);
+        return new DiffStep(
+                other, facts, handlers, remarks, possibleRisks, title, needsPruning, caveats, scope, listed);
     }
 
     DiffStep with(StepFacts other) {
-        return new DiffStep(difference, other, handlers, remarks, possibleRisks, title, needsPruning, scope, listed);
+        return new DiffStep(
+                difference, other, handlers, remarks, possibleRisks, title, needsPruning, caveats, scope, listed);
     }
 
     DiffStep in(Scope other) {
-        return new DiffStep(difference, facts, handlers, remarks, possibleRisks, title, needsPruning, other, listed);
+        return new DiffStep(
+                difference, facts, handlers, remarks, possibleRisks, title, needsPruning, caveats, other, listed);
     }
 
     DiffStep withHandlers(List<StepFacts> others) {
-        return new DiffStep(difference, facts, others, remarks, possibleRisks, title, needsPruning, scope, listed);
+        return new DiffStep(
+                difference, facts, others, remarks, possibleRisks, title, needsPruning, caveats, scope, listed);
     }
 
     DiffStep withRemark(String remark) {
         return new DiffStep(
-                difference, facts, handlers, List.of(remark), possibleRisks, title, needsPruning, scope, listed);
+                difference,
+                facts,
+                handlers,
+                List.of(remark),
+                possibleRisks,
+                title,
+                needsPruning,
+                caveats,
+                scope,
+                listed);
     }
 
-    DiffStep ifPruned(boolean only) {
-        return new DiffStep(difference, facts, handlers, remarks, possibleRisks, title, only, scope, listed);
+    DiffStep ifPruned(boolean only, Set<String> unless) {
+        return new DiffStep(difference, facts, handlers, remarks, possibleRisks, title, only, unless, scope, listed);
     }
 
     DiffStep unlisted() {
-        return new DiffStep(difference, facts, handlers, remarks, possibleRisks, title, needsPruning, scope, false);
+        return new DiffStep(
+                difference, facts, handlers, remarks, possibleRisks, title, needsPruning, caveats, scope, false);
     }
 }

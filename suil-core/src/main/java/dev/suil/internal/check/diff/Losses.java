@@ -7,6 +7,7 @@ import dev.suil.internal.state.prune.AssumedLeftovers;
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.internal.types.base.PredictedAccess;
 import dev.suil.internal.workspace.DeploymentReader;
@@ -16,11 +17,14 @@ import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -32,6 +36,7 @@ final class Losses {
      * @param stays why the rest stays
      * @param needsPruning whether only a run that prunes removes it
      * @param cleaners the declared resources that delete it
+     * @param caveats how a host differs that had the access before suil
      */
     record Loss(
             boolean goes,
@@ -40,15 +45,21 @@ final class Losses {
             List<AccessChange> access,
             List<Message> risks,
             List<String> handlers,
-            List<AssumedLeftovers.Cleaner> cleaners) {
+            List<AssumedLeftovers.Cleaner> cleaners,
+            Set<String> caveats) {
 
-        static final Loss NONE = new Loss(false, List.of(), false, List.of(), List.of(), List.of(), List.of());
+        static final Loss NONE =
+                new Loss(false, List.of(), false, List.of(), List.of(), List.of(), List.of(), Set.of());
     }
 
     private final AssumedHost host = new AssumedHost();
     private final Map<String, List<AssumedLeftovers.Fate>> fates = new HashMap<>();
     private final Set<List<?>> given = new HashSet<>();
     private final boolean prunes;
+    private final boolean adopts;
+
+    /** The old declarations of the modules that the node no longer has. */
+    private final Set<DeclaredResource> ofDroppedModules = Collections.newSetFromMap(new IdentityHashMap<>());
 
     Losses(List<ModuleComparison.Result> modules, BothRevisions node) {
         List<Desired> old = new ArrayList<>();
@@ -63,6 +74,9 @@ final class Losses {
                     .toList();
             if (!losing.isEmpty()) {
                 old.add(BothRevisions.desired(module.name(), module.before(), losing));
+                if (node.desired().stream().noneMatch(now -> now.module().equals(module.name()))) {
+                    ofDroppedModules.addAll(losing);
+                }
             }
             for (DeclaredResource one : losing) {
                 EditEffect.of(List.of(), one).access().forEach(access -> given.add(access.identity()));
@@ -70,6 +84,7 @@ final class Losses {
             }
         }
         this.prunes = !old.isEmpty() && DeploymentReader.prunes(node.node());
+        this.adopts = !old.isEmpty() && DeploymentReader.adoptsAccess(node.node());
         if (!old.isEmpty()) {
             AssumedLeftovers.of(old, node.desired(), Side.context(node.node()), this::answers)
                     .forEach(fate -> fates.computeIfAbsent(fate.resource(), any -> new ArrayList<>())
@@ -97,6 +112,7 @@ final class Losses {
         Set<AccessChange> access = new LinkedHashSet<>();
         List<Message> risks = new ArrayList<>();
         Set<String> handlers = new LinkedHashSet<>();
+        Set<String> caveats = new LinkedHashSet<>();
         boolean goes = false;
         boolean needsPruning = false;
         for (AssumedLeftovers.Fate fate : own) {
@@ -116,6 +132,9 @@ final class Losses {
                 } else if (fate.clearedBy() == null) {
                     old.forEach(one -> handlers.addAll(one.notifies()));
                 }
+                if (fate.clearedBy() == null) {
+                    ending.forEach(one -> caveat(one, old).ifPresent(caveats::add));
+                }
                 ending.stream()
                         .filter(one -> one.way() != Access.Way.ACCOUNT || given.contains(one.identity()))
                         .forEach(
@@ -134,7 +153,19 @@ final class Losses {
                 List.copyOf(handlers),
                 own.stream()
                         .flatMap(fate -> Stream.ofNullable(fate.clearedBy()))
-                        .toList());
+                        .toList(),
+                caveats);
+    }
+
+    private Optional<String> caveat(AccessChange ended, List<DeclaredResource> old) {
+        if (ended.way() == Access.Way.PORT || ended.way() == Access.Way.OTHER_PORTS) {
+            return Optional.empty();
+        } else if (!adopts) {
+            return Optional.of(Messages.text("Losses.foundStays"));
+        } else if (ended.way() == Access.Way.ACCOUNT) {
+            return Optional.of(Messages.text("Losses.foundAccount"));
+        }
+        return Optional.of(Messages.text("Losses.foundWaits")).filter(any -> ofDroppedModules.containsAll(old));
     }
 
     private static boolean isKept(List<AssumedLeftovers.Fate> parts) {

@@ -232,7 +232,7 @@ final class NodeForecast {
         List<String> possible = first && (acts || checks) ? possibleRisks(old, now, risks) : List.of();
         steps.add(
                 DiffStep.of(difference, facts, acts ? now.notifies() : loss.handlers(), remarks, possible, now.title())
-                        .ifPruned(effect.certainty() == null && loss.needsPruning()));
+                        .ifPruned(effect.certainty() == null && loss.needsPruning(), loss.caveats()));
         Replaced folder = effect.replaced();
         if (acts && folder != null && !node.isNew()) {
             for (BothRevisions.Owned item : node.in(folder, now.resource())) {

@@ -62,7 +62,7 @@ record UndeclaredItems(BothRevisions node, Losses losses) {
                                 : Messages.text("UndeclaredItems.stays", why)));
         List<DiffStep> steps = new ArrayList<>();
         steps.add(DiffStep.of(found, facts, loss.handlers(), remarks, mayBeFound ? risks : List.of(), was.title())
-                .ifPruned(loss.needsPruning()));
+                .ifPruned(loss.needsPruning(), loss.caveats()));
         loss.cleaners().stream()
                 .filter(by -> BuiltInResource.innermost(by.declared().resource()) instanceof DirectoryResource folder
                         && folder.purge())

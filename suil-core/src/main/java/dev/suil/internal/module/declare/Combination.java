@@ -7,7 +7,9 @@ import dev.suil.internal.module.config.ItemFields;
 import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.account.AuthorizedKeyResource;
+import dev.suil.internal.types.account.GroupWithMembers;
 import dev.suil.internal.types.account.SshKey;
+import dev.suil.internal.types.account.UserResource;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.FieldConflict;
 import dev.suil.internal.types.base.Partial;
@@ -118,7 +120,20 @@ final class Combination {
                             .add(entry));
         }
         byObject.forEach((object, same) -> combine(same, object instanceof ResourceId));
+        joinMembers();
         findRemovedNeeds();
+    }
+
+    /** A list of members and the groups of a user hold together, although they need not share a claim. */
+    private void joinMembers() {
+        for (Entry group : entries) {
+            for (Entry user : group.original instanceof GroupWithMembers ? entries : List.<Entry>of()) {
+                if (user.original instanceof UserResource) {
+                    group.adapt(user);
+                    user.adapt(group);
+                }
+            }
+        }
     }
 
     /** Combines each pair that can matter: thousands of lines can claim one file, and ignore each other. */

@@ -58,6 +58,11 @@ final class NodeCircumstances implements Circumstances {
     }
 
     @Override
+    public boolean adoptsAccess() {
+        return DeploymentReader.adoptsAccess(declared.node());
+    }
+
+    @Override
     public boolean isWhole() {
         return scope.declarer().isWhole();
     }

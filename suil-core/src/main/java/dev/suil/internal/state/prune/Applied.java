@@ -10,6 +10,7 @@ import java.util.List;
  * @param revisions the first and the latest {@link Revisions} that declared it
  * @param nullFacts the module's named facts that had no value, sorted
  * @param dataOnly the node's modules that had no code, sorted
+ * @param adopted whether it is found access that became a leftover while {@code deployment.adopt_access} was set
  */
 public record Applied(
         String module,
@@ -17,7 +18,22 @@ public record Applied(
         String node,
         List<String> revisions,
         List<String> nullFacts,
-        List<String> dataOnly) {
+        List<String> dataOnly,
+        boolean adopted) {
+
+    public Applied(
+            String module,
+            String workspace,
+            String node,
+            List<String> revisions,
+            List<String> nullFacts,
+            List<String> dataOnly) {
+        this(module, workspace, node, revisions, nullFacts, dataOnly, false);
+    }
+
+    Applied asAdopted() {
+        return new Applied(module, workspace, node, revisions, nullFacts, dataOnly, true);
+    }
 
     /** The commit of the latest revision; empty for none. */
     public String commit() {
@@ -30,6 +46,7 @@ public record Applied(
                 && workspace.equals(other.workspace)
                 && node.equals(other.node)
                 && nullFacts.equals(other.nullFacts)
-                && dataOnly.equals(other.dataOnly);
+                && dataOnly.equals(other.dataOnly)
+                && adopted == other.adopted;
     }
 }

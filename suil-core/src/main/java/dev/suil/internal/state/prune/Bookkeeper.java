@@ -80,7 +80,7 @@ public final class Bookkeeper {
         Claims claims = new Claims(desired);
         Map<String, Claims.Tracked> declared = claims.tracked();
         Map<String, Optional<LedgerEntry>> outcome = leftovers.outcome();
-        skipped.forEach(kept -> outcome.put(kept.key(), Optional.of(kept.undeclared())));
+        skipped.forEach(kept -> outcome.put(kept.key(), Optional.of(kept.undeclared(run))));
         List<String> replaced = declared.values().stream()
                 .filter(claim -> seen.containsKey(claim.key()))
                 .map(claim -> claim.item().id())
@@ -341,7 +341,7 @@ public final class Bookkeeper {
         boolean gave = entry.provenance() != LedgerEntry.Provenance.FOUND
                 && (entry.removal().access()
                         || Removables.of(entry.removal(), run.host()).givesAccess());
-        return Stream.ofNullable(gave ? entry.undeclared() : before.get(entry.key()));
+        return Stream.ofNullable(gave ? entry.undeclared(run) : before.get(entry.key()));
     }
 
     Ledger ledger(Collection<LedgerEntry> all, List<Desired> desired) {

@@ -19,6 +19,11 @@ public interface Circumstances {
 
     boolean prunes();
 
+    /** The value of {@code deployment.adopt_access}. */
+    default boolean adoptsAccess() {
+        return false;
+    }
+
     /** Whether the run applies all modules. */
     boolean isWhole();
 

@@ -2,7 +2,9 @@ package dev.suil.internal.state.prune;
 
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.state.prune.AccessRecord.Span;
+import dev.suil.internal.types.account.GroupWithMembers;
 import dev.suil.internal.types.base.AccessFiles;
+import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.FactException;
@@ -156,6 +158,7 @@ public final class EndedAccess {
                     && is(
                             claim,
                             removable -> removable.givesAccess()
+                                    || BuiltInResource.innermost(claim.item().applied()) instanceof GroupWithMembers
                                     || removable
                                             .wholePath()
                                             .filter(path -> AccessFiles.limits(path, ""))

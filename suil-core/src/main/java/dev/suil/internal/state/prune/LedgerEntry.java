@@ -149,14 +149,16 @@ public record LedgerEntry(
                 download);
     }
 
-    LedgerEntry undeclared() {
+    /** As a leftover after {@code run}. */
+    LedgerEntry undeclared(Circumstances run) {
+        boolean adopted = !leftover && run.adoptsAccess() && FoundAccess.concerns(this, asLeftover(run.host()));
         return new LedgerEntry(
                 key,
                 resource,
                 name,
                 removal,
                 notifies,
-                applied,
+                adopted ? applied.asAdopted() : applied,
                 provenance,
                 found,
                 left,

@@ -84,6 +84,7 @@ public final class LedgerJson {
         put(group, "revisions", applied.revisions());
         put(group, "null_facts", applied.nullFacts());
         put(group, "data_only", applied.dataOnly());
+        put(group, "adopted", applied.adopted());
         put(group, "has_fields", hasFields);
         group.put("things", list);
         return group;
@@ -159,7 +160,8 @@ public final class LedgerJson {
                             ? List.of(text(group, "commit", ""))
                             : texts(group, "revisions"),
                     texts(group, "null_facts"),
-                    texts(group, "data_only"));
+                    texts(group, "data_only"),
+                    Boolean.TRUE.equals(group.get("adopted")));
             for (Object one : as(List.class, group.get("things"))) {
                 entries.add(entry(as(Map.class, one), applied, Boolean.TRUE.equals(group.get("has_fields"))));
             }

@@ -31,6 +31,17 @@ public record Leftover(
         this(entry, removable, verdict, givesAccess, pruned, note, false);
     }
 
+    /** A copy with the provenance of {@code stored}. */
+    Leftover begunAs(LedgerEntry stored) {
+        LedgerEntry own = entry.withProvenance(stored.provenance(), stored.found());
+        return new Leftover(own, removable, verdict, givesAccess, pruned, note, waits);
+    }
+
+    /** A copy with another reason for what stays. */
+    Leftover staying(String why, boolean waiting) {
+        return new Leftover(entry, removable, new Verdict(verdict.plan(), why), givesAccess, pruned, note, waiting);
+    }
+
     /** Whether the object itself has decided its fate. One that a guard or another resource keeps has no note. */
     boolean isSettled() {
         return !note.isEmpty();

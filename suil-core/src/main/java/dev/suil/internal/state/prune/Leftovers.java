@@ -79,7 +79,8 @@ public final class Leftovers {
         }
         if (candidates.size() > 1) {
             candidates.sort(Comparator.comparing(Unclaimed::isGroup)
-                    .thenComparing(Unclaimed::folder, Comparator.nullsFirst(Comparator.reverseOrder())));
+                    .thenComparing(Unclaimed::folder, Comparator.nullsFirst(Comparator.reverseOrder()))
+                    .thenComparingInt(FoundAccess::rank));
         }
     }
 
@@ -108,7 +109,8 @@ public final class Leftovers {
             cleared.add(entry.key());
         } else {
             boolean touched = entry.provenance() == LedgerEntry.Provenance.CREATED
-                    || entry.provenance() == LedgerEntry.Provenance.CHANGED;
+                    || entry.provenance() == LedgerEntry.Provenance.CHANGED
+                    || FoundAccess.concerns(entry, removable);
             boolean revoked = entry.removal().revoked() && claims.declares(entry.resource());
             boolean deep = touched && cover != Claims.Cover.HIDDEN && (!removable.isCostly() || prunes(entry, revoked));
             Inquiry inquiry = new Inquiry(entry.removal(), deep, folders(removable));
@@ -195,6 +197,7 @@ public final class Leftovers {
                                 .flatMap(candidate -> candidate.removable().wholePath().stream())
                                 .collect(Collectors.toSet()));
         Verdicts verdicts = new Verdicts(run, new PruneGuards(run, modules), needed);
+        FoundAccess found = new FoundAccess(run, verdicts.guards());
         Set<String> present = new HashSet<>();
         Set<String> going = new HashSet<>();
         for (Unclaimed candidate : candidates) {
@@ -211,28 +214,37 @@ public final class Leftovers {
         needed.keySet().forEach(key -> declared.add(key.startsWith("user ") ? UserRemoval.jobsOf(key) : key));
         List<Leftover> listed = new ArrayList<>();
         Facts then = facts;
+        Facts afterRun = facts;
         for (Unclaimed candidate : candidates) {
             LedgerEntry entry = candidate.entry();
             boolean created = entry.provenance() == LedgerEntry.Provenance.CREATED;
-            Past past = new Past(created ? null : entry.found(), entry.left(), going, declared, made);
+            boolean adopted = found.adopts(candidate, facts);
+            Unclaimed own = adopted ? candidate.adopted() : candidate;
+            Past past = new Past(created ? null : own.entry().found(), entry.left(), going, declared, made);
+            boolean pruned = run.isWhole() && prunes(entry, candidate.revoked());
             Leftover leftover = present.contains(candidate.key())
-                    ? verdicts.of(candidate, past, run.isWhole() && prunes(entry, candidate.revoked()), then)
-                            .orElse(null)
+                    ? verdicts.of(own, past, pruned, then).orElse(null)
                     : null;
             if (leftover == null) {
                 gone.add(candidate.key());
                 continue;
             }
+            leftover = adopted ? leftover.begunAs(entry) : found.explained(leftover, candidate, past, pruned, afterRun);
             judged.add(leftover);
             if (leftover.verdict().changes()) {
                 then = then.with(leftover.verdict().plan().predicted());
                 if (leftover.pruned()) {
+                    afterRun = afterRun.with(leftover.verdict().plan().predicted());
                     removals.put(
                             candidate.key(),
                             new Removing(entry, candidate.removable().pinned(facts), past));
                 }
                 listed.add(leftover);
             } else if (leftover.waits()
+                    || leftover.givesAccess()
+                            && !leftover.ends()
+                            && !candidate.isHidden()
+                            && FoundAccess.concerns(entry, candidate.removable())
                     || !candidate.isHidden()
                             && !(candidate.revoked() && leftover.ends())
                             && candidate.removable().inside().stream()
@@ -431,7 +443,7 @@ public final class Leftovers {
             }
             for (Leftover leftover : judged) {
                 LedgerEntry entry = leftover.entry();
-                outcome.put(entry.key(), leftover.ends() ? Optional.empty() : Optional.of(entry.undeclared()));
+                outcome.put(entry.key(), leftover.ends() ? Optional.empty() : Optional.of(entry.undeclared(run)));
             }
         }
         return outcome;

@@ -19,6 +19,12 @@ record Unclaimed(LedgerEntry entry, Removable removable, Claims.Cover cover, Inq
         return entry.key();
     }
 
+    /** As if suil had given this access to a host that had none of it. */
+    Unclaimed adopted() {
+        return new Unclaimed(
+                entry.withProvenance(LedgerEntry.Provenance.CHANGED, ""), removable, cover, inquiry, revoked);
+    }
+
     Set<Fact<?, ?>> reads() {
         return inquiry.reads(removable);
     }

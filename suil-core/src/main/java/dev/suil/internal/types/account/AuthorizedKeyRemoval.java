@@ -1,7 +1,8 @@
 package dev.suil.internal.types.account;
 
+import dev.suil.internal.types.removal.Grant;
+import dev.suil.internal.types.removal.ItemText;
 import dev.suil.internal.types.removal.Past;
-import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.SuilLogin;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Claim;
@@ -14,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Removes a key that suil added, with whatever options and comment it has now. */
-public record AuthorizedKeyRemoval(KeyFile file, String fingerprint) implements Removable {
+public record AuthorizedKeyRemoval(KeyFile file, String fingerprint) implements Grant {
 
     private static final String KIND = "authorized_key";
 
@@ -81,5 +82,17 @@ public record AuthorizedKeyRemoval(KeyFile file, String fingerprint) implements 
     @Override
     public List<Claim> inside() {
         return List.of(exact(file), Claim.path(file.shown()));
+    }
+
+    @Override
+    public List<String> endedBy(Facts facts) {
+        return file.lines(facts).stream()
+                .filter(this::isIn)
+                .flatMap(line -> SshKey.find(line).stream())
+                .limit(1)
+                .map(key -> ItemText.of(KIND, file.user()).text("key", key.type() + " " + key.blob()))
+                .map(item -> file.path().startsWith("/") ? item.text("path", file.path()) : item)
+                .map(ItemText::absent)
+                .toList();
     }
 }

@@ -10,11 +10,9 @@ import dev.suil.internal.types.base.Accounts;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.FieldConflict;
-import dev.suil.internal.types.base.IdleFields;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.OnceFields;
 import dev.suil.resource.Claim;
-import dev.suil.resource.Description;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
@@ -23,7 +21,6 @@ import dev.suil.resource.Operation;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
-import dev.suil.resource.ResourceType;
 import dev.suil.resource.Sh;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,33 +30,17 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-@Description("A local group. To add a user to it, use `groups` of the `user`.")
-public record GroupResource(
-        String name,
-
-        @Description(value = "The numeric group ID. Default: the next free one.", single = true)
-        Optional<Long> gid,
-
-        @Description("Choose the ID of a new group from the system range. Default: no.")
-        boolean system,
-
-        @Description("Remove the group. Default: no.") boolean absent)
-        implements ResourceType, BuiltInResource, IdleFields {
-
-    private static final long FIRST_ORDINARY_ID = 1000;
+/**
+ * A local group.
+ *
+ * @param system true to choose the ID of a new group from the system range
+ */
+public record GroupResource(String name, Optional<Long> gid, boolean system, boolean absent)
+        implements BuiltInResource {
 
     public GroupResource {
         Check.newAccount(Messages.text("Check.group"), name);
         gid.ifPresent(number -> Check.id("gid", number));
-    }
-
-    @Override
-    public List<Idle> idleFields() {
-        return IdleFields.because(
-                system && gid.orElse(0L) >= FIRST_ORDINARY_ID,
-                Messages.text("GroupResource.idleSystem"),
-                "gid",
-                "system");
     }
 
     @Override
@@ -103,7 +84,7 @@ public record GroupResource(
 
     @Override
     public Optional<String> contradiction(Resource earlier) {
-        if (!(earlier instanceof GroupResource other)) {
+        if (!(withoutMembers(earlier) instanceof GroupResource other)) {
             return Optional.empty();
         } else if (absent != other.absent) {
             return Optional.of(Messages.text("Combination.onlyOneAbsent"));
@@ -113,9 +94,13 @@ public record GroupResource(
 
     @Override
     public Optional<Resource> beside(Resource resource) {
-        return resource instanceof GroupResource other
+        return withoutMembers(resource) instanceof GroupResource other && other.name.equals(name)
                 ? Optional.of(new GroupResource(name, gid.or(other::gid), system || other.system, absent))
                 : Optional.empty();
+    }
+
+    private static Resource withoutMembers(Resource resource) {
+        return resource instanceof GroupWithMembers listed ? listed.group() : resource;
     }
 
     @Override

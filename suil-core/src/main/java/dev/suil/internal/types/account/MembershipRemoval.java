@@ -4,6 +4,8 @@ import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Ident;
+import dev.suil.internal.types.removal.Grant;
+import dev.suil.internal.types.removal.ItemText;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.SuilLogin;
@@ -25,7 +27,7 @@ import java.util.Set;
  *
  * @param isOfService whether the user is the account of a service, and a leftover too
  */
-public record MembershipRemoval(String user, String group, boolean isOfService) implements Removable {
+public record MembershipRemoval(String user, String group, boolean isOfService) implements Grant {
 
     /** The usual names of the groups that may use sudo or SSH. */
     private static final String FOR_LOGIN = ".*(sudo|wheel|admin|ssh).*";
@@ -36,6 +38,10 @@ public record MembershipRemoval(String user, String group, boolean isOfService) 
 
     static Claim claim(String user, String group) {
         return Claim.thing("membership of", Claim.user(user) + " in " + group, Removal.of("membership", user, group));
+    }
+
+    static boolean isForLogin(String group) {
+        return group.matches(FOR_LOGIN);
     }
 
     /** For a resource that removes the user from all other groups. */
@@ -79,7 +85,7 @@ public record MembershipRemoval(String user, String group, boolean isOfService) 
     public Verdict prune(Past past, Facts facts) {
         boolean declared = past.declared().contains(Claim.user(user).toString());
         String named = GroupNames.of(group, facts);
-        if (SuilLogin.is(user, facts) && (!declared || named.matches(FOR_LOGIN))) {
+        if (SuilLogin.is(user, facts) && (!declared || isForLogin(named))) {
             return SuilLogin.refusal();
         }
         Ident primary = facts.get(UsersSource.of(user, false)).group();
@@ -109,6 +115,11 @@ public record MembershipRemoval(String user, String group, boolean isOfService) 
 
     @Override
     public List<Claim> inside() {
-        return List.of(Claim.user(user), Claim.group(group), exact(user));
+        return List.of(Claim.user(user), Claim.group(group), exact(user), GroupWithMembers.exact(group));
+    }
+
+    @Override
+    public List<String> endedBy(Facts facts) {
+        return List.of(ItemText.of("user", user).yaml("groups_exact", "yes").toString());
     }
 }

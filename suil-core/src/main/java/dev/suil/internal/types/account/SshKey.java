@@ -1,10 +1,8 @@
 package dev.suil.internal.types.account;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.resource.Bytes;
+import dev.suil.internal.types.removal.SuilLogin;
 import dev.suil.resource.ResourceType.BadResource;
-import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -78,16 +76,7 @@ public record SshKey(String blob, String line) {
 
     /** As {@code ssh-keygen -l} and sshd print it. */
     String fingerprint() {
-        Bytes key;
-        try {
-            key = Bytes.of(Base64.getDecoder().decode(blob));
-        } catch (IllegalArgumentException e) {
-            key = Bytes.of(blob); // a damaged line on the host
-        }
-        return "SHA256:"
-                + Base64.getEncoder()
-                        .withoutPadding()
-                        .encodeToString(HexFormat.of().parseHex(key.sha256()));
+        return SuilLogin.fingerprint(blob);
     }
 
     /** The last characters of the key: short enough to read, but still unique. */

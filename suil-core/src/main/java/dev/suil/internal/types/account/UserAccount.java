@@ -46,6 +46,12 @@ public record UserAccount(
         this(exists, uid, group, groups, comment, home, shell, passwordDigest, false);
     }
 
+    UserAccount withGroup(String other) {
+        Set<String> all = new TreeSet<>(groups);
+        all.add(other);
+        return new UserAccount(exists, uid, group, all, comment, home, shell, passwordDigest, directory);
+    }
+
     UserAccount withoutGroup(String other) {
         Set<String> rest = new TreeSet<>(groups);
         rest.remove(other);

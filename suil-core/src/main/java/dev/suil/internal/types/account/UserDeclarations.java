@@ -67,6 +67,13 @@ final class UserDeclarations {
                 spared);
     }
 
+    /** The user stays in a group whose own item lists it. */
+    static UserResource sparing(UserResource user, String group) {
+        return beside(
+                user,
+                new UserResource(user.name(), null, null, Set.of(group), false, null, null, null, null, user.create()));
+    }
+
     private static @Nullable Boolean locked(UserResource user) {
         Bytes password = user.password();
         if (password == null) {

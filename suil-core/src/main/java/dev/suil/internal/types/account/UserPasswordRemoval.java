@@ -4,8 +4,9 @@ import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.removal.Grant;
+import dev.suil.internal.types.removal.ItemText;
 import dev.suil.internal.types.removal.Past;
-import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.SuilLogin;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Bytes;
@@ -23,7 +24,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Takes back a password that suil set. Afterwards no password is valid: the old one does not return. */
-public record UserPasswordRemoval(String name) implements Removable {
+public record UserPasswordRemoval(String name) implements Grant {
 
     /** The digests of the fields of {@code /etc/shadow} that hold no password. */
     private static final List<String> NONE = Stream.of("*", "!", "!*", "!!", "")
@@ -88,5 +89,10 @@ public record UserPasswordRemoval(String name) implements Removable {
     @Override
     public List<Claim> inside() {
         return List.of(Claim.user(name));
+    }
+
+    @Override
+    public List<String> endedBy(Facts facts) {
+        return List.of(ItemText.of("user", name).text("password", "*").toString());
     }
 }

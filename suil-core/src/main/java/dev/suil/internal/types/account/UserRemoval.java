@@ -10,8 +10,9 @@ import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.CommandChecks;
 import dev.suil.internal.types.base.OtherUsers;
 import dev.suil.internal.types.base.Parts;
+import dev.suil.internal.types.removal.Account;
+import dev.suil.internal.types.removal.ItemText;
 import dev.suil.internal.types.removal.Past;
-import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.SuilLogin;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Backup;
@@ -39,12 +40,11 @@ import java.util.stream.Stream;
  *
  * @param service whether it is a system account in whose name nobody can log in
  */
-public record UserRemoval(String name, boolean service) implements Removable {
+public record UserRemoval(String name, boolean service) implements Account {
 
     /** Hosts store this, so it must not change. */
     private static final String MARK = "closed by suil";
 
-    private static final String CLOSED = "closed";
     private static final String NO_PASSWORD = Bytes.of("!").sha256();
 
     private static final long FIRST_PERSON = 1000;
@@ -96,8 +96,8 @@ public record UserRemoval(String name, boolean service) implements Removable {
 
     @Override
     public Set<Fact<?, ?>> readsToPrune() {
-        Set<Fact<?, ?>> reads =
-                new HashSet<>(Set.of(SuilLogin.FACT, UsersSource.of(name, true), ShadowSource.of(name)));
+        Set<Fact<?, ?>> reads = new HashSet<>(
+                Set.of(SuilLogin.FACT, UsersSource.of(name, true), ShadowSource.of(name), UserLogins.of(name)));
         keyFiles().forEach(file -> reads.addAll(file.reads()));
         jobs().forEach(path -> reads.add(CommandChecks.exists(path)));
         return reads;
@@ -216,6 +216,22 @@ public record UserRemoval(String name, boolean service) implements Removable {
     @Override
     public boolean givesAccess(Facts facts) {
         return !isClosed(facts.get(UsersSource.of(name, false)));
+    }
+
+    @Override
+    public List<String> logins(Facts facts) {
+        return UserLogins.left(name, facts);
+    }
+
+    @Override
+    public List<String> endedBy(Facts facts) {
+        UserAccount is = facts.get(UsersSource.of(name, false));
+        if (is.directory() || Objects.equals(is.uid(), 0L) || SuilLogin.is(name, facts)) {
+            return List.of();
+        }
+        ItemText item = ItemText.of("user", name);
+        return List.of(
+                (facts.get(UserLogins.of(name)).hasProcesses() ? item.yaml("end_processes", "yes") : item).absent());
     }
 
     @Override

@@ -219,6 +219,11 @@ public record UserResource(
 
     @Override
     public Optional<Resource> beside(Resource other) {
+        if (other instanceof GroupWithMembers listed) {
+            return exact && listed.users().contains(name)
+                    ? Optional.of(UserDeclarations.sparing(this, listed.group().name()))
+                    : Optional.empty();
+        }
         return other instanceof UserResource user ? Optional.of(UserDeclarations.beside(this, user)) : Optional.empty();
     }
 

@@ -10,6 +10,7 @@ import dev.suil.resource.Facts;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,9 +37,13 @@ public final class UsersSource extends BuiltInSource<UserKey, UserAccount> {
         return new Fact<>(INSTANCE, new UserKey(name, password));
     }
 
-    /** The known facts for a user, each changed by {@code change}. */
+    /** The known facts for a user, each changed by {@code change}, and the members of its groups. */
     public static Map<Fact<?, ?>, Object> known(String name, Facts facts, UnaryOperator<UserAccount> change) {
-        return facts.known(List.of(of(name, false), of(name, true)), change);
+        Map<Fact<?, ?>, Object> known = new HashMap<>(facts.known(List.of(of(name, false), of(name, true)), change));
+        if (known.get(of(name, false)) instanceof UserAccount then) {
+            known.putAll(MembersSource.predict(name, then.groups(), facts));
+        }
+        return known;
     }
 
     @Override

@@ -36,6 +36,11 @@ public final class AccessFiles {
                 && GRANTING.matcher(path).matches();
     }
 
+    /** Like {@link #grants}, but not for a main file, whose rules the system and other users need too. */
+    public static boolean isAdoptable(String path) {
+        return grants(path) && !path.equals("/etc/sudoers") && !path.equals("/etc/doas.conf");
+    }
+
     /** Whether taking a setting out of the file could let more users in. */
     public static boolean limits(String path, String content) {
         return LIMITING.matcher(path).matches()

@@ -4,6 +4,7 @@ import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.ListChange;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.support.text.Message;
+import dev.suil.internal.types.removal.Account;
 import dev.suil.plan.StepInfo.Effect;
 import dev.suil.resource.Access.Way;
 import dev.suil.resource.ResourceId;
@@ -23,7 +24,7 @@ final class DatabaseAccess {
             if (change.aspect() == StepChange.Aspect.REMOVAL) {
                 found.add(AccessChange.of(Effect.ENDS, Way.ACCOUNT, who, ""));
             } else if (change.aspect() == StepChange.Aspect.CREATION
-                    || Message.from(DatabaseObject.CLOSED).equals(change.from())) {
+                    || Message.from(Account.CLOSED).equals(change.from())) {
                 found.add(AccessChange.of(Effect.BEGINS, Way.ACCOUNT, who, ""));
             } else if (change.isOf("password") && change.from() != null) {
                 found.add(AccessChange.changed(who, change.what(), change.from(), Message.of("Change.asDeclared")));

@@ -9,6 +9,7 @@ import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
 import dev.suil.internal.types.database.DatabaseEntries.Server;
+import dev.suil.internal.types.removal.Account;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Need;
@@ -119,7 +120,7 @@ final class DatabaseEdit {
 
     /** Opens a user that pruning has closed. */
     void reopen(String statement, UnaryOperator<Entry> change) {
-        step(true, StepChange.of(what, DatabaseObject.CLOSED, "open"), statement, change.apply(then));
+        step(true, StepChange.of(what, Account.CLOSED, "open"), statement, change.apply(then));
     }
 
     /** Sets all values with the name {@code field}. */

@@ -23,9 +23,6 @@ import java.util.Set;
 /** What the removals of databases, users and rights have in common. */
 interface DatabaseObject extends Removable {
 
-    /** Marks a user that pruning has closed. Servers store this, so it must not change. */
-    String CLOSED = "closed";
-
     /** The fact that describes it. */
     Fact<Question, Entry> fact();
 

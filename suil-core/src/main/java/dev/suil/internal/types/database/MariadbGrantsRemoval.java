@@ -4,6 +4,7 @@ import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
+import dev.suil.internal.types.removal.Grant;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Claim;
@@ -26,7 +27,8 @@ import java.util.stream.Stream;
  * @param level the name of the privileges in an entry, such as {@code privileges on `shop`.*}
  * @param declared the privileges, separated by commas
  */
-public record MariadbGrantsRemoval(MariadbUserRemoval of, String level, String declared) implements DatabaseObject {
+public record MariadbGrantsRemoval(MariadbUserRemoval of, String level, String declared)
+        implements DatabaseObject, Grant {
 
     Claim claim(boolean revoked) {
         return DatabaseObject.part(
@@ -91,5 +93,10 @@ public record MariadbGrantsRemoval(MariadbUserRemoval of, String level, String d
     @Override
     public List<Claim> inside() {
         return List.of(Claim.of(of.id()), exact(of.id()));
+    }
+
+    @Override
+    public List<String> endedBy(Facts facts) {
+        return List.of(of.item().yaml("privileges", "{}").toString());
     }
 }

@@ -3,6 +3,7 @@ package dev.suil.internal.types.database;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
+import dev.suil.internal.types.removal.Grant;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Bytes;
@@ -15,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Takes back a password that suil set. The old one does not return. */
-public record MariadbPasswordRemoval(MariadbUserRemoval of) implements DatabaseObject {
+public record MariadbPasswordRemoval(MariadbUserRemoval of) implements DatabaseObject, Grant {
 
     /** What the server itself stores for a user without a valid password. */
     private static final String INVALID = "invalid";
@@ -30,7 +31,7 @@ public record MariadbPasswordRemoval(MariadbUserRemoval of) implements DatabaseO
         return of.fact();
     }
 
-    private static boolean hasSocket(Entry user) {
+    static boolean hasSocket(Entry user) {
         return user.get("plugin").equals(MariadbUserType.SOCKET)
                 || !user.all("also").isEmpty();
     }
@@ -86,5 +87,11 @@ public record MariadbPasswordRemoval(MariadbUserRemoval of) implements DatabaseO
     @Override
     public List<Claim> inside() {
         return List.of(Claim.of(of.id()));
+    }
+
+    /** No password is known for this hash. */
+    @Override
+    public List<String> endedBy(Facts facts) {
+        return List.of(of.item().text("password", "*" + "0".repeat(40)).toString());
     }
 }

@@ -7,12 +7,15 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
 import dev.suil.internal.types.database.DatabaseEntries.Server;
+import dev.suil.internal.types.removal.Account;
+import dev.suil.internal.types.removal.ItemText;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.ResourceId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +27,7 @@ import java.util.Set;
  *
  * @param name with its host
  */
-public record MariadbUserRemoval(String name) implements DatabaseObject {
+public record MariadbUserRemoval(String name) implements DatabaseObject, Account {
 
     /** Has the form of a hash, but no password is known for it. Servers store this, so it must not change. */
     private static final String MARK = "*" + "C105ED00".repeat(5);
@@ -96,5 +99,30 @@ public record MariadbUserRemoval(String name) implements DatabaseObject {
     @Override
     public boolean givesAccess(Facts facts) {
         return facts.get(fact()).server() != Server.MISSING && !isClosed(facts.get(fact()));
+    }
+
+    ItemText item() {
+        return ItemText.of("mariadb_user", name);
+    }
+
+    @Override
+    public List<String> logins(Facts facts) {
+        Entry is = entry(facts);
+        String plugin = is.get("plugin");
+        List<String> logins = new ArrayList<>();
+        if (MariadbPasswordRemoval.mark(is).isPresent()) {
+            logins.add(Messages.text("UserLogins.password"));
+        } else if (is.all("digest").isEmpty() && !plugin.equals(MariadbUserType.SOCKET)) {
+            logins.add(Messages.text("MariadbUserRemoval.noPassword", plugin));
+        }
+        if (MariadbPasswordRemoval.hasSocket(is)) {
+            logins.add(Messages.text("MariadbUserRemoval.socket"));
+        }
+        return logins;
+    }
+
+    @Override
+    public List<String> endedBy(Facts facts) {
+        return isOwn(entry(facts)) ? List.of() : List.of(item().absent());
     }
 }

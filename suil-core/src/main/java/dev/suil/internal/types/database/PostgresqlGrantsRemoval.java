@@ -4,6 +4,8 @@ import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
+import dev.suil.internal.types.removal.Grant;
+import dev.suil.internal.types.removal.ItemText;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Claim;
@@ -26,7 +28,7 @@ import java.util.TreeSet;
  * has: see {@code held-privileges.sql}.
  */
 public record PostgresqlGrantsRemoval(PostgresqlRoleRemoval of, String database, String level)
-        implements DatabaseObject {
+        implements DatabaseObject, Grant {
 
     private static final String ALL = "all ";
 
@@ -106,5 +108,12 @@ public record PostgresqlGrantsRemoval(PostgresqlRoleRemoval of, String database,
     @Override
     public List<Claim> inside() {
         return List.of(Claim.of(of.id()), Claim.of(of.server().id("database", database)));
+    }
+
+    @Override
+    public List<String> endedBy(Facts facts) {
+        return List.of(of.item()
+                .yaml("privileges", "{" + ItemText.quoted(database) + ": none}")
+                .toString());
     }
 }

@@ -4,6 +4,7 @@ import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
+import dev.suil.internal.types.removal.Grant;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Claim;
@@ -24,7 +25,8 @@ import java.util.Set;
  * @param field the name of the field of {@link PostgresqlUserType}
  * @param value the attribute or the other role; empty for the password
  */
-public record PostgresqlRightRemoval(PostgresqlRoleRemoval of, String field, String value) implements DatabaseObject {
+public record PostgresqlRightRemoval(PostgresqlRoleRemoval of, String field, String value)
+        implements DatabaseObject, Grant {
 
     static final String PASSWORD = "password";
     static final String ATTRIBUTES = "attributes";
@@ -130,5 +132,14 @@ public record PostgresqlRightRemoval(PostgresqlRoleRemoval of, String field, Str
             inside.add(Claim.of(of.server().id("user", value)));
         }
         return inside;
+    }
+
+    /** No item removes a password. */
+    @Override
+    public List<String> endedBy(Facts facts) {
+        boolean login = field.equals(ATTRIBUTES) && entry(facts).all(ATTRIBUTES).contains("login");
+        return field.equals(PASSWORD)
+                ? List.of()
+                : List.of(of.item().yaml(field, login ? "[login]" : "[]").toString());
     }
 }

@@ -6,6 +6,8 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
 import dev.suil.internal.types.database.DatabaseEntries.Server;
+import dev.suil.internal.types.removal.Account;
+import dev.suil.internal.types.removal.ItemText;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Claim;
@@ -23,7 +25,7 @@ import java.util.Set;
  * Closes a role that suil created. It is not dropped, because it may own tables. Its comment marks it, so that {@link
  * PostgresqlUserType} opens it again.
  */
-public record PostgresqlRoleRemoval(DatabaseServer server, String role) implements DatabaseObject {
+public record PostgresqlRoleRemoval(DatabaseServer server, String role) implements DatabaseObject, Account {
 
     /** Runs a COMMENT with an expression of the old comment. */
     private static final String COMMENT = """
@@ -127,5 +129,38 @@ public record PostgresqlRoleRemoval(DatabaseServer server, String role) implemen
     @Override
     public boolean givesAccess(Facts facts) {
         return facts.get(fact()).server() != Server.MISSING && !isClosed(facts.get(fact()));
+    }
+
+    ItemText item() {
+        ItemText item = ItemText.of("postgresql_user", role);
+        String instance = server.instance();
+        if (instance.isEmpty()) {
+            return item;
+        }
+        return instance.contains("/") ? item.text("cluster", instance) : item.yaml("port", instance);
+    }
+
+    @Override
+    public List<String> logins(Facts facts) {
+        Entry is = entry(facts);
+        if (!is.all(PostgresqlRightRemoval.ATTRIBUTES).contains("login")) {
+            return List.of();
+        }
+        return List.of(
+                is.all("digest").isEmpty()
+                        ? Messages.text("PostgresqlRoleRemoval.noPassword")
+                        : Messages.text("UserLogins.password"));
+    }
+
+    /** A role that owns something cannot be dropped. */
+    @Override
+    public List<String> endedBy(Facts facts) {
+        if (role.equals(PostgresqlUserType.ADMINISTRATOR)) {
+            return List.of();
+        }
+        return List.of(
+                entry(facts).all("owner in").isEmpty()
+                        ? item().absent()
+                        : item().yaml(PostgresqlRightRemoval.ATTRIBUTES, "[]").toString());
     }
 }

@@ -10,6 +10,7 @@ import dev.suil.internal.types.base.Partial;
 import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
+import dev.suil.internal.types.removal.Account;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Description;
@@ -67,7 +68,7 @@ public record PostgresqlUserType(
             List.of("login", "superuser", "createdb", "createrole", "replication", "bypassrls");
 
     /** The user that suil itself uses. */
-    private static final String ADMINISTRATOR = "postgres";
+    static final String ADMINISTRATOR = "postgres";
 
     private static final String QUERY = """
             WITH role AS (SELECT * FROM pg_authid WHERE rolname = %s)
@@ -245,8 +246,7 @@ public record PostgresqlUserType(
                 + ") \\gexec");
         boolean closed = PostgresqlRoleRemoval.isClosed(is);
         if (closed) {
-            edit.reopen(
-                    PostgresqlRoleRemoval.unmark(server(), name), then -> then.with(DatabaseObject.CLOSED, Set.of()));
+            edit.reopen(PostgresqlRoleRemoval.unmark(server(), name), then -> then.with(Account.CLOSED, Set.of()));
         }
         if (revoke) {
             lists().forEach((field, all) -> is.all(field).stream()

@@ -3,6 +3,8 @@ package dev.suil.internal.types.edit;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AccessFiles;
 import dev.suil.internal.types.base.TextLines;
+import dev.suil.internal.types.removal.Grant;
+import dev.suil.internal.types.removal.ItemText;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Precious;
 import dev.suil.internal.types.removal.SuilLogin;
@@ -18,7 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Removes a block that suil added, with its markers. */
-record BlockRemoval(String path, BlockEdit absent) implements EditRemoval {
+record BlockRemoval(String path, BlockEdit absent) implements EditRemoval, Grant {
 
     private List<String> lines(Facts facts) {
         TextLines all = content(facts).lines();
@@ -52,7 +54,7 @@ record BlockRemoval(String path, BlockEdit absent) implements EditRemoval {
     public Verdict prune(Past past, Facts facts) {
         List<String> lines = lines(facts);
         if (lines.stream().anyMatch(line -> SuilLogin.needsRule(path, line, facts))) {
-            return Verdict.keep(Messages.text("FileRemoval.ownRule"));
+            return Verdict.keep(SuilLogin.whyKept(path));
         }
         boolean grants = lines.stream().anyMatch(line -> AccessFiles.isGrant(path, line));
         if (lines.stream().anyMatch(line -> AccessFiles.isLimit(path, line))) {
@@ -66,6 +68,20 @@ record BlockRemoval(String path, BlockEdit absent) implements EditRemoval {
             return Verdict.keep(Messages.text("FileRemoval.changed"));
         }
         return Verdict.remove(new BlockResource(file(), absent).work(facts, false));
+    }
+
+    @Override
+    public boolean isAdoptable(Facts facts) {
+        return AccessFiles.isAdoptable(path) && lines(facts).stream().anyMatch(line -> AccessFiles.isGrant(path, line));
+    }
+
+    @Override
+    public List<String> endedBy(Facts facts) {
+        return lines(facts).stream().anyMatch(line -> SuilLogin.needsRule(path, line, facts))
+                ? List.of()
+                : List.of(ItemText.of("block", path)
+                        .text("marker", absent.marker())
+                        .absent());
     }
 
     private BlockResource withoutGrants(List<String> lines) {

@@ -7,6 +7,8 @@ import dev.suil.internal.types.base.LineSearch;
 import dev.suil.internal.types.base.TextFile;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.internal.types.file.Originals;
+import dev.suil.internal.types.removal.Grant;
+import dev.suil.internal.types.removal.ItemText;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Precious;
 import dev.suil.internal.types.removal.Removable;
@@ -16,6 +18,7 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -38,7 +41,7 @@ record LineRemoval(
         boolean first,
         @Nullable IniSection section,
         boolean addedSection)
-        implements EditRemoval {
+        implements EditRemoval, Grant {
     private static final String NO_SECTION = "no section";
 
     private TextLines lines(TextFile content) {
@@ -114,7 +117,7 @@ record LineRemoval(
         if (line == null) {
             return Verdict.DONE;
         } else if (SuilLogin.needsRule(path, line, facts)) {
-            return Verdict.keep(Messages.text("FileRemoval.ownRule"));
+            return Verdict.keep(SuilLogin.whyKept(path));
         } else if (AccessFiles.isLimit(path, line)) {
             return Verdict.keep(AccessFiles.whyKept(path));
         } else if (Precious.mounts(path, line)) {
@@ -140,6 +143,23 @@ record LineRemoval(
                         ? Verdict.keep(AccessFiles.whyKept(path))
                         : Verdict.remove(restored(old).work(facts, false)))
                 .orElse(Verdict.keep(Messages.text("FileRemoval.noOriginal")));
+    }
+
+    @Override
+    public boolean isAdoptable(Facts facts) {
+        return AccessFiles.isAdoptable(path) && grant(facts).isPresent();
+    }
+
+    @Override
+    public List<String> endedBy(Facts facts) {
+        return grant(facts).filter(line -> !SuilLogin.needsRule(path, line, facts)).stream()
+                .map(line -> ItemText.of("line", path).text("text", line).absent())
+                .toList();
+    }
+
+    /** The declared line, if it is there and gives access. One with a secret has another mark. */
+    private Optional<String> grant(Facts facts) {
+        return marked(content(facts), written).map(LineRemoval::text).filter(line -> AccessFiles.isGrant(path, line));
     }
 
     private BuiltInResource restored(String old) {

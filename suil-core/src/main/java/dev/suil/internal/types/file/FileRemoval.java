@@ -13,9 +13,10 @@ import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.FileScripts;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.removal.Grant;
+import dev.suil.internal.types.removal.ItemText;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Precious;
-import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.SuilLogin;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Bytes;
@@ -46,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * @param written the start of the digest of the declared content; empty if only the host knows it
  * @param marks the marks of the declared lines, in a file of keys or sudo rules
  */
-public record FileRemoval(String path, Part part, String written, List<String> marks) implements Removable {
+public record FileRemoval(String path, Part part, String written, List<String> marks) implements Grant {
 
     private static final Pattern UNIT_FILE =
             Pattern.compile("/etc/systemd/system/([^/]+\\.(service|timer|socket|path|target))");
@@ -152,7 +153,7 @@ public record FileRemoval(String path, Part part, String written, List<String> m
     public Verdict prune(Past past, Facts facts) {
         FileState is = facts.get(whole());
         String content = is.bytes().map(FileRemoval::text).orElse("");
-        PathNote found = past.found() == null ? null : PathNote.parse(past.found());
+        PathNote found = past.found() == null || past.found().isEmpty() ? null : PathNote.parse(past.found());
         if (part == Part.PRECIOUS || is.type() != FileState.Type.FILE) {
             return Verdict.keep(
                     part == Part.PRECIOUS ? Messages.text("FileRemoval.precious") : Messages.text("FileRemoval.link"));
@@ -173,7 +174,7 @@ public record FileRemoval(String path, Part part, String written, List<String> m
         boolean forbids = AccessFiles.grants(path)
                 && AccessFiles.rules(content).stream().anyMatch(rule -> AccessFiles.isLimit(path, rule));
         if (AccessFiles.grants(path) && (found != null || !asWritten || !own.isEmpty() || forbids)) {
-            return withoutGrants(is, found, own, facts);
+            return withoutGrants(is, past, found, own, facts);
         } else if (found == null) {
             return asWritten ? removed(past, facts) : Verdict.keep(Messages.text("FileRemoval.changed"));
         } else if (found.type() == FileState.Type.FILE
@@ -269,7 +270,7 @@ public record FileRemoval(String path, Part part, String written, List<String> m
     }
 
     /** The keys and rules that suil added go. Those that it replaced do not come back. */
-    private Verdict withoutGrants(FileState is, @Nullable PathNote found, List<String> own, Facts facts) {
+    private Verdict withoutGrants(FileState is, Past past, @Nullable PathNote found, List<String> own, Facts facts) {
         Set<String> added = new HashSet<>(marks);
         own.forEach(rule -> added.remove(AccessFiles.mark(rule)));
         Bytes original = facts.get(Originals.of(path)).content();
@@ -279,7 +280,7 @@ public record FileRemoval(String path, Part part, String written, List<String> m
         } else if (found != null && !marks.isEmpty()) {
             return Verdict.keep(Messages.text("FileRemoval.noOriginal"));
         }
-        String stays = own.isEmpty() ? Messages.text("FileRemoval.otherGrants") : Messages.text("FileRemoval.ownRule");
+        String stays = own.isEmpty() ? Messages.text("FileRemoval.otherGrants") : SuilLogin.whyKept(path);
         String content = is.bytes()
                 .map(bytes -> new String(bytes.toArray(), StandardCharsets.ISO_8859_1))
                 .orElse("");
@@ -287,12 +288,17 @@ public record FileRemoval(String path, Part part, String written, List<String> m
                 .filter(line ->
                         !added.contains(AccessFiles.mark(text(Bytes.of(line.getBytes(StandardCharsets.ISO_8859_1))))))
                 .collect(Collectors.joining());
-        return rest.equals(content)
-                ? Verdict.keep(stays)
-                : new Verdict(
-                        FileResource.of(path, Bytes.of(rest.getBytes(StandardCharsets.ISO_8859_1)), Attributes.ANY)
-                                .work(facts, false),
-                        stays);
+        Work plan = rest.equals(content)
+                ? Work.nothing()
+                : FileResource.of(path, Bytes.of(rest.getBytes(StandardCharsets.ISO_8859_1)), Attributes.ANY)
+                        .work(facts, false);
+        // Of a file that suil found, only the access is adopted.
+        boolean adopted = !past.created() && found == null;
+        if (adopted && rest.isBlank() && is.bytes().isPresent()) {
+            return removed(past, facts);
+        }
+        boolean open = AccessFiles.rules(rest).stream().anyMatch(line -> AccessFiles.isGrant(path, line));
+        return new Verdict(plan, adopted && !open ? null : stays);
     }
 
     private static String text(Bytes bytes) {
@@ -315,6 +321,35 @@ public record FileRemoval(String path, Part part, String written, List<String> m
     @Override
     public boolean givesAccess() {
         return AccessFiles.grants(path);
+    }
+
+    @Override
+    public boolean isAdoptable(Facts facts) {
+        return AccessFiles.isAdoptable(path) && !marks.isEmpty();
+    }
+
+    /** The whole file may go only if each of its rules was declared, and suil needs none. */
+    @Override
+    public List<String> endedBy(Facts facts) {
+        if (!isAdoptable(facts)) {
+            return List.of();
+        }
+        List<String> rules = AccessFiles.rules(
+                        facts.get(whole()).bytes().map(FileRemoval::text).orElse(""))
+                .stream()
+                .filter(rule -> AccessFiles.isGrant(path, rule) || AccessFiles.isLimit(path, rule))
+                .toList();
+        List<String> ending = rules.stream()
+                .filter(rule -> marks.contains(AccessFiles.mark(rule)) && !SuilLogin.needsRule(path, rule, facts))
+                .toList();
+        return ending.equals(rules)
+                ? List.of(ItemText.of("file", path).absent())
+                : ending.stream()
+                        .filter(rule -> rule.lines().count() == 1)
+                        .map(rule -> ItemText.of("line", path)
+                                .text("text", rule.stripTrailing())
+                                .absent())
+                        .toList();
     }
 
     @Override

@@ -18,6 +18,11 @@ public record Past(@Nullable String found, String left, Set<String> going, Set<S
         this(found, left, going, declared, Set.of());
     }
 
+    /** The past of access that suil adopts: none of it is to stay. */
+    public Past withNothingFound() {
+        return new Past("", left, going, declared, made);
+    }
+
     public boolean created() {
         return found == null;
     }

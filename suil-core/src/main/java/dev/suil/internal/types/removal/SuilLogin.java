@@ -2,11 +2,18 @@ package dev.suil.internal.types.removal;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.AccessFiles;
 import dev.suil.internal.types.base.AnswerReader;
 import dev.suil.internal.types.base.BuiltInSource;
+import dev.suil.internal.types.base.FileKey;
+import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.base.FilesSource;
+import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,14 +43,47 @@ public final class SuilLogin extends BuiltInSource<String, SuilLogin.Session> {
 
     /** The facts of {@link #needsRule}. */
     public static Set<Fact<?, ?>> readsFor(String path) {
-        return path.startsWith("/etc/sudoers") ? Set.of(FACT) : Set.of();
+        return AccessFiles.grants(path) ? Set.of(FACT) : Set.of();
     }
 
-    /** Whether a line of the file may be the sudo rule that lets suil work. */
+    /** Whether a line of the file may be the sudo rule or the key that lets suil work. */
     public static boolean needsRule(String path, String line, Facts facts) {
-        String users = line.strip().replaceAll("\\s*,\\s*", ",").replaceFirst("(?s)\\s.*", "");
-        return !readsFor(path).isEmpty()
-                && Stream.of(users.split(",")).anyMatch(facts.get(FACT).sudo()::contains);
+        if (readsFor(path).isEmpty()) {
+            return false;
+        }
+        Session login = facts.get(FACT);
+        if (path.startsWith("/etc/sudoers")) {
+            String users = line.strip().replaceAll("\\s*,\\s*", ",").replaceFirst("(?s)\\s.*", "");
+            return Stream.of(users.split(",")).anyMatch(login.sudo()::contains);
+        }
+        Fact<FileKey, FileState> file = FilesSource.content(path, null);
+        boolean own = (path + "/").contains("/" + login.user() + "/")
+                || path.contains("/.ssh/")
+                        && facts.has(file)
+                        && facts.get(file).owner().is(login.user());
+        return own
+                && Stream.of(line.strip().split("\\s+"))
+                        .filter(word -> word.matches("AAAA[A-Za-z0-9+/]+={0,3}"))
+                        .anyMatch(blob -> login.keys().contains(fingerprint(blob)));
+    }
+
+    /** Why such a line stays. */
+    public static String whyKept(String path) {
+        return path.startsWith("/etc/sudoers") ? Messages.text("FileRemoval.ownRule") : Messages.text("SuilLogin.key");
+    }
+
+    /** The fingerprint of an encoded key, as {@code ssh-keygen -l} and sshd print it. */
+    public static String fingerprint(String blob) {
+        Bytes key;
+        try {
+            key = Bytes.of(Base64.getDecoder().decode(blob));
+        } catch (IllegalArgumentException e) {
+            key = Bytes.of(blob); // a damaged line on the host
+        }
+        return "SHA256:"
+                + Base64.getEncoder()
+                        .withoutPadding()
+                        .encodeToString(HexFormat.of().parseHex(key.sha256()));
     }
 
     /** The verdict on an object that this login may need. */

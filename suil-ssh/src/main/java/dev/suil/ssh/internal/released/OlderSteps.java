@@ -88,6 +88,7 @@ public final class OlderSteps {
                 List.of(),
                 null,
                 false,
+                Set.of(),
                 DiffStep.Scope.OWN,
                 true);
     }

@@ -74,8 +74,17 @@ public final class DiffReport {
                         "DiffReport.errors", Messages.count(diff.problems().size(), "error"));
         return new ChangeReport(
                 Messages.text("DiffReport.title", revisions, totals + errors),
-                List.of(Messages.text("DiffReport.noDrift")),
+                Stream.concat(Stream.of(Messages.text("DiffReport.noDrift")), caveats(diff))
+                        .toList(),
                 new DiffReport(layout).blocks(diff));
+    }
+
+    private static Stream<String> caveats(WorkspaceDiff diff) {
+        return diff.differences() instanceof DifferenceList stored
+                ? stored.steps().stream()
+                        .flatMap(step -> step.caveats().stream())
+                        .distinct()
+                : Stream.empty();
     }
 
     private List<Block> blocks(WorkspaceDiff diff) {
