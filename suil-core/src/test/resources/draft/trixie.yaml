@@ -1,4 +1,6 @@
 # Drafted by 'suil import host'. Rename it, split it and shorten it.
+# Pruning ends the keys and sudo rules that you later delete from it only if data/common.yaml has:
+#   deployment: {adopt_access: yes}
 description: What was changed on web-01.example.com (Debian 13) since its installation
 resources:
   # Package sources

@@ -4,15 +4,16 @@ items:
   - {group: team, members: [root, daemon]}
 edits: |
   group: a, gid: (1|2), system: (no|yes)
-  group: a, members: ([root]|[root, daemon]|[])
+  group: a, members: (c|d)
   group: a, absent: (no|yes)
 host_edits: |
   group: NAME, gid: (3NUMBER|4NUMBER)
     ask: getent group NAME
-  group: NAME, members: ([root]|[daemon, bin]|[])
+  group: NAME, members: (daemon|bin)
     ask: getent group NAME | cut -d : -f 4
   group: NAME, system: (no|!yes)
   group: NAME, absent: (no|yes)
+before_example: useradd ann
 steps:
   - resources:
       - group: printers

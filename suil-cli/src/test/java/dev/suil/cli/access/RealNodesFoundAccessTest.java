@@ -145,6 +145,10 @@ final class RealNodesFoundAccessTest extends InheritedHost {
                 """.formatted(key("second")));
         resources("{user: [lee, www-data]}", "{authorized_key: lee, key: '" + key("lee") + "'}");
         apply();
+        resources("{authorized_key: lee, key: '" + key("lee") + "'}");
+        assertThat(open(apply()).get("user lee"))
+                .contains("take out authorized_key lee")
+                .doesNotContain("absent");
         resources();
 
         Map<String, String> open = open(apply());

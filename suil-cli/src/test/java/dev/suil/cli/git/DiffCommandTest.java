@@ -72,6 +72,47 @@ class DiffCommandTest {
     }
 
     @Test
+    void endOfAccessSaysOnceWhatAHostKeepsThatHadItBefore() {
+        String module = "site/modules/m/module.yaml";
+        String people = "resources: [{user: [ann, lee], groups: [sudo]}, {file: /etc/m, content: x}]\n";
+        Repository site = site().file(module, people);
+        site.commit();
+
+        site.file(module, "resources: [{user: [ann, lee], groups: [sudo]}]\n");
+        assertThat(suil("diff").out()).doesNotContain("before suil");
+        site.file(module, "resources: [{user: [ann, lee], absent: yes}]\n");
+        assertThat(suil("diff").out()).contains("lee no longer logs in").doesNotContain("before suil");
+        site.file(module, "resources: [{user: [ann, lee]}]\n");
+        assertThat(suil("diff").out()).containsOnlyOnce("before suil");
+        site.file(module, "resources: []\n");
+        assertThat(suil("diff").out()).containsOnlyOnce("adopt_access");
+
+        site.file("site/data/common.yaml", "deployment: {adopt_access: yes}\n")
+                .file(module, people)
+                .commit();
+        site.file(module, "resources: [{user: [ann, lee]}]\n");
+        assertThat(suil("diff").out())
+                .contains("lee leaves the group sudo")
+                .doesNotContain("before suil", "closes only");
+        site.file(module, "resources: []\n");
+        assertThat(suil("diff").out()).containsOnlyOnce("closes only").doesNotContain("before suil", "waits");
+        site.file("site/data/roles/web.yaml", "modules: []\n");
+        assertThat(suil("diff").out()).containsOnlyOnce("waits");
+    }
+
+    @Test
+    void editedListOfMembersShowsWhoComesAndGoes() {
+        String module = "site/modules/m/module.yaml";
+        Repository site = site().file(module, "resources: [{group: sudo, members: [ann, lee]}]\n");
+        site.commit();
+        site.file(module, "resources: [{group: sudo, members: [ann, kim]}]\n");
+
+        assertThat(suil("diff").out())
+                .contains("+ kim joins the group sudo", "- lee leaves the group sudo")
+                .doesNotContain("ann joins", "before suil");
+    }
+
+    @Test
     void unknownModuleIsAnErrorAndNoWarning() {
         site().file("site/data/roles/web.yaml", "modules: [m, nginx]\n");
 

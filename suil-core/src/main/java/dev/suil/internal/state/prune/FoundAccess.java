@@ -1,6 +1,8 @@
 package dev.suil.internal.state.prune;
 
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.removal.Account;
 import dev.suil.internal.types.removal.Grant;
 import dev.suil.internal.types.removal.Past;
@@ -11,12 +13,15 @@ import dev.suil.resource.Facts;
 import dev.suil.resource.PlanException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Decides on access that has left the data, and that the host had before suil. With {@code deployment.adopt_access} it
  * is pruned like suil's own. What stays gets a reason that says how to end it.
  */
-record FoundAccess(Circumstances run, PruneGuards guards) {
+record FoundAccess(Circumstances run, PruneGuards guards, List<Desired> desired) {
+
+    private static final int NAMED = 3;
 
     /** Whether the object may be such access, or have some. */
     static boolean concerns(LedgerEntry entry, Removable removable) {
@@ -116,13 +121,32 @@ record FoundAccess(Circumstances run, PruneGuards guards) {
                 .orElse(leftover);
     }
 
-    private static Leftover ofAccount(Leftover leftover, Account account, Facts facts) {
+    private Leftover ofAccount(Leftover leftover, Account account, Facts facts) {
         List<String> logins = account.logins(facts);
-        String why = logins.isEmpty()
-                ? Messages.text("FoundAccess.noLogin")
-                : withItems(Messages.text("FoundAccess.logins", String.join(", ", logins)), account.endedBy(facts));
-        return new Leftover(
-                leftover.entry(), account, Verdict.keep(why), !logins.isEmpty(), false, logins.isEmpty() ? why : "");
+        if (logins.isEmpty()) {
+            String why = Messages.text("FoundAccess.noLogin");
+            return new Leftover(leftover.entry(), account, Verdict.keep(why), false, false, why);
+        }
+        String keeps = Messages.text("FoundAccess.logins", String.join(", ", logins));
+        List<String> items = account.endedBy(facts);
+        String users = items.isEmpty() ? "" : needing(account, leftover.entry().key());
+        return leftover.staying(
+                users.isEmpty() ? withItems(keeps, items) : Messages.text("FoundAccess.needed", keeps, users), false);
+    }
+
+    /** The declared resources that need the account. */
+    private String needing(Account account, String key) {
+        return desired.stream()
+                .flatMap(module -> module.resources().stream())
+                .filter(item ->
+                        BuiltInResource.usesOf(item.declared().resource()).contains(key)
+                                || account.need().isPresent()
+                                        && item.declared().resource().needs().stream()
+                                                .anyMatch(need -> need.reads()
+                                                        .contains(account.need().get())))
+                .map(item -> item.id().toString())
+                .limit(NAMED)
+                .collect(Collectors.joining(", "));
     }
 
     private static String withItems(String why, List<String> items) {

@@ -197,7 +197,7 @@ public final class Leftovers {
                                 .flatMap(candidate -> candidate.removable().wholePath().stream())
                                 .collect(Collectors.toSet()));
         Verdicts verdicts = new Verdicts(run, new PruneGuards(run, modules), needed);
-        FoundAccess found = new FoundAccess(run, verdicts.guards());
+        FoundAccess found = new FoundAccess(run, verdicts.guards(), desired);
         Set<String> present = new HashSet<>();
         Set<String> going = new HashSet<>();
         for (Unclaimed candidate : candidates) {

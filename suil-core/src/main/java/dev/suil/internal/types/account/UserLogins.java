@@ -32,12 +32,7 @@ final class UserLogins extends BuiltInSource<String, UserLogins.Ways> {
      * @param kinds the words of {@code user-logins.sh}
      * @param keyFiles those that have a key
      */
-    record Ways(Set<String> kinds, List<String> keyFiles) {
-
-        boolean hasProcesses() {
-            return kinds.contains("processes");
-        }
-    }
+    record Ways(Set<String> kinds, List<String> keyFiles) {}
 
     static Fact<String, Ways> of(String user) {
         return new Fact<>(INSTANCE, user);
@@ -94,7 +89,8 @@ final class UserLogins extends BuiltInSource<String, UserLogins.Ways> {
 
     @Override
     public String script(List<String> keys) {
-        return "set -- " + Sh.words(keys) + "\n" + UserActivity.FUNCTIONS
+        return "set -- " + Sh.words(keys) + "\n" + UserActivity.FUNCTIONS + "suil_sshd_settings() (\n"
+                + Bundled.text(UserLogins.class, "/dev/suil/modules/sshd/templates/sshd-settings.sh") + ")\n"
                 + Bundled.script(UserLogins.class, "user-logins.sh");
     }
 

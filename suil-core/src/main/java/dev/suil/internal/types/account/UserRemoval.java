@@ -6,6 +6,7 @@ import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.account.ShadowSource.Days;
+import dev.suil.internal.types.base.Accounts;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.CommandChecks;
 import dev.suil.internal.types.base.OtherUsers;
@@ -219,6 +220,11 @@ public record UserRemoval(String name, boolean service) implements Account {
     }
 
     @Override
+    public Optional<Fact<?, ?>> need() {
+        return Optional.of(Accounts.of(Accounts.Kind.USER, name));
+    }
+
+    @Override
     public List<String> logins(Facts facts) {
         return UserLogins.left(name, facts);
     }
@@ -229,9 +235,7 @@ public record UserRemoval(String name, boolean service) implements Account {
         if (is.directory() || Objects.equals(is.uid(), 0L) || SuilLogin.is(name, facts)) {
             return List.of();
         }
-        ItemText item = ItemText.of("user", name);
-        return List.of(
-                (facts.get(UserLogins.of(name)).hasProcesses() ? item.yaml("end_processes", "yes") : item).absent());
+        return List.of(ItemText.of("user", name).yaml("end_processes", "yes").absent());
     }
 
     @Override

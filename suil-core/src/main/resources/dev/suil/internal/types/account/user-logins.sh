@@ -1,4 +1,5 @@
-# Prints the key files with a key, and then the other ways to get in, of each user in the arguments. Needs user-processes.sh.
+# Prints the key files with a key, and then the other ways to get in, of each user in the arguments.
+# Needs user-processes.sh, and sshd-settings.sh as a function.
 # shellcheck shell=sh
 LC_ALL=C; export LC_ALL
 setting() { printf '%s\n' "$settings" | sed -n "s/^$1 //p" | grep -vx none; }
@@ -18,7 +19,7 @@ EOT
     print ($8 > 0 && $8 * 86400 <= now ? "expired" : $2 ~ /^[!*]/ ? "" : "password"); exit }' /etc/shadow 2>/dev/null)
   if [ "$state" != expired ]; then
     ways="$ways $state"
-    settings=$(PATH=$PATH:/usr/sbin sshd -T -C "user=$name,host=localhost,addr=127.0.0.1" 2>/dev/null </dev/null) ||
+    settings=$(suil_sshd_settings -C "user=$name,host=localhost,addr=127.0.0.1") ||
       settings='authorizedkeysfile .ssh/authorized_keys .ssh/authorized_keys2'
     setting authorizedkeysfile | tr ' ' '\n' | while read -r file; do
       case $file in /* | %h*) ;; *) file=%h/$file ;; esac
@@ -35,7 +36,10 @@ EOT
   fi
   # The processes and jobs of a service are its work, not a way in.
   if [ -n "$shell" ] && [ "$uid" -ge 1000 ]; then
-    [ -z "$(suil_processes)" ] || ways="$ways processes"
+    # The user's own systemd outlives a session for some seconds.
+    if for pid in $(suil_processes); do cat "/proc/$pid/comm" 2>/dev/null; done | grep -qvxE 'systemd|[(]sd-pam[)]'; then
+      ways="$ways processes"
+    fi
     for folder in /var/spool/cron/crontabs /var/spool/cron/tabs /var/spool/cron; do
       [ ! -f "$folder/$name" ] || ways="$ways crontab"
     done

@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
 final class SudoRulesPrunedTest {
 
     private static final String PATH = "/etc/sudoers.d/a";
-    private static final SuilLogin.Session OWN = new SuilLogin.Session("ann", true, List.of(), List.of("ann", "%ops"));
+    private static final SuilLogin.Session OWN =
+            new SuilLogin.Session("ann", true, List.of(SuilLogin.fingerprint("AAAAown0")), List.of("ann", "%ops"));
 
     @Test
     void ruleWithAnExceptionStillGivesARight() {
@@ -48,16 +49,33 @@ final class SudoRulesPrunedTest {
         assertThat(pruned("anna ALL=(ALL) ALL\n").changes()).isTrue();
     }
 
+    @Test
+    void onlyTheKeyOfSuilsOwnLoginStaysInAFileOfKeys() {
+        assertThat(pruned("/home/ann/.ssh/authorized_keys", "no-pty ssh-ed25519 AAAAown0 ann\n")
+                        .changes())
+                .isFalse();
+        assertThat(pruned("/home/ann/.ssh/authorized_keys", "ssh-ed25519 AAAAlee0 lee\n")
+                        .stays())
+                .isNull();
+        assertThat(pruned("/home/lee/.ssh/authorized_keys", "ssh-ed25519 AAAAown0 ann\n")
+                        .stays())
+                .isNull();
+    }
+
     private static Verdict pruned(String text) {
+        return pruned(PATH, text);
+    }
+
+    private static Verdict pruned(String path, String text) {
         Bytes content = Bytes.of(text);
         FileState is = Attributes.ANY
                 .predict(FileState.Type.FILE, FileState.ABSENT, "0440")
                 .withContent(content);
         FileRemoval file = FileRemoval.of(
-                FileRemoval.stated(PATH, FileRemoval.Part.CONTENT, content).arguments());
-        Map<Fact<?, ?>, Object> facts = new HashMap<>(FilesSource.predict(PATH, is));
-        SuilLogin.readsFor(PATH).forEach(fact -> facts.put(fact, OWN));
-        facts.put(Originals.of(PATH), new Originals.Original(null, null));
+                FileRemoval.stated(path, FileRemoval.Part.CONTENT, content).arguments());
+        Map<Fact<?, ?>, Object> facts = new HashMap<>(FilesSource.predict(path, is));
+        SuilLogin.readsFor(path).forEach(fact -> facts.put(fact, OWN));
+        facts.put(Originals.of(path), new Originals.Original(null, null));
         return file.prune(new Past(null, "", Set.of(), Set.of()), Facts.of(facts));
     }
 }
