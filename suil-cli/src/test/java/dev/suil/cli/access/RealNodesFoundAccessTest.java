@@ -124,12 +124,14 @@ final class RealNodesFoundAccessTest extends InheritedHost {
         apply();
         site.file("data/roles/server.yaml", "modules: []\n");
 
-        JsonRun waiting = apply(1, "");
+        JsonRun plan = JsonRun.of(site.suil(), "suil apply --all --dry-run --out plan.json");
+        JsonRun waiting = JsonRun.of(site.suil(), "suil apply --plan plan.json --confirm");
 
+        waiting.exits(1);
         assertThat(logsIn("lee", "new")).isFalse();
         assertThat(maySudo("bin")).isFalse();
         leeHasAccess(true);
-        assertThat(open(waiting).values()).hasSize(2).allMatch(why -> why.contains("whole module own"));
+        assertThat(open(plan).values()).hasSize(2).allMatch(why -> why.contains("whole module own"));
         JsonRun.of(site.suil(), waiting.advice("--prune-anyway")).exits(0);
         assertThat(logsIn("lee", "lee")).isFalse();
         assertThat(nodes.shell(HOST, "ls /etc/sudoers.d")).doesNotContain("lee");

@@ -188,6 +188,20 @@ final class ImportAnsibleTest {
     }
 
     @Test
+    void importLeavesAdoptAccessAsACommentThatCanBeTurnedOn() throws IOException {
+        write("hosts", "[web]\nweb-1\n[all:vars]\nansible_user=deploy\n");
+        suil("import", "ansible", "hosts");
+        Path common = workspace.resolve("data/common.yaml");
+        assertThat(suil("config", "--node", "web-1", "deployment").out())
+                .contains("deploy")
+                .doesNotContain("adopt_access");
+
+        Files.writeString(common, Files.readString(common).replace("#  adopt_access", "  adopt_access"));
+
+        assertThat(suil("config", "--node", "web-1", "deployment").out()).contains("adopt_access: ");
+    }
+
+    @Test
     void importAfterInitOnlyAddsLinesToCommon() throws IOException {
         suil("init");
         Path common = workspace.resolve("data/common.yaml");

@@ -13,6 +13,7 @@ import dev.suil.data.Written;
 import dev.suil.internal.secret.SecretSyntax;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.yaml.YamlScalars;
 import dev.suil.internal.yaml.YamlWriter;
 import java.util.ArrayList;
@@ -159,8 +160,10 @@ final class LayerDraft {
             }
         });
         String line = entries.stream().map(String::strip).collect(Collectors.joining(", ", key + ": {", "}\n"));
-        boolean fits =
-                line.length() <= WIDTH && entries.stream().map(String::strip).allMatch(SHORT.asMatchPredicate());
+        // Lines are added to the deployment of all nodes.
+        boolean fits = !(key.equals(VariableData.DEPLOYMENT) && connectionFile.equals(CommonFile.FILE))
+                && line.length() <= WIDTH
+                && entries.stream().map(String::strip).allMatch(SHORT.asMatchPredicate());
         return entries.isEmpty() ? "" : fits ? line : key + ":\n" + String.join("", entries);
     }
 

@@ -176,7 +176,9 @@ public final class Inspector {
                         .anyMatch(one -> one.resource().equals(step)),
                 name -> reviewed.stream()
                         .flatMap(node -> node.leftovers().stream())
-                        .anyMatch(one -> one.waits() && one.name().equals(name)),
+                        .anyMatch(one -> one.waits()
+                                && one.fate().equals(PlannedLeftover.KEPT)
+                                && one.name().equals(name)),
                 context.source().checkout(),
                 LikelyMistakes::new);
     }
