@@ -93,7 +93,11 @@ resources:
   - each: facts.accounts
     when: (item | regex_replace("@[^@]*$", "")) in (users | keys) and item not in (accounts | split)
     mariadb_user: "{{ item }}"
-    absent: yes
+    password: '{{ users[item | regex_replace("@[^@]*$", "")].password }}'
+    privileges: '{{ users[item | regex_replace("@[^@]*$", "")].privileges }}'
+    absent: '{{ users[item | regex_replace("@[^@]*$", "")].absent }}'
+    revoke: yes
+    replaced_by: "{{ hosts }}"
 
 handlers:
   restart mariadb:

@@ -20,7 +20,7 @@ final class DatabaseAccess {
         List<AccessChange> found = new ArrayList<>();
         for (StepChange change : changes) {
             ListChange rights = change.items();
-            if (change.aspect() == StepChange.Aspect.REMOVAL) {
+            if (change.aspect() == StepChange.Aspect.REMOVAL || Message.from("open").equals(change.from())) {
                 found.add(AccessChange.of(Effect.ENDS, Way.ACCOUNT, who, ""));
             } else if (change.aspect() == StepChange.Aspect.CREATION
                     || Message.from(DatabaseObject.CLOSED).equals(change.from())) {

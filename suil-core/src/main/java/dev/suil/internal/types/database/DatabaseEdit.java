@@ -122,6 +122,11 @@ final class DatabaseEdit {
         step(true, StepChange.of(what, DatabaseObject.CLOSED, "open"), statement, change.apply(then));
     }
 
+    /** Closes a user, as pruning does. */
+    void lock(Message state, String statement, UnaryOperator<Entry> change) {
+        step(true, StepChange.of(what, "open", state), statement, change.apply(then));
+    }
+
     /** Sets all values with the name {@code field}. */
     void set(String field, Collection<String> wanted, String statement) {
         Set<String> is = then.all(field);

@@ -1,5 +1,6 @@
 package dev.suil.internal.types.database;
 
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
@@ -44,9 +45,16 @@ public record MariadbGrantsRemoval(MariadbUserRemoval of, String level, String d
     }
 
     @Override
+    public Set<Fact<?, ?>> reads() {
+        return Set.of(fact(), MariadbDefiners.fact(of.name()));
+    }
+
+    @Override
     public Optional<String> note(Facts facts) {
         Set<String> held = entry(facts).all(level);
-        return held.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", held));
+        // Nobody has the rights of a closed account, so whoever opens it gives them.
+        String usable = MariadbUserRemoval.isClosed(entry(facts)) ? "USAGE" : String.join(", ", held);
+        return held.isEmpty() ? Optional.empty() : Optional.of(usable);
     }
 
     /** The privileges that every version of the data had. One that suil took away and gave again is suil's. */
@@ -71,6 +79,10 @@ public record MariadbGrantsRemoval(MariadbUserRemoval of, String level, String d
         if (MariadbUserRemoval.isOwn(is)) {
             return Verdict.keep(Messages.text("SuilLogin.needed"));
         }
+        Optional<CharSequence> defined = MariadbDefiners.of(of.name(), facts);
+        if (defined.isPresent() && of.isLeftBehind(past, is)) {
+            return Verdict.keep(Messages.text("MariadbDefiners.needed", defined.get()));
+        }
         Set<String> held = is.all(level);
         Set<String> given = MariadbGrants.words(declared);
         Set<String> found = MariadbGrants.words(Objects.requireNonNullElse(past.found(), ""));
@@ -78,14 +90,22 @@ public record MariadbGrantsRemoval(MariadbUserRemoval of, String level, String d
         held.stream().filter(word -> !MariadbPrivileges.includes(given, word)).forEach(then::add);
         boolean same = held.stream().allMatch(word -> MariadbPrivileges.includes(then, word));
         String sql = MariadbPrivileges.change(level, of.quoted(), held, then);
+        Work revoke = revoking(level, of.name(), sql, is.with(level, then));
+        Work shown = defined.map(objects -> revoke.withRisk(Message.of("MariadbDefiners.revoked", objects, of.name())))
+                .orElse(revoke);
         return new Verdict(
-                same ? Work.nothing() : revoking(level, of.name(), sql, is.with(level, then)),
+                same ? Work.nothing() : shown,
                 then.isEmpty() ? null : Messages.text("DatabaseThing.otherRights"));
     }
 
     @Override
     public boolean givesAccess() {
         return true;
+    }
+
+    @Override
+    public boolean givesAccess(Facts facts) {
+        return !MariadbUserRemoval.isClosed(facts.get(fact()));
     }
 
     @Override

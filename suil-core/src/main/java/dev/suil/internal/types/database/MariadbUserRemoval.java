@@ -68,20 +68,34 @@ public record MariadbUserRemoval(String name) implements DatabaseObject {
         } else if (isClosed(is)) {
             return Verdict.keep(stays);
         }
-        String sql = "ALTER USER " + quoted() + " IDENTIFIED BY PASSWORD '" + MARK + "' /*M!100402 ACCOUNT LOCK */;\n"
-                + endSessions();
-        Entry then = DatabasePassword.stored(is, MARK)
-                .with("plugin", Set.of(MariadbUserType.NATIVE))
-                .with("also", Set.of());
+        String sql = lock() + endSessions();
         return new Verdict(
                 new Work(
                         List.of(StepChange.of("user", "open", CLOSED)),
                         List.of(DatabaseServer.MARIADB.operation(Messages.text("MariadbUserRemoval.close", name), sql)),
-                        Map.of(fact(), then)),
+                        Map.of(fact(), locked(is))),
                 stays);
     }
 
-    private String endSessions() {
+    String lock() {
+        return "ALTER USER " + quoted() + " IDENTIFIED BY PASSWORD '" + MARK + "' /*M!100402 ACCOUNT LOCK */;\n";
+    }
+
+    static Entry locked(Entry is) {
+        return DatabasePassword.stored(is, MARK)
+                .with("plugin", Set.of(MariadbUserType.NATIVE))
+                .with("also", Set.of());
+    }
+
+    /** Whether it is closed or about to be, and no declared account could use its rights. */
+    boolean isLeftBehind(Past past, Entry is) {
+        String sameUser = id().toString().substring(0, id().toString().lastIndexOf('@') + 1);
+        return (isClosed(is) || past.going().contains(id().toString()))
+                && past.declared().stream()
+                        .noneMatch(key -> key.startsWith(sameUser) && MariadbHost.of(name).covers(MariadbHost.of(key)));
+    }
+
+    String endSessions() {
         int at = name.lastIndexOf('@');
         return "SET @name = " + DatabaseServer.MARIADB.literal(name.substring(0, at))
                 + ", @host = " + DatabaseServer.MARIADB.literal(name.substring(at + 1))

@@ -1,5 +1,6 @@
 package dev.suil.internal.types.database;
 
+import dev.suil.internal.support.data.DigestedIfSet;
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
@@ -48,7 +49,12 @@ public record MariadbUserType(
                 withAbsent = true)
         boolean revoke,
 
-        @Description("Remove the user. Default: no.") boolean absent)
+        @Description("Remove the user. Default: no.") boolean absent,
+
+        @Description("The hosts from which the user connects now. This account is then removed, unless it still defines a"
+                + " view, trigger, routine or event.")
+        @DigestedIfSet
+        Optional<List<String>> replacedBy)
         implements ResourceType, BuiltInResource, IdleFields, Partial {
 
     private static final DatabaseServer SERVER = DatabaseServer.MARIADB;
@@ -82,9 +88,34 @@ public record MariadbUserType(
         DatabaseEdit.checkName(Messages.text("Check.user"), name, 128);
         password = password.filter(given -> given.size() > 0);
         privileges = privileges.map(MariadbPrivileges::levels);
-        if (SYSTEM.contains(name) && (absent || privileges.isPresent())) {
+        if (SYSTEM.contains(name) && (absent || privileges.isPresent() || replacedBy.isPresent())) {
             throw new BadResource(Messages.text("MariadbUserType.systemUser", name));
         }
+        if (isUnused(name, replacedBy)) {
+            password = Optional.empty();
+            privileges = lendsRights(name, replacedBy) ? privileges : Optional.empty();
+        }
+    }
+
+    public MariadbUserType(
+            String name,
+            Optional<Bytes> password,
+            Optional<Map<String, String>> privileges,
+            boolean revoke,
+            boolean absent) {
+        this(name, password, privileges, revoke, absent, Optional.empty());
+    }
+
+    /** MariaDB picks the most specific account, so the clients of a network still use an old account inside it. */
+    private static boolean isUnused(String name, Optional<List<String>> replacedBy) {
+        return replacedBy
+                .filter(hosts -> hosts.stream().noneMatch(host -> new MariadbHost(host).covers(MariadbHost.of(name))))
+                .isPresent();
+    }
+
+    /** A client also gets the rights on databases that its user has for a wider network, even if that account is locked. */
+    private static boolean lendsRights(String name, Optional<List<String>> replacedBy) {
+        return replacedBy.orElse(List.of()).stream().map(MariadbHost::new).anyMatch(MariadbHost.of(name)::covers);
     }
 
     private String quoted() {
@@ -123,12 +154,12 @@ public record MariadbUserType(
 
     @Override
     public Set<Fact<?, ?>> reads() {
-        return Set.of(fact());
+        return absent || replacedBy.isPresent() ? Set.of(fact(), MariadbDefiners.fact(name)) : Set.of(fact());
     }
 
     @Override
     public Footprint footprint() {
-        if (absent) {
+        if (absent || isUnused(name, replacedBy) && !lendsRights(name, replacedBy)) {
             return Footprint.of(Claim.of(id()).removed(Removal.CLEARED));
         }
         MariadbUserRemoval user = new MariadbUserRemoval(name);
@@ -144,7 +175,7 @@ public record MariadbUserType(
     /** A restored dump, or an administrator, can bring back what the data does not give. */
     @Override
     public List<String> warnings(Facts facts) {
-        if (!revoke || absent || SYSTEM.contains(name) || !facts.has(fact())) {
+        if (!revoke || absent || replacedBy.isPresent() || SYSTEM.contains(name) || !facts.has(fact())) {
             return List.of();
         }
         Entry is = facts.get(fact());
@@ -171,8 +202,21 @@ public record MariadbUserType(
     public Work work(Facts facts, boolean force) {
         Entry is = facts.get(fact());
         DatabaseEdit edit = new DatabaseEdit("user", name, fact(), facts, force);
-        if (absent) {
+        Optional<CharSequence> defined = MariadbDefiners.of(name, facts).filter(any -> is.exists());
+        if (absent || replacedBy.isPresent() && defined.isEmpty()) {
+            defined.ifPresent(objects -> edit.risk(Message.of("MariadbDefiners.dropped", objects, name)));
             return edit.remove("DROP USER IF EXISTS " + quoted() + ";");
+        } else if (isUnused(name, replacedBy)) {
+            if (!MariadbUserRemoval.isClosed(is)) {
+                MariadbUserRemoval user = new MariadbUserRemoval(name);
+                edit.lock(
+                        Message.of("MariadbDefiners.locked", defined.orElseThrow()),
+                        user.lock() + (lendsRights(name, replacedBy) ? "" : user.endSessions() + "DELIMITER ;"),
+                        MariadbUserRemoval::locked);
+            }
+            announceRevoked(edit, is);
+            privileges.ifPresent(all -> MariadbPrivileges.set(edit, is, quoted(), all));
+            return edit.plan();
         }
         Optional<String> hash = password.flatMap(secret -> DatabasePassword.mariadb(secret, is));
         String login = hash.map(other -> "BY PASSWORD '" + other + "'").orElse("VIA unix_socket");
@@ -182,13 +226,17 @@ public record MariadbUserType(
                     NO_LOG + "ALTER USER " + quoted() + " IDENTIFIED " + login + " /*M!100402 ACCOUNT UNLOCK */;",
                     then -> then.with("digest", Set.of()).with("plugin", Set.of(hash.isEmpty() ? SOCKET : NATIVE)));
         }
+        announceRevoked(edit, is);
+        hash.ifPresent(other -> setPassword(edit, is, other));
+        privileges.ifPresent(all -> MariadbPrivileges.set(edit, is, quoted(), all));
+        return edit.plan();
+    }
+
+    private void announceRevoked(DatabaseEdit edit, Entry is) {
         if (revoke && privileges.isPresent()) {
             MariadbPrivileges.reduced(is, privileges.get())
                     .forEach(level -> edit.risk(DatabaseEdit.accessEnds(level, id())));
         }
-        hash.ifPresent(other -> setPassword(edit, is, other));
-        privileges.ifPresent(all -> MariadbPrivileges.set(edit, is, quoted(), all));
-        return edit.plan();
     }
 
     /** Keeps the login method if the hash is for it. Always keeps socket authentication, which suil itself uses. */

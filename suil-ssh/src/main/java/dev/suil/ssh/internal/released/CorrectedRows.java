@@ -1,5 +1,10 @@
 package dev.suil.ssh.internal.released;
 
+import java.util.HashMap;
+import java.util.Map;
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Step;
+import dev.suil.internal.types.database.MariadbUserType;
 import dev.suil.internal.declared.BuiltInHandlers;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.module.declare.Handlers;
@@ -31,7 +36,8 @@ public record CorrectedRows(SavedPlan plan, NodePlan planned, UnaryOperator<Stri
             Set.of("OpenSecret.readable", "MountResource.hides", "PackageRemoval.shared");
 
     /** Returns {@code now} without these risks, and without the upgrades that a new pin or source of apt may bring. */
-    public PlannedNode asSaved(PlannedNode now, PlannedNode saved) {
+    public PlannedNode asSaved(PlannedNode today, PlannedNode saved) {
+        PlannedNode now = isUpTo060() ? withAccountsAsSaved(today, saved) : today;
         if (!isOlder(plan)) {
             return isUpTo060() ? withoutRiskOfDownloads(now) : now;
         }
@@ -123,6 +129,38 @@ public record CorrectedRows(SavedPlan plan, NodePlan planned, UnaryOperator<Stri
         ReleasedPlan.risks(planned.modules(), step -> true, risk -> risk.is("Downloads.notOwn"), wording)
                 .forEach(risks::remove);
         return PlanCopies.of(now, now.resources(), now.handlers(), risks);
+    }
+
+    /** Up to 0.6.0, the module {@code mariadb} dropped an old account with other fields, and no risk named a definer. */
+    private PlannedNode withAccountsAsSaved(PlannedNode now, PlannedNode saved) {
+        Set<String> dropped = planned.resources().stream()
+                .filter(step -> step.declared().resource() instanceof MariadbUserType user
+                        && user.replacedBy().isPresent()
+                        && Step.of(step).changes(StepChange.Aspect.REMOVAL))
+                .map(step -> step.id().toString())
+                .collect(Collectors.toSet());
+        Map<String, @Nullable String> digests = new HashMap<>();
+        saved.resources().stream()
+                .filter(step -> dropped.contains(step.resource()))
+                .forEach(step -> digests.put(step.resource(), step.digest()));
+        List<String> risks = new ArrayList<>(now.risks());
+        ReleasedPlan.risks(
+                        planned.modules(),
+                        step -> true,
+                        risk -> risk.is("MariadbDefiners.dropped") || risk.is("MariadbDefiners.revoked"),
+                        wording)
+                .forEach(risks::remove);
+        return PlanCopies.of(
+                now,
+                now.resources().stream()
+                        .map(step -> PlanCopies.of(
+                                step,
+                                step.changes(),
+                                step.undecided(),
+                                digests.getOrDefault(step.resource(), step.digest())))
+                        .toList(),
+                now.handlers(),
+                risks);
     }
 
     private boolean isUpTo060() {
