@@ -3,10 +3,13 @@ items:
 edits: |
   mariadb_user: a@localhost, password: (a|b), privileges: {a.*: (SELECT|INSERT)}, revoke: (no|yes)
   mariadb_user: a@localhost, (password: a|absent: yes)
+  mariadb_user: a@192.0.2.1, password: a, (revoke: no|replaced_by: [localhost])
 host_edits: |
   mariadb_user: NAME@localhost, password: (a|b), privileges: {shop.*: (SELECT|INSERT)}, revoke: (no|yes)
     before: mariadb_runs
   mariadb_user: NAME@localhost, (password: a|absent: yes)
+    before: mariadb_runs
+  mariadb_user: NAME@192.0.2.1, password: a, (revoke: no|replaced_by: [localhost])
     before: mariadb_runs
 before_example: |
   apt-get install -y -q mariadb-server
@@ -74,6 +77,8 @@ steps:
   - resources:
       - mariadb_user: [types_shop, types_monitor@127.0.0.%, daemon, types_gone, "@localhost"]
         absent: true
+      - mariadb_user: types_shop@192.0.2.1
+        replaced_by: [localhost]
       - mariadb_database: my_types
         absent: true
         remove_data: true

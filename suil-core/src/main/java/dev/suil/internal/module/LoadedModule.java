@@ -81,6 +81,11 @@ public interface LoadedModule {
         return List.of();
     }
 
+    /** Warnings about its code that only a plan shows, so that they do not fail {@code validate --strict}. */
+    default List<Problem> planWarnings() {
+        return List.of();
+    }
+
     /** Warnings about the module with one node's configuration, such as a {@code var} that hides data. */
     default List<Problem> warnings(Mapping configuration) {
         return List.of();

@@ -1,5 +1,6 @@
 package dev.suil.internal.plan;
 
+import java.util.function.Consumer;
 import dev.suil.SuilException;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.declared.LateItem;
@@ -107,6 +108,8 @@ public final class Planner {
     /** Null to take every condition as it was read. */
     private @Nullable OpenConditions conditions;
 
+    private Consumer<DueChange> watcher = change -> {};
+
     /** @param applied true if operations have changed the node since the facts about needs were read */
     private Planner(
             List<Desired> desired,
@@ -166,7 +169,19 @@ public final class Planner {
             Facts facts,
             Set<HandlerRef> pending,
             OpenConditions conditions) {
+        return plan(desired, parts, facts, pending, conditions, change -> {});
+    }
+
+    /** @param watcher gets each change that is due, in order */
+    public static NodePlan plan(
+            List<Desired> desired,
+            List<ModulePart> parts,
+            Facts facts,
+            Set<HandlerRef> pending,
+            OpenConditions conditions,
+            Consumer<DueChange> watcher) {
         Planner planner = new Planner(desired, parts, facts, pending, null, false);
+        planner.watcher = watcher;
         planner.conditions = conditions;
         return planner.plan();
     }
@@ -406,6 +421,9 @@ public final class Planner {
         }
         if (isDue) {
             foresee(plan, false);
+        }
+        if (isDue && recheckedAfter == null) {
+            watcher.accept(new DueChange(item, plan));
         }
         if (conditions != null) {
             conditions.planned(publicly, isDue);

@@ -44,7 +44,9 @@ properties:
     type: array
     items: {$ref: "#/$defs/address"}
   clients:
-    description: All clients that can connect, collected from `allow` and each host's `from`. There is no need to change it.
+    description: >-
+      All clients that can connect, collected from `allow` and each host's `from`. There is no need to change it. The
+      accounts of a former client are dropped, or only locked while they define a view, trigger, routine or event.
     type: array
     items: {$ref: "#/$defs/address"}
 $defs:

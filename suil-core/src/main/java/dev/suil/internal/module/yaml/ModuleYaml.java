@@ -51,15 +51,19 @@ import org.jspecify.annotations.Nullable;
  * @param items the resources, in order
  * @param handlers the module's own handlers, by name
  * @param supports the systems that it is made for
+ * @param templateKeys a warning for each key that looks like a template
  */
 record ModuleYaml(
         List<NamedFact> facts,
         List<ModuleVariable> vars,
         List<YamlItem> items,
         Map<String, Handler> handlers,
-        Supports supports) {
+        Supports supports,
+        List<Problem> templateKeys) {
 
     static final String FILE = ModuleFolder.YAML;
+
+    private static final Pattern TEMPLATE = Pattern.compile("\\{\\{.*}}|\\{%.*%}");
 
     ModuleYaml {
         facts = List.copyOf(facts);
@@ -117,7 +121,7 @@ record ModuleYaml(
                                 Messages.text("ModuleYaml.expectedMapping", Kinds.one(value)))
                         .withHint(Messages.text("ModuleYaml.startWithResources")));
             }
-            return new ModuleYaml(List.of(), List.of(), List.of(), Map.of(), Supports.ALL);
+            return new ModuleYaml(List.of(), List.of(), List.of(), Map.of(), Supports.ALL, List.of());
         }
         unknownKeys(mapping.entries(), problems);
         Value dialect = mapping.entries().get("templates");
@@ -137,7 +141,27 @@ record ModuleYaml(
                 definitions.vars(mapping.entries().get("vars")),
                 items.read(mapping.entries().get(ModuleKeys.ITEMS)),
                 handlers,
-                new SupportsReader(problems).read(mapping.entries().get("supports")));
+                new SupportsReader(problems).read(mapping.entries().get("supports")),
+                templateKeys(mapping).toList());
+    }
+
+    private static Stream<Problem> templateKeys(Value value) {
+        if (value instanceof Sequence list) {
+            return list.items().stream().flatMap(ModuleYaml::templateKeys);
+        }
+        Entries<Value> entries = value instanceof Mapping mapping ? mapping.entries() : Entries.empty();
+        List<Problem> found = new ArrayList<>();
+        for (int i = 0; i < entries.size(); i++) {
+            if (TEMPLATE.matcher(entries.key(i)).find()) {
+                found.add(Problem.of(
+                                ProblemCode.MODULE_TEMPLATE,
+                                entries.keyOrigin(i),
+                                Messages.text("ModuleYaml.templateKey", entries.key(i)))
+                        .withHint(Messages.text("ModuleYaml.templateKeyHint")));
+            }
+            templateKeys(entries.value(i)).forEach(found::add);
+        }
+        return found.stream();
     }
 
     /** Describes the file if it is empty, or else a {@code resources:} without a value, unless it was so before. */

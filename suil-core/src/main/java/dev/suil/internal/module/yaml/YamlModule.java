@@ -111,6 +111,11 @@ record YamlModule(
     }
 
     @Override
+    public List<Problem> planWarnings() {
+        return yaml.templateKeys();
+    }
+
+    @Override
     public List<Problem> warnings(Mapping configuration) {
         List<Problem> warnings =
                 new ArrayList<>(templates.isJinja() ? keys.get().trueWords(configuration) : List.of());

@@ -1,5 +1,6 @@
 package dev.suil.internal.plan.node;
 
+import dev.suil.internal.plan.DueChange;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.plan.ModulePart;
 import dev.suil.internal.plan.OldArchiveFiles;
@@ -68,7 +69,8 @@ public final class NodePlanner {
             Facts facts,
             Leftovers leftovers,
             List<Problem> narrowed,
-            List<String> dependencies) {}
+            List<String> dependencies,
+            List<DueChange> changes) {}
 
     public NodePlanner(PlanScope scope, DeclaredNode declared) {
         this.scope = scope;
@@ -112,7 +114,8 @@ public final class NodePlanner {
         List<Desired> wanted = built.apply(desired, first);
         OpenConditions conditions = new OpenConditions();
         List<ModulePart> parts = RepositoriesFirst.parts(wanted, first);
-        NodePlan plan = Planner.plan(wanted, parts, first, pending, conditions);
+        List<DueChange> changes = new ArrayList<>();
+        NodePlan plan = Planner.plan(wanted, parts, first, pending, conditions, changes::add);
         NodePlan due = plan.without(conditions.notDue());
 
         // Some questions are worth asking only about what changes.
@@ -146,7 +149,8 @@ public final class NodePlanner {
                 facts,
                 leftovers,
                 narrowed,
-                beforeRemoving.stream().map(fact -> fact.key().toString()).toList());
+                beforeRemoving.stream().map(fact -> fact.key().toString()).toList(),
+ List.copyOf(changes));
     }
 
     private static NodePlan withNotes(NodePlan plan, List<String> more) {

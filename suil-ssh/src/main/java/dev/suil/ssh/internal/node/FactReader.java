@@ -113,6 +113,21 @@ public final class FactReader {
         }
     }
 
+    /**
+     * Reads only {@code asked}, and does not keep the answers, so that they affect no plan.
+     *
+     * @throws FactException if one of them cannot be read
+     */
+    public Facts aside(Set<Fact<?, ?>> asked) throws TransportException {
+        List<FactBatch<?, ?>> batches = FactBatch.of(asked);
+        List<Answer> answers = read(batches.stream().map(FactBatch::section).toList());
+        Map<Fact<?, ?>, Object> read = new HashMap<>();
+        for (int i = 0; i < batches.size(); i++) {
+            read.putAll(batches.get(i).parse(answers.get(i)));
+        }
+        return Facts.of(read);
+    }
+
     /** Rereads {@code asked} through the apply channel; empty if the host cannot answer one of them. */
     public Optional<Facts> tryAgain(Set<Fact<?, ?>> asked, ApplyChannel channel) throws TransportException {
         try {

@@ -95,8 +95,11 @@ final class AfterApply {
         failures.add(resource.place() == null ? text : Messages.text("AfterApply.at", text, resource.place()));
         if (tried && resource.id().type().equals("command")) {
             @Nullable Object creates = resource.declared().fields().get("creates");
+            Set<String> fields = resource.declared().fields().keySet();
+            boolean lacksVariables =
+                    fields.contains("environment") && (fields.contains("unless") || fields.contains("only_if"));
             hint = creates == null
-                    ? Messages.text("AfterApply.conditionHint")
+                    ? Messages.text(lacksVariables ? "AfterApply.environmentHint" : "AfterApply.conditionHint")
                     : Messages.text("AfterApply.createsHint", creates);
         }
     }

@@ -1,5 +1,7 @@
 package dev.suil.ssh.internal.node.plan;
 
+import dev.suil.internal.plan.pitfall.Outlook;
+import dev.suil.internal.plan.pitfall.Pitfalls;
 import dev.suil.SuilException;
 import dev.suil.internal.host.SimulatedHost;
 import dev.suil.internal.plan.FormerOrder;
@@ -57,6 +59,7 @@ public final class Planning {
         boolean afterPending = found.probe().memory().after()
                 && ResolvedRun.of(context.directory()).after(found.node()).isPresent();
         warn(found, planned, work);
+        warnOfPitfalls(found, planned, work);
         Consent consent = new Consent(session, found, planned);
         PlanReview review = new PlanReview(session, found.node());
         PlanReporter.Reported reported = new PlanReporter(
@@ -135,6 +138,18 @@ public final class Planning {
                         .noneMatch(leftover -> PlanReporter.shown(leftover).matches(pattern)))
                 .forEach(pattern ->
                         session.notice(NoticeCode.WORKSPACE, Messages.text("Planning.overrulesNothing", pattern)));
+    }
+
+    private void warnOfPitfalls(Inspection found, NodePlanner.Result planned, NodePlan work) throws TransportException {
+        Pitfalls<TransportException> pitfalls = new Pitfalls<>(
+                planned.desired(), new Outlook<>(planned.changes(), planned.facts(), session.reader()::aside));
+        pitfalls.misleading().forEach(text -> session.notice(NoticeCode.NOT_IN_FORCE, text));
+        pitfalls.failing().forEach(text -> session.notice(NoticeCode.MAY_FAIL, text));
+        context.declarer().touched(found.node()).stream()
+                .filter(module -> !work.problems().isEmpty()
+                        || work.modules().stream().anyMatch(part -> part.module().equals(module.name()) && !part.isEmpty()))
+                .flatMap(module -> module.planWarnings().stream())
+                .forEach(warning -> session.notice(NoticeCode.WORKSPACE, warning.toString()));
     }
 
     private void refuse(Inspection found, NodePlanner.Result planned, NodePlan work) throws NodeFailure {

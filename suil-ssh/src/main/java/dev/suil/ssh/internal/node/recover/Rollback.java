@@ -269,7 +269,7 @@ record Rollback(NodeSession session, CheckedPlan plan, OperationRunner runner, B
                             crash -> report.failed(watch.cause("handler " + name.name(), crash)),
                             () -> report.ran(name));
         }
-        updatePending(restored);
+        updatePending(restored, report);
     }
 
     /** The services that a handler may leave down. Only suil's own reload and restart are sure to start theirs. */
@@ -326,7 +326,7 @@ record Rollback(NodeSession session, CheckedPlan plan, OperationRunner runner, B
     }
 
     /** A handler such as a build, which has worked on files that are gone, must run again. The others are not needed. */
-    private void updatePending(List<JournalEntry> restored) throws TransportException, ApplyRefusedException {
+    private void updatePending(List<JournalEntry> restored, RollbackReport report) throws TransportException, ApplyRefusedException {
         for (HandlerRef handler : restored.stream()
                 .flatMap(entry -> entry.resource().notifies().stream())
                 .distinct()
@@ -335,6 +335,12 @@ record Rollback(NodeSession session, CheckedPlan plan, OperationRunner runner, B
                     && runner.journal().recentHandlers().stream()
                             .anyMatch(run -> run.handler().handler().equals(handler))) {
                 runner.channel().makePending(handler);
+                if (Desired.handler(blame.units().desired(), handler).isPresent()
+                        && Desired.owner(blame.units().desired(), handler).isEmpty()
+                        && blame.units().desired().stream()
+                                .noneMatch(module -> module.ready() && module.module().equals(handler.module()))) {
+                    report.add(Messages.text("Rollback.notAgain", handler.name()));
+                }
             } else if (blame.changed()
                             .noneMatch(entry -> entry.resource().notifies().contains(handler))
                     && !plan.found().probe().pending().contains(handler)) {
