@@ -3,13 +3,13 @@ items:
 edits: |
   mariadb_user: a@localhost, password: (a|b), privileges: {a.*: (SELECT|INSERT)}, revoke: (no|yes)
   mariadb_user: a@localhost, (password: a|absent: yes)
-  mariadb_user: a@192.0.2.1, password: a, (revoke: no|replaced_by: [localhost])
+  mariadb_user: a@192.0.2.1, replaced_by: (192.0.2.%|192.0.%)
 host_edits: |
   mariadb_user: NAME@localhost, password: (a|b), privileges: {shop.*: (SELECT|INSERT)}, revoke: (no|yes)
     before: mariadb_runs
   mariadb_user: NAME@localhost, (password: a|absent: yes)
     before: mariadb_runs
-  mariadb_user: NAME@192.0.2.1, password: a, (revoke: no|replaced_by: [localhost])
+  mariadb_user: NAME@192.0.2.1, password: a, (revoke: no|replaced_by: localhost)
     before: mariadb_runs
 before_example: |
   apt-get install -y -q mariadb-server

@@ -44,7 +44,8 @@ final class RealNodesPitfallsTest {
         String other = "{postgresql_database: other, owner: b}";
         apply(users, "{postgresql_database: shop, owner: a}", other);
         assertThat(plan(users, "{postgresql_database: shop, owner: b}", other)).doesNotContain("warning");
-        assertThat(psql("a", "CREATE TABLE t (n serial); CREATE VIEW v AS TABLE t")).isEmpty();
+        assertThat(psql("a", "CREATE TABLE t (n serial); CREATE VIEW v AS TABLE t"))
+                .isEmpty();
         assertThat(plan("{postgresql_user: d, member_of: [a]}", "{postgresql_database: shop, owner: d}"))
                 .doesNotContain("warning");
 
@@ -162,7 +163,9 @@ final class RealNodesPitfallsTest {
             declared += ", " + warning("before this item: (\\{.*?}(, \\{.*?})*)", declared, item) + ", " + item;
         }
         assertThat(apply(declared)).doesNotContain("warning");
-        assertThat(shell("runuser -l fresh -c 'mkdir .local/a .local/share/a' && runuser -l old -c 'mkdir opt/a src/a' && echo yes"))
+        assertThat(
+                        shell(
+                                "runuser -l fresh -c 'mkdir .local/a .local/share/a' && runuser -l old -c 'mkdir opt/a src/a' && echo yes"))
                 .isEqualTo("yes");
     }
 
@@ -179,7 +182,8 @@ final class RealNodesPitfallsTest {
         assertThat(shown).contains("modules/m/module.yaml:1:", "the key '{{ item }}' looks like a template");
         assertThat(site.suil().line("suil validate --strict").all()).doesNotContain("looks like");
 
-        assertThat(apply(database, user.formatted(found("such as (\".*?\")", shown)))).doesNotContain("looks like");
+        assertThat(apply(database, user.formatted(found("such as (\".*?\")", shown))))
+                .doesNotContain("looks like");
         assertThat(psql("a", "SELECT count(*) FROM t")).isEqualTo("0");
     }
 
@@ -208,10 +212,13 @@ final class RealNodesPitfallsTest {
                 """;
         site.file("modules/m/module.yaml", module.formatted("good", "")).apply("--all");
         site.file("modules/m/module.yaml", module.formatted("bad", ""));
-        String step = found("'install' ran with the new files.*? handler '(.*?)'", attempt().all().replaceAll("\\s+", " "));
+        String step = found(
+                "'install' ran with the new files.*? handler '(.*?)'",
+                attempt().all().replaceAll("\\s+", " "));
         assertThat(shell("systemctl is-active app; :")).isNotEqualTo("active");
 
-        site.file("modules/m/module.yaml", module.formatted("good", ", " + step)).apply("--all");
+        site.file("modules/m/module.yaml", module.formatted("good", ", " + step))
+                .apply("--all");
         shell("systemctl reset-failed; systemctl start app");
         site.file("modules/m/module.yaml", module.formatted("bad", ", " + step));
         assertThat(attempt().all()).contains("went back").doesNotContain("go_back");
@@ -256,7 +263,9 @@ final class RealNodesPitfallsTest {
     }
 
     private SuilCommand.Result attempt(String... options) {
-        return site.suil().line("suil " + String.join(" ", ExampleSite.applyArguments("--all")) + " " + String.join(" ", options));
+        return site.suil()
+                .line("suil " + String.join(" ", ExampleSite.applyArguments("--all")) + " "
+                        + String.join(" ", options));
     }
 
     private String shell(String line) {

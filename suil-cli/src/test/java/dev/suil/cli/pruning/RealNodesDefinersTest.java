@@ -52,7 +52,8 @@ final class RealNodesDefinersTest {
         assertThat(remote("shop", "x", "DO 0")).contains("Access denied");
         assertThat(local("shop", "x", USE)).isEqualTo("yes");
         root("SET GLOBAL event_scheduler = 1");
-        RealNodes.await("the event", () -> !root("SELECT 1 FROM log WHERE n = 2").isEmpty());
+        RealNodes.await(
+                "the event", () -> !root("SELECT 1 FROM log WHERE n = 2").isEmpty());
         root("SET GLOBAL event_scheduler = 0");
 
         String changed = SHOP.replace("password: x", "password: y");
@@ -103,7 +104,7 @@ final class RealNodesDefinersTest {
         assertThat(remote("shop", "y", "DO 0")).contains("Access denied");
 
         root("DROP DATABASE shop");
-        apply(allow, changed);
+        assertThat(apply(allow, changed)).contains("- mariadb_user shop@" + address + " user: present");
         assertThat(accounts()).doesNotContain(address);
         assertThat(remote("shop", "y", "DO 0")).isEqualTo("yes");
     }

@@ -1,6 +1,5 @@
 package dev.suil.internal.plan;
 
-import java.util.function.Consumer;
 import dev.suil.SuilException;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.declared.LateItem;
@@ -49,6 +48,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;

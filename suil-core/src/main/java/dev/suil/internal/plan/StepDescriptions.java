@@ -14,6 +14,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.PredictedAccess;
+import dev.suil.internal.types.database.MariadbUserType;
 import dev.suil.internal.types.edit.EditResource;
 import dev.suil.internal.types.packages.RestartResource;
 import dev.suil.plan.PlannedHandler;
@@ -104,9 +105,10 @@ public final class StepDescriptions {
             // A resource that only removes other objects, as a purged folder does, still claims its own.
             boolean goes = !changes.isEmpty()
                     && changes.get(0).aspect() == Aspect.REMOVAL
-                    && own.footprint().claims().stream()
-                            .allMatch(claim -> claim.removal().equals(Removal.CLEARED)
-                                    || claim.removal().equals(Removal.NONE));
+                    && (own instanceof MariadbUserType
+                            || own.footprint().claims().stream()
+                                    .allMatch(claim -> claim.removal().equals(Removal.CLEARED)
+                                            || claim.removal().equals(Removal.NONE)));
             return runs ? Kind.RUN : goes ? Kind.REMOVE : builtIn.isCreatedBy(changes) ? Kind.CREATE : Kind.CHANGE;
         }
         Aspect first = changes.isEmpty() ? Aspect.OTHER : ofCustomType(changes.get(0));

@@ -1,7 +1,7 @@
 package dev.suil.internal.plan.node;
 
-import dev.suil.internal.plan.DueChange;
 import dev.suil.internal.declared.Desired;
+import dev.suil.internal.plan.DueChange;
 import dev.suil.internal.plan.ModulePart;
 import dev.suil.internal.plan.OldArchiveFiles;
 import dev.suil.internal.plan.OpenConditions;
@@ -150,7 +150,7 @@ public final class NodePlanner {
                 leftovers,
                 narrowed,
                 beforeRemoving.stream().map(fact -> fact.key().toString()).toList(),
- List.copyOf(changes));
+                List.copyOf(changes));
     }
 
     private static NodePlan withNotes(NodePlan plan, List<String> more) {

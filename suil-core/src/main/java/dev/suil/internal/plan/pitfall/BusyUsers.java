@@ -22,14 +22,17 @@ final class BusyUsers {
         List<String> warnings = new ArrayList<>();
         Set<String> stopped = new HashSet<>();
         for (DueChange change : outlook.changes()) {
-            if (change.resource() instanceof SystemdServiceResource service && Boolean.FALSE.equals(service.running())) {
+            if (change.resource() instanceof SystemdServiceResource service
+                    && Boolean.FALSE.equals(service.running())) {
                 stopped.add(service.unit());
             } else if (change.resource() instanceof UserResource user
                     && (change.changes("home") || change.changes("uid"))
                     && outlook.before(0).get(UsersSource.of(user.name(), false)).exists()) {
                 Fact<String, UserActivity.Activity> fact = new Fact<>(UserActivity.INSTANCE, user.name());
                 UserActivity.Activity runs = outlook.now(List.of(fact)).get(fact);
-                List<String> units = runs.units().stream().filter(unit -> !stopped.contains(unit)).toList();
+                List<String> units = runs.units().stream()
+                        .filter(unit -> !stopped.contains(unit))
+                        .toList();
                 if (!runs.processes().isEmpty() && (runs.units().isEmpty() || !units.isEmpty())) {
                     String end = Sh.words(List.of("pkill", "-U", user.name()));
                     warnings.add(Pitfalls.warning(

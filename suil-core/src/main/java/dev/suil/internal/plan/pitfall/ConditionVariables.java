@@ -30,7 +30,9 @@ final class ConditionVariables {
         }
         List<String> warnings = new ArrayList<>();
         for (Fact<?, ?> fact : item.declared().resource().reads()) {
-            if (fact.key() instanceof CommandCheck.Succeeds check && facts.has(fact) && facts.get(fact).equals(false)) {
+            if (fact.key() instanceof CommandCheck.Succeeds check
+                    && facts.has(fact)
+                    && facts.get(fact).equals(false)) {
                 String field = check.command().equals(command.when().unless()) ? "unless" : "only_if";
                 command.run().environment().keySet().stream()
                         .filter(name -> lacks(String.join(" ", check.command().words()), name))
@@ -44,11 +46,15 @@ final class ConditionVariables {
     private static boolean lacks(String condition, String name) {
         boolean needed = OF_USER_BUS.contains(name)
                 && USER_BUS.matcher(condition).find()
-                        && !condition.matches("(?s).*(XDG_RUNTIME_DIR=|DBUS_SESSION_BUS_ADDRESS=| -M| --machine).*");
-        needed |= Pattern.compile("\\$(" + name + "\\b|\\{" + name + "})").matcher(condition).find();
+                && !condition.matches("(?s).*(XDG_RUNTIME_DIR=|DBUS_SESSION_BUS_ADDRESS=| -M| --machine).*");
+        needed |= Pattern.compile("\\$(" + name + "\\b|\\{" + name + "})")
+                .matcher(condition)
+                .find();
         // A condition can also read the variable from a file.
         return needed
                 && !ALWAYS_SET.contains(name)
-                && !Pattern.compile("\\b" + name + "=|(^|[;&(]\\s*)([.]|source) ").matcher(condition).find();
+                && !Pattern.compile("\\b" + name + "=|(^|[;&(]\\s*)([.]|source) ")
+                        .matcher(condition)
+                        .find();
     }
 }

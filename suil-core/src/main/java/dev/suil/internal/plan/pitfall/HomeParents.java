@@ -58,12 +58,16 @@ record HomeParents<E extends Exception>(Outlook<E> outlook, List<Desired> desire
         for (int i = 0; i < outlook.changes().size(); i++) {
             DueChange change = outlook.changes().get(i);
             Optional<String> folder = folder(change.resource());
-            if (folder.isPresent() && !(change.item().applied() instanceof RunAs other && !other.user().equals("root"))) {
+            if (folder.isPresent()
+                    && !(change.item().applied() instanceof RunAs other
+                            && !other.user().equals("root"))) {
                 suspects.addAll(suspects(change.item(), folder.get(), outlook.before(i), newHomes, brought));
             }
             if (change.resource() instanceof UserResource user
                     && user.create().home()
-                    && !outlook.before(i).get(UsersSource.of(user.name(), false)).exists()) {
+                    && !outlook.before(i)
+                            .get(UsersSource.of(user.name(), false))
+                            .exists()) {
                 newHomes.put(Objects.requireNonNullElse(user.home(), "/home/" + user.name()), user.name());
             } else if (!(change.resource() instanceof DirectoryResource)) {
                 folder.ifPresent(brought::add);
@@ -73,7 +77,8 @@ record HomeParents<E extends Exception>(Outlook<E> outlook, List<Desired> desire
         List<String> warnings = new ArrayList<>();
         for (Suspect one : suspects) {
             List<String> parents = one.parents.stream()
-                    .filter(parent -> !one.isNew || !now.get(one.inSkeleton(parent)).exists())
+                    .filter(parent ->
+                            !one.isNew || !now.get(one.inSkeleton(parent)).exists())
                     .toList();
             if (!parents.isEmpty() && (one.isNew || one.home.equals(homeOf(one.user, now)))) {
                 String items = parents.stream()

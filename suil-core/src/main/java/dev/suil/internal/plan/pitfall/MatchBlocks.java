@@ -56,7 +56,10 @@ final class MatchBlocks {
         if (Character.isWhitespace(setting.charAt(0)) || MATCH.matcher(setting).matches()) {
             return Optional.empty();
         }
-        int at = file.lastIndexOf(edit.markers().isEmpty() ? setting : TextLines.bytesOf(edit.markers().get(0)));
+        int at = file.lastIndexOf(
+                edit.markers().isEmpty()
+                        ? setting
+                        : TextLines.bytesOf(edit.markers().get(0)));
         while (at >= 0 && !MATCH.matcher(file.get(at)).matches()) {
             at--;
         }
@@ -64,7 +67,8 @@ final class MatchBlocks {
                 ? block.anchor().after()
                 : edit.edit() instanceof LineEdit line ? line.anchor().after() : null;
         return Optional.of(at)
-                .filter(found -> found >= 0 && !MATCH_ALL.matcher(file.get(found)).matches())
+                .filter(found ->
+                        found >= 0 && !MATCH_ALL.matcher(file.get(found)).matches())
                 .filter(found -> after == null || !Ere.finding("after", after).test(file.get(found)));
     }
 

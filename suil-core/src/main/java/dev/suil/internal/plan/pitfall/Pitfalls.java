@@ -46,8 +46,8 @@ public record Pitfalls<E extends Exception>(List<Desired> desired, Outlook<E> ou
         }
         Facts now = outlook.now(owners.keySet().stream().map(OwnerChange::fact).toList());
         List<String> warnings = new ArrayList<>();
-        owners.forEach((one, item) ->
-                one.warning(now.get(one.fact()), outlook.atTheEnd()).ifPresent(text -> warnings.add(warning(item, text))));
+        owners.forEach((one, item) -> one.warning(now.get(one.fact()), outlook.atTheEnd())
+                .ifPresent(text -> warnings.add(warning(item, text))));
         return warnings;
     }
 

@@ -1,6 +1,5 @@
 package dev.suil.internal.plan.pitfall;
 
-import java.util.Collections;
 import dev.suil.internal.plan.DueChange;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Check;
@@ -13,6 +12,7 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.ResourceType;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -53,15 +53,23 @@ final class SudoAliases<E extends Exception> {
         SudoAliases<E> aliases = new SudoAliases<>(outlook);
         outlook.now(List.of(content(MAIN), children(MAIN + ".d")));
         aliases.visit(MAIN, false);
+        if (!aliases.afterApply(MAIN, outlook.now(List.of()).get(content(MAIN))).exists()) {
+            // The package brings a main file that includes this folder.
+            for (String file : aliases.filesIn(MAIN + ".d")) {
+                aliases.visit(file, false);
+            }
+        }
         return aliases.defining.entrySet().stream()
                 .filter(alias -> alias.getValue().size() > 1 && aliases.edited.contains(alias.getKey()))
-                .map(alias -> Messages.text("SudoAliases.twice", alias.getKey(), String.join(" and ", alias.getValue())))
+                .map(alias ->
+                        Messages.text("SudoAliases.twice", alias.getKey(), String.join(" and ", alias.getValue())))
                 .toList();
     }
 
     private static boolean mayDefine(DueChange change) {
         return written(change).anyMatch(path -> {
-            String text = text((FileState) Objects.requireNonNull(change.work().predicted().get(content(path))));
+            String text = text(
+                    (FileState) Objects.requireNonNull(change.work().predicted().get(content(path))));
             return text.contains("_Alias") && ALIASES.matcher(text).find()
                     || path.startsWith(MAIN) && INCLUDE.matcher(text).find();
         });
@@ -70,7 +78,8 @@ final class SudoAliases<E extends Exception> {
     private static Stream<String> written(DueChange change) {
         return change.work().predicted().entrySet().stream()
                 .filter(one -> one.getValue() instanceof FileState file && file.isFile())
-                .flatMap(one -> one.getKey().key() instanceof FileKey key && one.getKey().equals(content(key.path()))
+                .flatMap(one -> one.getKey().key() instanceof FileKey key
+                                && one.getKey().equals(content(key.path()))
                         ? Stream.of(key.path())
                         : Stream.empty());
     }
@@ -95,7 +104,9 @@ final class SudoAliases<E extends Exception> {
             }
         }
         for (Matcher include = INCLUDE.matcher(text(then)); include.find(); ) {
-            String name = include.group(2) != null ? include.group(2) : include.group(3).replace("\\ ", " ");
+            String name = include.group(2) != null
+                    ? include.group(2)
+                    : include.group(3).replace("\\ ", " ");
             boolean isNew = newlyIncluded || is.isFile() && !text(is).contains(include.group());
             for (String named : resolved(path, name).stream().toList()) {
                 for (String file : include.group(1) == null ? List.of(named) : filesIn(named)) {

@@ -64,7 +64,8 @@ public record ValueDigest(UnaryOperator<String> strings, Predicate<RecordCompone
             Method accessor = component.getAccessor();
             try {
                 @Nullable Object value = accessor.trySetAccessible() ? accessor.invoke(record) : record.toString();
-                if (value != null && !value.equals(Optional.empty()) || !component.isAnnotationPresent(DigestedIfSet.class)) {
+                if (value != null && !value.equals(Optional.empty())
+                        || !component.isAnnotationPresent(DigestedIfSet.class)) {
                     values.add(value);
                 }
             } catch (ReflectiveOperationException e) {

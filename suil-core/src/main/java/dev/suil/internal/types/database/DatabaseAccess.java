@@ -21,7 +21,8 @@ final class DatabaseAccess {
         List<AccessChange> found = new ArrayList<>();
         for (StepChange change : changes) {
             ListChange rights = change.items();
-            if (change.aspect() == StepChange.Aspect.REMOVAL || Message.from("open").equals(change.from())) {
+            if (change.aspect() == StepChange.Aspect.REMOVAL
+                    || Message.from("open").equals(change.from())) {
                 found.add(AccessChange.of(Effect.ENDS, Way.ACCOUNT, who, ""));
             } else if (change.aspect() == StepChange.Aspect.CREATION
                     || Message.from(Account.CLOSED).equals(change.from())) {

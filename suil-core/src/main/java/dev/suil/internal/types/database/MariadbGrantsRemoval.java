@@ -1,7 +1,7 @@
 package dev.suil.internal.types.database;
 
-import dev.suil.internal.support.text.Message;
 import dev.suil.internal.step.Work;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
@@ -96,8 +96,7 @@ public record MariadbGrantsRemoval(MariadbUserRemoval of, String level, String d
         Work shown = defined.map(objects -> revoke.withRisk(Message.of("MariadbDefiners.revoked", objects, of.name())))
                 .orElse(revoke);
         return new Verdict(
-                same ? Work.nothing() : shown,
-                then.isEmpty() ? null : Messages.text("DatabaseThing.otherRights"));
+                same ? Work.nothing() : shown, then.isEmpty() ? null : Messages.text("DatabaseThing.otherRights"));
     }
 
     @Override

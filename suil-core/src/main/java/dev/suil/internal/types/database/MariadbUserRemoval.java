@@ -95,7 +95,8 @@ public record MariadbUserRemoval(String name) implements DatabaseObject, Account
         String sameUser = id().toString().substring(0, id().toString().lastIndexOf('@') + 1);
         return (isClosed(is) || past.going().contains(id().toString()))
                 && past.declared().stream()
-                        .noneMatch(key -> key.startsWith(sameUser) && MariadbHost.of(name).covers(MariadbHost.of(key)));
+                        .noneMatch(key ->
+                                key.startsWith(sameUser) && MariadbHost.of(name).covers(MariadbHost.of(key)));
     }
 
     String endSessions() {

@@ -1,9 +1,9 @@
 package dev.suil.internal.types.database;
 
-import dev.suil.internal.support.data.DigestedIfSet;
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
+import dev.suil.internal.support.data.DigestedIfSet;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -51,8 +51,9 @@ public record MariadbUserType(
 
         @Description("Remove the user. Default: no.") boolean absent,
 
-        @Description("The hosts from which the user connects now. This account is then removed, unless it still defines a"
-                + " view, trigger, routine or event.")
+        @Description(
+                "The hosts from which the user connects now. This account is then removed, unless it still defines a"
+                        + " view, trigger, routine or event.")
         @DigestedIfSet
         Optional<List<String>> replacedBy)
         implements ResourceType, BuiltInResource, IdleFields, Partial {
@@ -142,6 +143,16 @@ public record MariadbUserType(
                         .replace("@host@", SERVER.literal(name.substring(at + 1))));
     }
 
+    /** Whether it is to be dropped or locked, and nothing else of it is managed. */
+    private boolean goes() {
+        return absent || isUnused(name, replacedBy) && !lendsRights(name, replacedBy);
+    }
+
+    @Override
+    public Map<String, Object> fields(Map<String, Object> item) {
+        return replacedBy.isPresent() && goes() ? Map.of("mariadb_user", name, "absent", true) : item;
+    }
+
     @Override
     public List<Idle> idleFields() {
         return IdleFields.withAbsent(absent && revoke, "revoke");
@@ -159,7 +170,7 @@ public record MariadbUserType(
 
     @Override
     public Footprint footprint() {
-        if (absent || isUnused(name, replacedBy) && !lendsRights(name, replacedBy)) {
+        if (goes()) {
             return Footprint.of(Claim.of(id()).removed(Removal.CLEARED));
         }
         MariadbUserRemoval user = new MariadbUserRemoval(name);

@@ -23,15 +23,19 @@ public record OwnerChange(DatabaseServer server, String database, String from, S
               OR EXISTS (SELECT FROM pg_tablespace WHERE spcowner = old.oid)""";
 
     /** For an old owner from whom {@code REASSIGN OWNED} would take more than what is in this database. */
-    private static final String EACH_TABLE = "SELECT format('ALTER TABLE %%s OWNER TO %%I', oid::regclass, %s) FROM pg_class"
-            + " WHERE pg_get_userbyid(relowner) = %s AND relkind IN ('r', 'p', 'v', 'm') AND oid >= 16384 \\gexec";
+    private static final String EACH_TABLE =
+            "SELECT format('ALTER TABLE %%s OWNER TO %%I', oid::regclass, %s) FROM pg_class"
+                    + " WHERE pg_get_userbyid(relowner) = %s AND relkind IN ('r', 'p', 'v', 'm') AND oid >= 16384 \\gexec";
 
     /** @param before the facts before the apply */
     public static Optional<OwnerChange> of(PostgresqlDatabaseType resource, Facts before) {
         DatabaseServer server = resource.port().server();
-        String from = before.get(PostgresqlDatabaseType.fact(server, resource.name())).get("owner");
+        String from =
+                before.get(PostgresqlDatabaseType.fact(server, resource.name())).get("owner");
         return resource.owner()
-                .filter(to -> !from.isEmpty() && !to.equals(from) && !resource.removal().absent())
+                .filter(to -> !from.isEmpty()
+                        && !to.equals(from)
+                        && !resource.removal().absent())
                 .map(to -> new OwnerChange(server, resource.name(), from, to));
     }
 

@@ -1,14 +1,12 @@
 package dev.suil.ssh.internal.released;
 
-import java.util.HashMap;
-import java.util.Map;
-import dev.suil.internal.step.StepChange;
-import dev.suil.internal.step.Step;
-import dev.suil.internal.types.database.MariadbUserType;
 import dev.suil.internal.declared.BuiltInHandlers;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.module.declare.Handlers;
 import dev.suil.internal.state.prune.Removing;
+import dev.suil.internal.step.Step;
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.types.database.MariadbUserType;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.internal.types.packages.AptForecast;
@@ -18,8 +16,10 @@ import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.internal.node.PlanCopies;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;

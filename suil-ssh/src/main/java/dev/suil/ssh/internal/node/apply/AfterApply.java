@@ -99,7 +99,9 @@ final class AfterApply {
             boolean lacksVariables =
                     fields.contains("environment") && (fields.contains("unless") || fields.contains("only_if"));
             hint = creates == null
-                    ? Messages.text(lacksVariables ? "AfterApply.environmentHint" : "AfterApply.conditionHint")
+                    ? lacksVariables
+                            ? Messages.text("AfterApply.environmentHint")
+                            : Messages.text("AfterApply.conditionHint")
                     : Messages.text("AfterApply.createsHint", creates);
         }
     }

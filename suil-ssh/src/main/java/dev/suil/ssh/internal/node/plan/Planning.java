@@ -1,12 +1,12 @@
 package dev.suil.ssh.internal.node.plan;
 
-import dev.suil.internal.plan.pitfall.Outlook;
-import dev.suil.internal.plan.pitfall.Pitfalls;
 import dev.suil.SuilException;
 import dev.suil.internal.host.SimulatedHost;
 import dev.suil.internal.plan.FormerOrder;
 import dev.suil.internal.plan.HandlerOrder;
 import dev.suil.internal.plan.node.NodePlanner;
+import dev.suil.internal.plan.pitfall.Outlook;
+import dev.suil.internal.plan.pitfall.Pitfalls;
 import dev.suil.internal.released.UpgradeWarnings;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.state.memory.StateSize;
@@ -147,7 +147,8 @@ public final class Planning {
         pitfalls.failing().forEach(text -> session.notice(NoticeCode.MAY_FAIL, text));
         context.declarer().touched(found.node()).stream()
                 .filter(module -> !work.problems().isEmpty()
-                        || work.modules().stream().anyMatch(part -> part.module().equals(module.name()) && !part.isEmpty()))
+                        || work.modules().stream()
+                                .anyMatch(part -> part.module().equals(module.name()) && !part.isEmpty()))
                 .flatMap(module -> module.planWarnings().stream())
                 .forEach(warning -> session.notice(NoticeCode.WORKSPACE, warning.toString()));
     }

@@ -326,7 +326,8 @@ record Rollback(NodeSession session, CheckedPlan plan, OperationRunner runner, B
     }
 
     /** A handler such as a build, which has worked on files that are gone, must run again. The others are not needed. */
-    private void updatePending(List<JournalEntry> restored, RollbackReport report) throws TransportException, ApplyRefusedException {
+    private void updatePending(List<JournalEntry> restored, RollbackReport report)
+            throws TransportException, ApplyRefusedException {
         for (HandlerRef handler : restored.stream()
                 .flatMap(entry -> entry.resource().notifies().stream())
                 .distinct()
@@ -338,7 +339,8 @@ record Rollback(NodeSession session, CheckedPlan plan, OperationRunner runner, B
                 if (Desired.handler(blame.units().desired(), handler).isPresent()
                         && Desired.owner(blame.units().desired(), handler).isEmpty()
                         && blame.units().desired().stream()
-                                .noneMatch(module -> module.ready() && module.module().equals(handler.module()))) {
+                                .noneMatch(module ->
+                                        module.ready() && module.module().equals(handler.module()))) {
                     report.add(Messages.text("Rollback.notAgain", handler.name()));
                 }
             } else if (blame.changed()
