@@ -136,7 +136,7 @@ record HomeParents<E extends Exception>(Outlook<E> outlook, List<Desired> desire
                         .anyMatch(set -> set.path().equals(parent)
                                 || set.deep() && set.attributes().owner() != null && isIn(parent, set.path()))
                 || outlook.changes().stream()
-                        .takeWhile(change -> change.item() != item)
+                        .takeWhile(change -> !change.item().id().equals(item.id()))
                         .anyMatch(change -> creates(change, parent));
     }
 
