@@ -88,6 +88,29 @@ final class RealNodesFoundRightsTest extends InheritedHost {
         hasNothingToDo();
     }
 
+    @Test
+    void definerLosesItsLoginAndKeepsTheRightsThatOthersNeed() throws IOException {
+        nodes.resetWith("mariadb-server", HOST);
+        deployment("prune: yes", "adopt_access: yes");
+        resources("{service: mariadb, running: yes}");
+        apply();
+        nodes.shell(HOST, """
+                mariadb -e "CREATE DATABASE shop; CREATE TABLE shop.t (n INT);
+                  CREATE USER lee@localhost IDENTIFIED BY 'x', kim@localhost IDENTIFIED BY 'x';
+                  GRANT SELECT ON shop.* TO lee@localhost, kim@localhost;
+                  CREATE DEFINER = lee@localhost VIEW shop.a AS SELECT * FROM shop.t"
+                """);
+        resources("{mariadb_user: lee, password: x, privileges: {shop.*: 'SELECT, INSERT'}}");
+        apply();
+        resources();
+
+        assertThat(open(apply())).isEmpty();
+
+        assertThat(mariadb("lee")).contains("Access denied");
+        assertThat(mariadb("kim")).isEqualTo("0");
+        hasNothingToDo();
+    }
+
     private String psql(String user) {
         return nodes.shell(
                 HOST,

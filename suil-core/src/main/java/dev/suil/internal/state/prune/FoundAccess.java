@@ -31,14 +31,20 @@ record FoundAccess(Circumstances run, PruneGuards guards, List<Desired> desired)
                 && !(removable instanceof Account && entry.found().equals(Account.CLOSED));
     }
 
-    /** Found access is judged after the removals that may end it anyway, and an account after its keys and rights. */
-    static int rank(Unclaimed candidate) {
-        if (!concerns(candidate.entry(), candidate.removable())) {
+    /**
+     * Found access is judged after the removals that may end it anyway, rights after a password, and an account last.
+     * Without adoption, what suil has changed keeps its place, which saved plans rely on.
+     */
+    int rank(Unclaimed candidate) {
+        LedgerEntry entry = candidate.entry();
+        if (!concerns(entry, candidate.removable())) {
             return 0;
         } else if (candidate.removable() instanceof Account) {
-            return 2;
+            return 3;
+        } else if (entry.provenance() != LedgerEntry.Provenance.FOUND && !run.adoptsAccess()) {
+            return 0;
         }
-        return candidate.entry().provenance() == LedgerEntry.Provenance.FOUND ? 1 : 0;
+        return entry.removal().kind().endsWith("password") ? 1 : 2;
     }
 
     /** Whether the run treats it as access that suil gave. */

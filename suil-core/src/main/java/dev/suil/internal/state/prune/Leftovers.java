@@ -58,6 +58,7 @@ public final class Leftovers {
     private final Map<String, LedgerEntry> inherited = new HashMap<>();
 
     private final List<Desired> desired;
+    private final FoundAccess found;
     private @Nullable RemovalOrder order;
 
     public Leftovers(Ledger ledger, List<Desired> desired, Circumstances run) {
@@ -65,6 +66,7 @@ public final class Leftovers {
         this.claims = new Claims(desired);
         this.run = run;
         this.desired = desired;
+        this.found = new FoundAccess(run, new PruneGuards(run, modules), desired);
         for (Desired module : desired) {
             modules.add(module.module());
             if (module.late().stream().anyMatch(item -> !item.problems().isEmpty())) {
@@ -80,7 +82,7 @@ public final class Leftovers {
         if (candidates.size() > 1) {
             candidates.sort(Comparator.comparing(Unclaimed::isGroup)
                     .thenComparing(Unclaimed::folder, Comparator.nullsFirst(Comparator.reverseOrder()))
-                    .thenComparingInt(FoundAccess::rank));
+                    .thenComparingInt(found::rank));
         }
     }
 
@@ -197,7 +199,6 @@ public final class Leftovers {
                                 .flatMap(candidate -> candidate.removable().wholePath().stream())
                                 .collect(Collectors.toSet()));
         Verdicts verdicts = new Verdicts(run, new PruneGuards(run, modules), needed);
-        FoundAccess found = new FoundAccess(run, verdicts.guards(), desired);
         Set<String> present = new HashSet<>();
         Set<String> going = new HashSet<>();
         for (Unclaimed candidate : candidates) {

@@ -82,7 +82,7 @@ public record MariadbGrantsRemoval(MariadbUserRemoval of, String level, String d
             return Verdict.keep(Messages.text("SuilLogin.needed"));
         }
         Optional<CharSequence> defined = MariadbDefiners.of(of.name(), facts);
-        if (defined.isPresent() && of.isLeftBehind(past, is)) {
+        if (defined.isPresent() && of.isLeftBehind(past, facts)) {
             return Verdict.keep(Messages.text("MariadbDefiners.needed", defined.get()));
         }
         Set<String> held = is.all(level);
@@ -106,7 +106,8 @@ public record MariadbGrantsRemoval(MariadbUserRemoval of, String level, String d
 
     @Override
     public boolean givesAccess(Facts facts) {
-        return !MariadbUserRemoval.isClosed(facts.get(fact()));
+        return facts.get(fact()).server() != DatabaseEntries.Server.ANSWERS
+                || !of.logins(facts).isEmpty();
     }
 
     @Override

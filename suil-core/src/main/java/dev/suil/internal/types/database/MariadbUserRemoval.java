@@ -90,10 +90,10 @@ public record MariadbUserRemoval(String name) implements DatabaseObject, Account
                 .with("also", Set.of());
     }
 
-    /** Whether it is closed or about to be, and no declared account could use its rights. */
-    boolean isLeftBehind(Past past, Entry is) {
+    /** Whether it has no login or is about to be closed, and no declared account could use its rights. */
+    boolean isLeftBehind(Past past, Facts facts) {
         String sameUser = id().toString().substring(0, id().toString().lastIndexOf('@') + 1);
-        return (isClosed(is) || past.going().contains(id().toString()))
+        return (logins(facts).isEmpty() || past.going().contains(id().toString()))
                 && past.declared().stream()
                         .noneMatch(key ->
                                 key.startsWith(sameUser) && MariadbHost.of(name).covers(MariadbHost.of(key)));
