@@ -82,6 +82,33 @@ final class RealNodesRollbackStartsTest {
     }
 
     @Test
+    void declaredNginxServesAgainAfterAFailedPrune() {
+        String service = "  - {service: nginx, running: yes}\n";
+        apply(SITE + ZONE + service, 0);
+
+        assertThat(apply(SITE + service, 1)).doesNotContain("going back failed");
+
+        assertThat(nodes.shell(HOST, "systemctl is-active nginx")).isEqualTo("active");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"reload pools", "restart pools"})
+    void undeclaredServiceThatEndsWithoutAPrunedFileRunsAgain(String handler) {
+        String module = POOLS.replace("  - {service: pools, running: yes}\n", "");
+        nodes.shell(HOST, "echo good >/etc/pool");
+        apply(module.formatted(""), 0);
+        nodes.shell(
+                HOST,
+                "systemctl start pools; until systemctl status pools | grep -q 'sleep 0'; do :; done; rm /etc/pool");
+        apply(module.formatted("  - {file: /etc/pool, content: good, notify: " + handler + "}"), 0);
+
+        assertThat(apply(module.formatted(""), 1)).doesNotContain("going back failed");
+
+        assertThat(nodes.shell(HOST, "systemctl is-active pools; cat /etc/pool"))
+                .isEqualTo("active\ngood");
+    }
+
+    @Test
     void serviceThatWasStoppedStaysStoppedAfterAFailedPrune() {
         apply(SITE + ZONE, 0);
         nodes.shell(HOST, "systemctl stop nginx");

@@ -3,50 +3,105 @@ package dev.suil.internal.plan;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.PathAttributes;
+import dev.suil.internal.types.source.ArchiveResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
-/** The modes that later modules set. A new path gets them at once, so that it is never open to more users. */
+/** The modes that later items set. A new path gets them at once, so that it is never open to more users. */
 final class LaterModes {
 
     private final List<Desired> modules;
-    private final Lazy<Map<String, List<Later>>> byPath = new Lazy<>(this::index);
+    private final boolean asReleased;
+    private final Lazy<NavigableMap<String, List<Setter>>> byPath = new Lazy<>(this::index);
 
-    /** @param resource the declaration whose work the creation then does */
-    record Later(int module, ResourceId resource, Attributes attributes) {}
+    /** @param resource the declaration whose work the creation then does; null if that still has its own step */
+    record Later(@Nullable ResourceId resource, Attributes attributes) {}
 
-    LaterModes(List<Desired> modules) {
+    private record Setter(int module, int item, ResourceId resource, Attributes attributes) {}
+
+    /** @param asReleased true to take only the modes that 0.6.0 took, for its golden files */
+    LaterModes(List<Desired> modules, boolean asReleased) {
         this.modules = modules;
+        this.asReleased = asReleased;
     }
 
-    /** Empty unless {@code resource} finds its path missing, and the accounts that go with the mode exist. */
+    /** Empty unless {@code resource} finds its path missing. */
     Optional<Later> of(Resource resource, Desired module, Facts facts) {
-        for (Fact<?, ?> fact : modules.size() < 2 ? Set.<Fact<?, ?>>of() : resource.reads()) {
+        for (Fact<?, ?> fact : resource.reads()) {
             if (fact.key() instanceof FileKey file && facts.has(fact) && FileState.ABSENT.equals(facts.get(fact))) {
-                for (Later later : byPath.get().getOrDefault(file.path(), List.of())) {
-                    if (later.module() > position(module) && hasAccounts(later.attributes(), facts)) {
-                        return Optional.of(later);
-                    }
+                Optional<Later> later = byPath.get().getOrDefault(file.path(), List.of()).stream()
+                        .filter(setter -> !setter.resource().equals(resource.id()))
+                        .flatMap(setter -> from(setter, resource, module, facts).stream())
+                        .findFirst();
+                if (later.isPresent()) {
+                    return later;
                 }
             }
         }
         return Optional.empty();
     }
 
-    private int position(Desired module) {
-        return modules.stream().map(Desired::module).toList().indexOf(module.module());
+    /** Returns an archive with the modes that hide some of its files. A symbolic one depends on the archive. */
+    Resource unpacking(Resource resource) {
+        if (!(BuiltInResource.innermost(resource) instanceof ArchiveResource archive)) {
+            return resource;
+        }
+        List<PathAttributes> hidden = new ArrayList<>();
+        byPath.get()
+                .subMap(archive.path() + "/", archive.path() + "0")
+                .forEach((path, setters) -> setters.stream()
+                        .filter(setter -> setter.attributes().hidesFile() && isExact(setter.attributes()))
+                        .forEach(setter -> hidden.add(new PathAttributes(path, whenUnpacked(setter), false))));
+        return hidden.isEmpty() ? resource : BuiltInResource.skipping(resource, hidden);
+    }
+
+    /** An item with handlers still needs a step. So it finds the owner's execute bit wrong, which opens nothing. */
+    private Attributes whenUnpacked(Setter setter) {
+        Attributes wanted = setter.attributes();
+        Desired.Item item = modules.get(setter.module()).resources().get(setter.item());
+        int mode = Integer.parseInt(String.valueOf(wanted.mode()), 8);
+        return new Attributes(
+                wanted.owner(),
+                wanted.group(),
+                FileState.modeText(item.declared().notifies().isEmpty() ? mode : mode ^ 0100));
+    }
+
+    private static boolean isExact(Attributes attributes) {
+        return Character.isDigit(String.valueOf(attributes.mode()).charAt(0));
+    }
+
+    private Optional<Later> from(Setter setter, Resource resource, Desired module, Facts facts) {
+        Attributes wanted = setter.attributes();
+        int position = modules.stream().map(Desired::module).toList().indexOf(module.module());
+        boolean laterModule = setter.module() > position;
+        boolean hides = !asReleased
+                && wanted.hidesFile()
+                && (laterModule || setter.module() == position && isBefore(resource, module, setter.item()));
+        boolean exact = laterModule && isExact(wanted);
+        if ((hides || exact) && hasAccounts(wanted, facts)) {
+            return Optional.of(new Later(setter.resource(), wanted));
+        }
+        return hides && !setter.resource().type().equals("directory")
+                ? Optional.of(new Later(null, Attributes.PRIVATE))
+                : Optional.empty();
+    }
+
+    private static boolean isBefore(Resource resource, Desired module, int item) {
+        return module.resources().stream().limit(item).anyMatch(one -> one.id().equals(resource.id()));
     }
 
     private static boolean hasAccounts(Attributes attributes, Facts facts) {
@@ -54,15 +109,16 @@ final class LaterModes {
                 .allMatch(need -> need.reads().stream().allMatch(facts::has) && need.isMet(facts, Set.of()));
     }
 
-    private Map<String, List<Later>> index() {
-        Map<String, List<Later>> index = new HashMap<>();
-        for (int module = 1; module < modules.size(); module++) {
-            for (Desired.Item item : modules.get(module).resources()) {
-                for (PathAttributes set : PathAttributes.of(item.declared().resource())) {
-                    String mode = set.attributes().mode();
-                    if (!set.deep() && mode != null && Character.isDigit(mode.charAt(0))) {
+    private NavigableMap<String, List<Setter>> index() {
+        NavigableMap<String, List<Setter>> index = new TreeMap<>();
+        for (int module = 0; module < modules.size(); module++) {
+            List<Desired.Item> items = modules.get(module).resources();
+            for (int at = 0; at < items.size(); at++) {
+                for (PathAttributes set :
+                        PathAttributes.of(items.get(at).declared().resource())) {
+                    if (!set.deep() && set.attributes().mode() != null) {
                         index.computeIfAbsent(set.path(), any -> new ArrayList<>())
-                                .add(new Later(module, item.id(), set.attributes()));
+                                .add(new Setter(module, at, items.get(at).id(), set.attributes()));
                     }
                 }
             }

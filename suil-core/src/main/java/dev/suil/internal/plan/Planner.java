@@ -62,7 +62,7 @@ public final class Planner {
     private final List<ModulePart> parts;
     private final HandlerSchedule handlers;
     private final ClaimedPaths claimed;
-    private final LaterModes laterModes;
+    private LaterModes laterModes;
     private final Lazy<PathFacts> paths;
     private final Lazy<Set<String>> withSecrets;
     private final Rechecks rechecks = new Rechecks();
@@ -117,7 +117,7 @@ public final class Planner {
             boolean applied) {
         this.desired = desired;
         this.parts = parts;
-        this.laterModes = new LaterModes(desired);
+        this.laterModes = new LaterModes(desired, false);
         this.paths = new Lazy<>(() -> new PathFacts(facts, Desired.resources(desired)));
         this.withSecrets = new Lazy<>(() -> SecretChanges.paths(desired));
         this.handlers = new HandlerSchedule(desired, parts, pending);
@@ -171,10 +171,11 @@ public final class Planner {
         return planner.plan();
     }
 
-    /** The plan as 0.6.0 wrote it into golden files, with a step for each folder that precedes an archive above it. */
+    /** The plan as 0.6.0 wrote it into golden files, with a step for each folder that precedes an archive above it, and for each mode of a new file. */
     public static NodePlan withFoldersAgain(List<Desired> desired, Facts facts) {
         Planner planner = new Planner(desired, ModulePart.of(desired), facts, Set.of(), null, false);
         planner.keepsFolders = false;
+        planner.laterModes = new LaterModes(desired, true);
         return planner.plan();
     }
 
@@ -339,7 +340,7 @@ public final class Planner {
         Optional<LaterModes.Later> mode = laterModes.of(shown.resource(), module, known);
         UnaryOperator<Resource> adapted = one -> claimed.spared(
                 mode.map(set -> BuiltInResource.creatingWith(one, set.attributes()))
-                        .orElse(one)
+                        .orElseGet(() -> laterModes.unpacking(one))
                         .among(asked),
                 known);
         Resource publicly = adapted.apply(shown.resource());
@@ -410,7 +411,8 @@ public final class Planner {
         if (conditions != null) {
             conditions.planned(publicly, isDue);
         }
-        List<HandlerRef> needs = mode.map(one -> handlers.of(item.id(), one.resource()))
+        List<HandlerRef> needs = mode.map(LaterModes.Later::resource)
+                .map(setter -> handlers.of(item.id(), setter))
                 .orElseGet(() -> handlers.of(List.of(item.id())));
         handlers.notify(item.id(), needs, position);
         List<Message> risks = new ArrayList<>(plan.risks());

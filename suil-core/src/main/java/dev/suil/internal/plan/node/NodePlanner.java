@@ -163,7 +163,7 @@ public final class NodePlanner {
 
     /** @param now the node as it is declared after the changes so far */
     public Bookkeeper bookkeeper(Result planned, DeclaredNode now) {
-        return planned.leftovers().bookkeeper(new NodeCircumstances(scope, now));
+        return planned.leftovers().bookkeeper(new NodeCircumstances(scope, now), planned.facts());
     }
 
     /** The ledger without the objects that have these keys. */

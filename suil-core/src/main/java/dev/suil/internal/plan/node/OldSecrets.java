@@ -2,14 +2,20 @@ package dev.suil.internal.plan.node;
 
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.FileKey;
+import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.base.FollowedFiles;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Claim;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Resource;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds the changes whose diffs could show a secret that the run no longer knows, and so cannot mask. */
 public final class OldSecrets {
@@ -20,8 +26,9 @@ public final class OldSecrets {
      * Adds the other changes of each file that has a secret. Any of its lines can hold an earlier one.
      *
      * @param hadSecret the resources that had a secret when they were last applied
+     * @param facts those that the plan rests on
      */
-    public static Set<String> withNeighbours(Set<String> hadSecret, List<Desired> desired, NodePlan plan) {
+    public static Set<String> withNeighbours(Set<String> hadSecret, List<Desired> desired, NodePlan plan, Facts facts) {
         if (plan.isEmpty()) {
             return hadSecret;
         }
@@ -46,11 +53,47 @@ public final class OldSecrets {
         List<String> withSecret = withSecret(hadSecret, desired);
         plan.resources().stream()
                 .filter(change -> !withSecret.isEmpty()
-                        && change.declared().resource().footprint().claims().stream()
-                                .anyMatch(claim -> claim.kind().equals(Claim.PATH)
-                                        && withSecret.stream().anyMatch(name -> name.startsWith(claim.name() + ": "))))
+                        && paths(change.declared().resource(), facts)
+                                .anyMatch(path -> withSecret.stream().anyMatch(name -> name.startsWith(path + ": "))))
                 .forEach(change -> all.add(change.id().toString()));
         return all;
+    }
+
+    /**
+     * The ids by which a host remembers the files that some items reach through a link. Such a file keeps its secret when
+     * the link leads elsewhere.
+     */
+    public static Set<String> behindLinks(Set<String> ids, List<Desired> desired, Facts facts) {
+        return desired.stream()
+                .flatMap(module -> module.resources().stream())
+                .filter(item -> !ids.isEmpty() && ids.contains(item.id().toString()))
+                .flatMap(item -> resolved(item.declared().resource(), facts))
+                .map(path -> "file " + path)
+                .collect(Collectors.toSet());
+    }
+
+    private static Stream<String> paths(Resource resource, Facts facts) {
+        return Stream.concat(claimed(resource), resolved(resource, facts));
+    }
+
+    private static Stream<String> claimed(Resource resource) {
+        return resource.footprint().claims().stream()
+                .filter(claim -> claim.kind().equals(Claim.PATH))
+                .map(Claim::name);
+    }
+
+    private static Stream<String> resolved(Resource resource, Facts facts) {
+        return resource.reads().stream()
+                .flatMap(fact -> fact.key() instanceof FileKey key
+                                && facts.has(fact)
+                                && facts.get(fact) instanceof FileState file
+                                && claimed(resource).anyMatch(key.path()::equals)
+                        ? Stream.ofNullable(
+                                        fact.source() == FollowedFiles.INSTANCE && file.isFile()
+                                                ? file.target()
+                                                : file.real())
+                                .filter(path -> !path.equals(key.path()))
+                        : Stream.empty());
     }
 
     /** The names of the resources that have or had a secret. Those of files and edits start with the path and a colon. */

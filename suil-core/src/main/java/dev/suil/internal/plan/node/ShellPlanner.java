@@ -112,14 +112,14 @@ public final class ShellPlanner {
                     leftover -> false,
                     Revisions.UNKNOWN,
                     mistakes);
-            NodePlan plan = withUnknowns(
-                    new NodePlanner(scope, declared).plan(elsewhere, (desired, facts) -> desired, this::facts),
-                    declared,
-                    directory);
+            NodePlanner.Result planned =
+                    new NodePlanner(scope, declared).plan(elsewhere, (desired, facts) -> desired, this::facts);
+            NodePlan plan = withUnknowns(planned, declared, directory);
             return new SafePlan(
                             name,
                             Redactor.of(revealer.texts()),
-                            OldSecrets.withNeighbours(probe.memory().secrets(), declared.desired(), plan))
+                            OldSecrets.withNeighbours(
+                                    probe.memory().secrets(), declared.desired(), plan, planned.facts()))
                     .of(plan);
         } catch (SuilException e) {
             SafePlan safe = new SafePlan(name, Redactor.of(revealer.texts()), Set.of());

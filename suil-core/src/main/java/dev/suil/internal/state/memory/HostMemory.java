@@ -145,6 +145,10 @@ public record HostMemory(
         return new HostMemory(digests, resources, secrets, lookups, after, checked, ledger, received);
     }
 
+    public HostMemory withSecrets(Set<String> names) {
+        return new HostMemory(digests, resources, names, lookups, after, asserts, ledger, received);
+    }
+
     public HostMemory withLedger(Ledger now) {
         return new HostMemory(digests, resources, secrets, lookups, after, asserts, Optional.of(now), received);
     }

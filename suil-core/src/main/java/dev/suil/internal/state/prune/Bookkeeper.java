@@ -7,6 +7,7 @@ import dev.suil.internal.types.base.Replaced;
 import dev.suil.internal.types.file.Downloads;
 import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.internal.types.file.FileResource;
+import dev.suil.internal.types.packages.PackageRemoval;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.ScriptedObject;
 import dev.suil.resource.Fact;
@@ -17,6 +18,7 @@ import dev.suil.resource.PlanException;
 import dev.suil.resource.Removal;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +57,25 @@ public final class Bookkeeper {
         return Removables.of(claim.removal(), run.host());
     }
 
+    /** The facts of {@link #before}. */
+    Set<Fact<?, ?>> reads(Claims.Tracked claim) {
+        Set<Fact<?, ?>> reads = new HashSet<>(removable(claim).reads());
+        reads.addAll(resolved(claim).reads());
+        return reads;
+    }
+
+    /** What the host has of an object that is about to change. */
+    Before before(Claims.Tracked claim, Facts facts) {
+        Removable removable = removable(claim);
+        String real = ResolvedPaths.now(claim.removal(), removable, facts);
+        return Before.of(removable, facts, real, resolved(claim).isOther(real, facts));
+    }
+
+    private ResolvedPaths resolved(Claims.Tracked claim) {
+        LedgerEntry old = earlier(claim);
+        return old == null ? ResolvedPaths.NONE : old.resolved();
+    }
+
     /**
      * The ledger to store once the host matches its data.
      *
@@ -72,7 +93,9 @@ public final class Bookkeeper {
         Map<String, String> downloads = new HashMap<>();
         for (LedgerChange change : changes) {
             downloads.putAll(change.downloads());
-            change.before().forEach(seen::putIfAbsent);
+            change.before()
+                    .forEach((key, was) ->
+                            seen.merge(key, was, (first, next) -> first.real().equals(next.real()) ? first : next));
             written.putAll(change.after());
         }
         // The last reading can include what others wrote during the apply.
@@ -92,8 +115,8 @@ public final class Bookkeeper {
             if (claim.module().touched()) {
                 LedgerEntry entry = entry(claim, seen.get(claim.key()), downloads.get(claim.key()));
                 Before was = seen.get(claim.key());
-                if (was != null && entry.provenance() == LedgerEntry.Provenance.CHANGED && isBelow(replaced, claim)) {
-                    // What suil found first belongs to the old folder, and must not come back into this one.
+                if (was != null && isBelow(replaced, claim) && isOverwritten(entry, was)) {
+                    // The path is the same, but what suil found first belongs to the old content of the folder.
                     entry = entry.withProvenance(was.how(), was.note());
                 }
                 entries.put(claim.key(), entry.leaving(left(claim, seen.get(claim.key()), entry, facts, own)));
@@ -114,6 +137,16 @@ public final class Bookkeeper {
         return applied(ledger(
                         shared ? before.keySet().stream().map(entries::get).toList() : entries.values(), desired)
                 .withAccess(new EndedAccess(stored, desired, claims, run).recorded(leftovers.stillOpen(), true)));
+    }
+
+    /** A file that suil created can outlast the new content of its folder. */
+    private boolean isOverwritten(LedgerEntry entry, Before was) {
+        LedgerEntry old = before.get(entry.key());
+        return entry.provenance() == LedgerEntry.Provenance.CHANGED
+                || old != null
+                        && Removables.of(old.removal(), run.host()) instanceof FileRemoval file
+                        && file.part() == FileRemoval.Part.CONTENT
+                        && !was.note().endsWith(old.written());
     }
 
     private boolean isBelow(List<String> folders, Claims.Tracked claim) {
@@ -198,6 +231,9 @@ public final class Bookkeeper {
     private LedgerEntry entry(Claims.Tracked claim, @Nullable Before was, @Nullable String download) {
         String resource = claim.item().id().toString();
         LedgerEntry old = earlier(claim);
+        if (old != null && was != null && was.switched()) {
+            old = ResolvedPaths.switched(old, was.real());
+        }
         Set<String> others = new TreeSet<>();
         if (old != null) {
             others.addAll(old.others());
@@ -229,11 +265,13 @@ public final class Bookkeeper {
                                                 && claim.item().declared().optional()))
                         ? RecordedFields.keepingSource(old.fields(), claim.item())
                         : RecordedFields.of(claim.item()),
-                stays && old != null ? old.download() : isDownload && download != null ? download : "");
+                stays && old != null ? old.download() : isDownload && download != null ? download : "",
+                old == null ? ResolvedPaths.NONE : old.resolved());
         boolean created = was != null && was.how() == LedgerEntry.Provenance.CREATED;
-        return was != null && (created || provenance == LedgerEntry.Provenance.FOUND)
-                ? (created ? entry.leaving("") : entry).withProvenance(was.how(), was.note())
-                : entry;
+        if (was != null && (created || provenance == LedgerEntry.Provenance.FOUND)) {
+            entry = (created ? entry.leaving("") : entry).withProvenance(was.how(), was.note());
+        }
+        return was == null ? entry : ResolvedPaths.pinned(entry, was.real());
     }
 
     /** If only a declaration of its attributes is left, a file still has the content that suil wrote. */
@@ -259,6 +297,7 @@ public final class Bookkeeper {
         LedgerEntry entry = withProvenance.leaving(left(claim, was, withProvenance, after, after));
         LedgerEntry old = before.get(claim.key());
         return old != null
+                        && !was.switched()
                         && entry.left().isEmpty()
                         && Removables.of(old.removal(), run.host()) instanceof FileRemoval file
                         && file.part() == FileRemoval.Part.CONTENT
@@ -269,7 +308,12 @@ public final class Bookkeeper {
     /** A file, link or folder that takes the place of another one continues its past. */
     private @Nullable LedgerEntry earlier(Claims.Tracked claim) {
         LedgerEntry same = inherited.getOrDefault(claim.key(), before.get(claim.key()));
-        if (same != null || !Claims.OF_ONE_TYPE.contains(claim.removal().kind())) {
+        if (same != null
+                && same.provenance() == LedgerEntry.Provenance.CREATED
+                && !same.key().equals(claim.key())
+                && PackageRemoval.mayHaveBeenProvided(same.removal(), same.found())) {
+            return same.withProvenance(LedgerEntry.Provenance.UNKNOWN, "");
+        } else if (same != null || !Claims.OF_ONE_TYPE.contains(claim.removal().kind())) {
             return same;
         }
         for (String kind : Claims.OF_ONE_TYPE) {
@@ -327,6 +371,7 @@ public final class Bookkeeper {
     private boolean isUnrecorded(String key, Before was) {
         LedgerEntry old = before.get(key);
         return old != null
+                && !was.switched()
                 && old.provenance() != LedgerEntry.Provenance.FOUND
                 && old.left().isEmpty()
                 && was.how() != LedgerEntry.Provenance.CREATED

@@ -124,6 +124,10 @@ final class Claims {
         return byObject.values().stream().flatMap(List::stream).anyMatch(Claims::clears);
     }
 
+    boolean hasPath(String path) {
+        return byObject.containsKey(Claim.PATH + " " + path) || byObject.containsKey(Claim.ENTRIES + " " + path);
+    }
+
     boolean declares(String resource) {
         return resources.contains(resource);
     }

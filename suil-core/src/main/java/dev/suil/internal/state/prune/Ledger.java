@@ -110,7 +110,8 @@ public record Ledger(
             scripts.putAll(change.added().handlers);
             for (LedgerEntry entry : change.added().entries) {
                 // Only the first change of an object has seen what was there before suil.
-                LedgerEntry earliest = first.computeIfAbsent(entry.key(), key -> entry);
+                LedgerEntry earliest = first.computeIfAbsent(
+                        entry.key() + " " + entry.resolved().last(), key -> entry);
                 all.put(entry.key(), entry.withProvenance(earliest.provenance(), earliest.found()));
             }
         }
@@ -130,8 +131,10 @@ public record Ledger(
         Set<String> keys = now.entries.stream().map(LedgerEntry::key).collect(Collectors.toSet());
         return entries.stream()
                 .filter(entry -> !keys.contains(entry.key()))
-                .flatMap(entry -> Removables.of(entry.removal(), host).wholePath().stream())
-                .filter(path -> !keys.contains("file " + path))
+                .flatMap(entry -> Removables.of(entry.removal(), host).wholePath().stream()
+                        .filter(path -> !keys.contains("file " + path))
+                        .flatMap(path -> Stream.of(path, entry.resolved().last())))
+                .filter(path -> !path.isEmpty() && !keys.contains("file " + path))
                 .toList();
     }
 

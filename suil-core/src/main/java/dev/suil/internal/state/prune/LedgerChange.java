@@ -27,16 +27,21 @@ public record LedgerChange(
         Map<String, String> downloads) {
     public static final LedgerChange NONE = new LedgerChange(Ledger.EMPTY, Set.of(), Map.of(), Map.of(), Map.of());
 
-    /** @param note the object's {@link Removable#note}, or its {@link Removable#absence} */
-    public record Before(LedgerEntry.Provenance how, String note) {
-        static Before of(Removable removable, Facts facts) {
+    /**
+     * @param note the object's {@link Removable#note}, or its {@link Removable#absence}
+     * @param real where its path led; empty if it has none
+     * @param switched whether the ledger describes another file under that path
+     */
+    public record Before(LedgerEntry.Provenance how, String note, String real, boolean switched) {
+        static Before of(Removable removable, Facts facts, String real, boolean switched) {
             try {
                 return removable
                         .note(facts)
-                        .map(note -> new Before(LedgerEntry.Provenance.CHANGED, note))
-                        .orElseGet(() -> new Before(LedgerEntry.Provenance.CREATED, removable.absence(facts)));
+                        .map(note -> new Before(LedgerEntry.Provenance.CHANGED, note, real, switched))
+                        .orElseGet(() ->
+                                new Before(LedgerEntry.Provenance.CREATED, removable.absence(facts), real, switched));
             } catch (PlanException | FactException e) {
-                return new Before(LedgerEntry.Provenance.UNKNOWN, "");
+                return new Before(LedgerEntry.Provenance.UNKNOWN, "", real, switched);
             }
         }
     }

@@ -51,8 +51,7 @@ public final class LedgerChanges {
     /** The facts that tell what the host has of the objects of {@code resource}. */
     public Set<Fact<?, ?>> reads(PlannedResource resource) {
         Set<Fact<?, ?>> reads = new LinkedHashSet<>();
-        tracked(resource)
-                .forEach(claim -> reads.addAll(bookkeeper.removable(claim).reads()));
+        tracked(resource).forEach(claim -> reads.addAll(bookkeeper.reads(claim)));
         download(resource).ifPresent(reads::add);
         return reads;
     }
@@ -95,7 +94,7 @@ public final class LedgerChanges {
         Facts then = facts;
         for (PlannedResource resource : resources) {
             Map<String, Before> before = new HashMap<>();
-            tracked(resource).forEach(claim -> before.put(claim.key(), Before.of(bookkeeper.removable(claim), facts)));
+            tracked(resource).forEach(claim -> before.put(claim.key(), bookkeeper.before(claim, facts)));
             Map<Fact<?, ?>, Object> after = predicted(resource, then);
             then = then.with(after);
             Map<String, String> downloads = downloads(resource, digest -> "");
@@ -120,7 +119,7 @@ public final class LedgerChanges {
         Map<String, Before> before = new HashMap<>(expected.before());
         if (!done) {
             for (Claims.Tracked claim : tracked(resource)) {
-                Before now = Before.of(bookkeeper.removable(claim), facts);
+                Before now = bookkeeper.before(claim, facts);
                 if (now.how() != LedgerEntry.Provenance.UNKNOWN) {
                     before.remove(claim.key(), now);
                 }

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param leftover whether a whole run has seen that it is no longer declared
  * @param fields the {@link RecordedFields} of its resource; null if the suil that applied it did not record them
  * @param download the digest of a file that was downloaded without a checksum, as it arrived; empty if it is not known
+ * @param resolved which file its path led to
  */
 public record LedgerEntry(
         String key,
@@ -38,7 +39,8 @@ public record LedgerEntry(
         String holdReason,
         boolean leftover,
         @Nullable Map<String, String> fields,
-        String download) {
+        String download,
+        ResolvedPaths resolved) {
 
     /** An item that runs on one node of its role made it. */
     static final String ONCE = "once";
@@ -57,6 +59,40 @@ public record LedgerEntry(
         /** suil found it as it was declared. */
         FOUND,
         UNKNOWN
+    }
+
+    /** An object with no link above it. */
+    public LedgerEntry(
+            String key,
+            String resource,
+            String name,
+            Removal removal,
+            List<String> notifies,
+            Applied applied,
+            Provenance provenance,
+            String found,
+            String left,
+            List<String> others,
+            String holdReason,
+            boolean leftover,
+            @Nullable Map<String, String> fields,
+            String download) {
+        this(
+                key,
+                resource,
+                name,
+                removal,
+                notifies,
+                applied,
+                provenance,
+                found,
+                left,
+                others,
+                holdReason,
+                leftover,
+                fields,
+                download,
+                ResolvedPaths.NONE);
     }
 
     Removable asLeftover(NodeContext host) {
@@ -91,7 +127,8 @@ public record LedgerEntry(
                 holdReason,
                 leftover,
                 fields,
-                download);
+                download,
+                resolved);
     }
 
     LedgerEntry leaving(String now) {
@@ -109,7 +146,8 @@ public record LedgerEntry(
                 holdReason,
                 leftover,
                 fields,
-                download);
+                download,
+                resolved);
     }
 
     LedgerEntry held(String why) {
@@ -127,7 +165,8 @@ public record LedgerEntry(
                 why,
                 leftover,
                 fields,
-                download);
+                download,
+                resolved);
     }
 
     /** A copy with {@code other} as its key and name, which notifies nothing. */
@@ -146,7 +185,27 @@ public record LedgerEntry(
                 holdReason,
                 true,
                 fields,
-                download);
+                download,
+                resolved);
+    }
+
+    LedgerEntry at(ResolvedPaths paths) {
+        return new LedgerEntry(
+                key,
+                resource,
+                name,
+                removal,
+                notifies,
+                applied,
+                provenance,
+                found,
+                left,
+                others,
+                holdReason,
+                leftover,
+                fields,
+                download,
+                paths);
     }
 
     LedgerEntry undeclared() {
@@ -164,7 +223,8 @@ public record LedgerEntry(
                 holdReason,
                 true,
                 fields,
-                download);
+                download,
+                resolved);
     }
 
     LedgerEntry sharedWith(List<String> workspaces) {
@@ -182,7 +242,8 @@ public record LedgerEntry(
                 holdReason,
                 leftover,
                 fields,
-                download);
+                download,
+                resolved);
     }
 
     /** Whether {@code other} differs at most in its revisions. */
@@ -199,6 +260,7 @@ public record LedgerEntry(
                 && holdReason.equals(other.holdReason)
                 && leftover == other.leftover
                 && Objects.equals(fields, other.fields)
-                && download.equals(other.download);
+                && download.equals(other.download)
+                && resolved.equals(other.resolved);
     }
 }

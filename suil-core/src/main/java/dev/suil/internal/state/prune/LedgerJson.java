@@ -106,6 +106,20 @@ public final class LedgerJson {
         put(stored, "leftover", entry.leftover());
         put(stored, "fields", Objects.requireNonNullElse(entry.fields(), Map.of()));
         put(stored, "download", entry.download());
+        put(stored, "real", entry.resolved().last());
+        put(
+                stored,
+                "earlier",
+                entry.resolved().earlier().stream().map(LedgerJson::stored).toList());
+        return stored;
+    }
+
+    private static Map<String, Object> stored(ResolvedPaths.Earlier file) {
+        Map<String, Object> stored = new LinkedHashMap<>();
+        put(stored, "real", file.path());
+        put(stored, "began", file.provenance().name().toLowerCase(Locale.ROOT));
+        put(stored, "found", file.found());
+        put(stored, "left", file.left());
         return stored;
     }
 
@@ -215,19 +229,38 @@ public final class LedgerJson {
                         Boolean.TRUE.equals(stored.get("revoked"))),
                 texts(stored, "notifies"),
                 applied,
-                switch (text(stored, "began", "")) {
-                    case "created" -> LedgerEntry.Provenance.CREATED;
-                    case "changed" -> LedgerEntry.Provenance.CHANGED;
-                    case "found" -> LedgerEntry.Provenance.FOUND;
-                    default -> LedgerEntry.Provenance.UNKNOWN;
-                },
+                provenance(stored),
                 text(stored, "found", ""),
                 text(stored, "left", ""),
                 texts(stored, "others"),
                 text(stored, "doubt", ""),
                 Boolean.TRUE.equals(stored.get("leftover")),
                 stored.containsKey("fields") ? mapping(stored.get("fields")) : hasFields ? Map.of() : null,
-                text(stored, "download", ""));
+                text(stored, "download", ""),
+                resolved(stored));
+    }
+
+    private static LedgerEntry.Provenance provenance(Map<?, ?> stored) throws IOException {
+        return switch (text(stored, "began", "")) {
+            case "created" -> LedgerEntry.Provenance.CREATED;
+            case "changed" -> LedgerEntry.Provenance.CHANGED;
+            case "found" -> LedgerEntry.Provenance.FOUND;
+            default -> LedgerEntry.Provenance.UNKNOWN;
+        };
+    }
+
+    private static ResolvedPaths resolved(Map<?, ?> stored) throws IOException {
+        if (!stored.containsKey("real")) {
+            return ResolvedPaths.NONE;
+        }
+        List<ResolvedPaths.Earlier> earlier = new ArrayList<>();
+        List<?> items = stored.containsKey("earlier") ? as(List.class, stored.get("earlier")) : List.of();
+        for (Object item : items) {
+            Map<?, ?> file = as(Map.class, item);
+            earlier.add(new ResolvedPaths.Earlier(
+                    text(file, "real", ""), provenance(file), text(file, "found", ""), text(file, "left", "")));
+        }
+        return new ResolvedPaths(text(stored, "real", ""), List.copyOf(earlier));
     }
 
     private static String text(Map<?, ?> map, String key, String otherwise) throws IOException {

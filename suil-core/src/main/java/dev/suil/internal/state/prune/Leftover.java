@@ -23,6 +23,9 @@ public record Leftover(
         String note,
         boolean waits) {
 
+    /** The note of a folder that a purge deletes. */
+    static final String PURGED = "purged";
+
     /** The kinds of objects that are text in a file. */
     private static final Set<String> CONTENT = Set.of("file", "path", "line", "section line", "block", "replace");
 
@@ -56,7 +59,7 @@ public record Leftover(
         if (stays != null && mayHoldSecret(secrets)) {
             stays = Messages.text("Leftovers.secret", stays);
         }
-        boolean removable = verdict.changes() || stays == null && note.isEmpty();
+        boolean removable = verdict.changes() || stays == null && (note.isEmpty() || note.equals(PURGED));
         String fate = removable ? pruned ? "pruned" : "prunable" : ends() ? "forgotten" : "kept";
         return new NodePlan.Leftover(
                 entry.applied().module(),

@@ -58,6 +58,7 @@ public final class Leftovers {
     private final Map<String, LedgerEntry> inherited = new HashMap<>();
 
     private final List<Desired> desired;
+    private final SparedFolders spared;
     private @Nullable RemovalOrder order;
 
     public Leftovers(Ledger ledger, List<Desired> desired, Circumstances run) {
@@ -71,6 +72,7 @@ public final class Leftovers {
                 unbuilt.add(module.module());
             }
         }
+        this.spared = new SparedFolders(ledger, desired, claims, new PruneGuards(run, modules));
         for (int i = ledger.entries().size() - 1; i >= 0; i--) {
             LedgerEntry entry = ledger.entries().get(i);
             if (!claims.tracked().containsKey(entry.key())) {
@@ -132,15 +134,16 @@ public final class Leftovers {
 
     /** The facts that {@link #judge} needs, in one set for each leftover. */
     public List<Set<Fact<?, ?>>> reads() {
-        return candidates.stream().map(Unclaimed::reads).toList();
+        return Stream.concat(candidates.stream().map(Unclaimed::reads), spared.reads())
+                .toList();
     }
 
     /** What the next run will have to read too. */
     public List<Inquiry> expected() {
-        return candidates.stream()
+        Stream<Inquiry> left = candidates.stream()
                 .filter(candidate -> !gone.contains(candidate.key()))
-                .map(Unclaimed::inquiry)
-                .toList();
+                .map(Unclaimed::inquiry);
+        return Stream.concat(left, spared.inquiries()).toList();
     }
 
     /** Whether {@link #judge} has found anything that pruning would remove, now or later. */
@@ -177,12 +180,18 @@ public final class Leftovers {
      * @return the leftovers that a plan lists, those that give access first
      */
     public List<Leftover> judge(Facts facts, List<PlannedResource> changes) {
-        if (candidates.isEmpty()) {
-            return List.of();
-        }
+        List<Leftover> purged = spared.judge(facts, new Verdicts(run, new PruneGuards(run, modules), Map.of()));
+        purged.forEach(folder -> candidates.removeIf(
+                candidate -> candidate.key().equals(folder.entry().key())));
+        cleared.removeAll(spared.keys());
         judged.clear();
+        judged.addAll(purged);
+        if (candidates.isEmpty()) {
+            return purged;
+        }
         gone.clear();
         removals.clear();
+        candidates.replaceAll(candidate -> candidate.located(facts, run.host()));
         recognise(facts);
         Map<String, ResourceId> needed = new Needed(desired)
                 .objects(
@@ -209,7 +218,7 @@ public final class Leftovers {
                 .map(LedgerEntry::key)
                 .collect(Collectors.toSet());
         needed.keySet().forEach(key -> declared.add(key.startsWith("user ") ? UserRemoval.jobsOf(key) : key));
-        List<Leftover> listed = new ArrayList<>();
+        List<Leftover> listed = new ArrayList<>(purged);
         Facts then = facts;
         for (Unclaimed candidate : candidates) {
             LedgerEntry entry = candidate.entry();
@@ -347,7 +356,7 @@ public final class Leftovers {
      * @param done the resources that the apply has changed so far
      */
     public List<Desired> into(List<Desired> declared, Set<ResourceId> done) {
-        return order == null ? declared : order.merged(declared, done);
+        return spared.into(order == null ? declared : order.merged(declared, done));
     }
 
     /** The names of the removals that neither a revocation nor the run itself asks for. */
@@ -392,9 +401,12 @@ public final class Leftovers {
                 .collect(Collectors.toSet());
     }
 
-    /** @param now the run as it is after the changes so far */
-    public Bookkeeper bookkeeper(Circumstances now) {
-        return new Bookkeeper(ledger, inherited, now);
+    /**
+     * @param now the run as it is after the changes so far
+     * @param before the facts of the plan
+     */
+    public Bookkeeper bookkeeper(Circumstances now, Facts before) {
+        return new Bookkeeper(ResolvedPaths.pinned(ledger, before, run.host()), inherited, now);
     }
 
     /**

@@ -6,9 +6,12 @@ import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.edit.EditRemoval;
 import dev.suil.internal.types.file.FileRemoval;
+import dev.suil.internal.types.file.Originals;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Verdict;
@@ -21,7 +24,9 @@ import dev.suil.resource.PlanException;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -48,7 +53,16 @@ public record Removing(LedgerEntry entry, Removable removable, Past past) implem
 
     @Override
     public Set<Fact<?, ?>> reads() {
-        return Removables.reads(removable);
+        Set<Fact<?, ?>> reads = Removables.reads(removable);
+        reads.addAll(readsOfResolved(entry));
+        return reads;
+    }
+
+    /** The facts about the files that suil has changed through a link. */
+    static Set<Fact<?, ?>> readsOfResolved(LedgerEntry entry) {
+        Set<Fact<?, ?>> reads = new LinkedHashSet<>();
+        entry.resolved().all().forEach(path -> reads.addAll(List.of(FilesSource.attributes(path), Originals.of(path))));
+        return reads;
     }
 
     @Override
@@ -62,10 +76,26 @@ public record Removing(LedgerEntry entry, Removable removable, Past past) implem
             return removable
                     .note(facts)
                     .filter(note -> removable.exists(facts))
-                    .map(note -> note.equals(past.found()) ? Verdict.DONE : removable.prune(past, facts));
+                    .map(note -> note.equals(past.found()) ? Verdict.DONE : prune(facts));
         } catch (PlanException | ResourceType.BadResource e) {
             return Optional.of(Verdict.keep(String.valueOf(e.getMessage())));
         }
+    }
+
+    private Verdict prune(Facts facts) {
+        ResolvedPaths resolved = entry.resolved();
+        if (resolved.isOther(ResolvedPaths.now(entry.removal(), removable, facts), facts)) {
+            return Verdict.keep(Messages.text("Removing.otherFile", resolved.last()));
+        }
+        // The original under the declared path is that of the first file, and the only one that an older suil kept.
+        Verdict verdict = removable.prune(past, facts);
+        Fact<String, Originals.Original> declared =
+                Originals.of(ResolvedPaths.pathOf(entry.removal()).orElse(""));
+        Fact<String, Originals.Original> real = Originals.of(resolved.last());
+        return verdict.changes() || resolved.last().isEmpty() || !facts.has(real)
+                ? verdict
+                : removable.prune(
+                        past, facts.with(Map.of(declared, facts.get(real).from(resolved.last()))));
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.suil.internal.types.removal.Removable;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactException;
 import dev.suil.resource.Facts;
+import dev.suil.resource.NodeContext;
 import dev.suil.resource.PlanException;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +21,21 @@ record Unclaimed(LedgerEntry entry, Removable removable, Claims.Cover cover, Inq
     }
 
     Set<Fact<?, ?>> reads() {
-        return inquiry.reads(removable);
+        Set<Fact<?, ?>> reads = inquiry.reads(removable);
+        if (inquiry.deep()) {
+            reads.addAll(Removing.readsOfResolved(entry));
+        }
+        return reads;
+    }
+
+    /** The object with the past of the file to which its path leads, if suil has changed that one before. */
+    Unclaimed located(Facts facts, NodeContext host) {
+        String now = ResolvedPaths.now(entry.removal(), removable, facts);
+        if (!entry.resolved().had(now)) {
+            return this;
+        }
+        LedgerEntry switched = ResolvedPaths.switched(entry, now);
+        return new Unclaimed(switched, switched.asLeftover(host), cover, inquiry, revoked);
     }
 
     /** The path of a folder, which goes after everything in it; null for other objects. */

@@ -96,7 +96,7 @@ record Verdicts(Circumstances run, PruneGuards guards, Map<String, ResourceId> n
                 decided -> new Leftover(entry, removable, decided, access, pruned, Messages.text("Leftovers.nothing")));
     }
 
-    private Optional<Leftover> kept(Unclaimed candidate, boolean access, String why, boolean waits) {
+    Optional<Leftover> kept(Unclaimed candidate, boolean access, String why, boolean waits) {
         return Optional.of(new Leftover(
                 held(candidate.entry()), candidate.removable(), Verdict.keep(why), access, false, "", waits));
     }

@@ -31,8 +31,16 @@ public record Attributes(
     /** Leaves everything unchanged. */
     public static final Attributes ANY = new Attributes(null, null, null);
 
+    /** For a new file that cannot get its owner or group yet. */
+    public static final Attributes PRIVATE = new Attributes(null, null, "0600");
+
     public Attributes(@Nullable String owner, @Nullable String group, @Nullable String mode) {
         this(owner, group, mode, false);
+    }
+
+    /** Whether the mode keeps some users from reading a file that would have the default mode. */
+    public boolean hidesFile() {
+        return mode != null && (new Mode(mode).of(0644, false) & 044) != 044;
     }
 
     /** Returns a copy for the existing file {@code before}, which may be a program with special rights. */

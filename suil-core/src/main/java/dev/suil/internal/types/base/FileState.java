@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param target the target of a link, as written in it; for a followed path, where it leads; for a refused path, the
  *     reason; otherwise null
  * @param text the content for edits, which so parse it only once
+ * @param real the path without the links above it; null if there are none, or if this state is predicted. It is no part
+ *     of equality
  */
 public record FileState(
         Type type,
@@ -31,7 +33,8 @@ public record FileState(
         @Nullable String sha256,
         @Nullable Bytes content,
         @Nullable String target,
-        @Nullable TextFile text)
+        @Nullable TextFile text,
+        @Nullable String real)
         implements HostFile {
 
     /** The state of a path that does not exist. */
@@ -80,7 +83,17 @@ public record FileState(
             @Nullable String sha256,
             @Nullable Bytes content,
             @Nullable String target) {
-        this(type, mode, owner, group, size, sha256, content, target, content == null ? null : new TextFile(content));
+        this(
+                type,
+                mode,
+                owner,
+                group,
+                size,
+                sha256,
+                content,
+                target,
+                content == null ? null : new TextFile(content),
+                null);
     }
 
     /** The result of an edit is digested only on demand. */
@@ -169,6 +182,15 @@ public record FileState(
         return new FileState(type, mode, owner, group, size, sha256, content, path);
     }
 
+    FileState withReal(String path) {
+        return new FileState(type, mode, owner, group, size, sha256, content, target, text, path);
+    }
+
+    /** @param path the path at which it was read */
+    public String realOr(String path) {
+        return real == null ? path : real;
+    }
+
     /** Returns a copy with the given content. */
     public FileState withContent(Bytes bytes) {
         return withContent(new TextFile(bytes));
@@ -178,7 +200,7 @@ public record FileState(
         Bytes bytes = file.bytes();
         return bytes.size() > FilesSource.CONTENT_LIMIT
                 ? new FileState(type, mode, owner, group, bytes.size(), bytes.sha256(), null, target)
-                : new FileState(type, mode, owner, group, bytes.size(), null, bytes, target, file);
+                : new FileState(type, mode, owner, group, bytes.size(), null, bytes, target, file, null);
     }
 
     /** The mode as four octal digits. */

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -115,6 +116,17 @@ public final class FilesSource extends BuiltInSource<FileKey, FileState> {
         return facts.known(List.of(attributes(path), content(path, null)), change);
     }
 
+    /** The paths that were read through a link above them. */
+    public static Set<String> linked(Facts facts) {
+        Set<String> linked = new HashSet<>();
+        for (Fact<?, ?> fact : facts.all()) {
+            if (fact.key() instanceof FileKey key && facts.get(fact) instanceof FileState is && is.real() != null) {
+                linked.add(key.path());
+            }
+        }
+        return linked;
+    }
+
     /** The known facts for paths under {@code path}, except facts that follow links. */
     public static Set<Fact<FileKey, FileState>> below(String path, Facts facts) {
         return facts.from(INSTANCE, path + "/");
@@ -175,7 +187,13 @@ public final class FilesSource extends BuiltInSource<FileKey, FileState> {
     @Override
     public Map<FileKey, FileState> parse(byte[] output, List<FileKey> keys) {
         AnswerReader answer = new AnswerReader(name(), output);
-        Map<String, FileState> refused = readRefused(answer, "refused ", folders(keys));
+        List<String> folders = folders(keys);
+        Map<String, FileState> refused = new HashMap<>();
+        Map<String, String> real = new HashMap<>();
+        while (String.valueOf(answer.peek()).matches("(refused|real) .*")) {
+            refused.putAll(readRefused(answer, "refused ", folders));
+            real.putAll(readTexts(answer, "real ", folders));
+        }
         Map<FileKey, FileState> states = new LinkedHashMap<>();
         for (List<FileKey> chunk : chunks(keys)) {
             readStates(answer, chunk, states);
@@ -185,21 +203,33 @@ public final class FilesSource extends BuiltInSource<FileKey, FileState> {
         }
         answer.next("end");
         answer.end();
+        states.replaceAll((key, state) -> {
+            String folder = real.get(parent(key.path()));
+            return folder == null
+                    ? state
+                    : state.withReal(folder + key.path().substring(key.path().lastIndexOf('/')));
+        });
         states.replaceAll((key, state) -> refused.getOrDefault(parent(key.path()), state));
         return states;
     }
 
     private static <T> Map<T, FileState> readRefused(AnswerReader answer, String word, List<T> asked) {
         Map<T, FileState> refused = new HashMap<>();
+        readTexts(answer, word, asked).forEach((one, why) -> refused.put(one, FileState.refused(why)));
+        return refused;
+    }
+
+    private static <T> Map<T, String> readTexts(AnswerReader answer, String word, List<T> asked) {
+        Map<T, String> texts = new HashMap<>();
         for (String line = answer.peek(); line != null && line.startsWith(word); line = answer.peek()) {
             String[] part = answer.next().split(" ", -1);
             try {
-                refused.put(asked.get(Integer.parseInt(part[1])), FileState.refused(text(decode(part[2]))));
+                texts.put(asked.get(Integer.parseInt(part[1])), text(decode(part[2])));
             } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
                 throw answer.wrong();
             }
         }
-        return refused;
+        return texts;
     }
 
     @Override

@@ -14,8 +14,8 @@ import java.util.Set;
  */
 public record Replaced(String path, boolean itself, boolean wholly) {
 
-    /** The types that can replace the folder which they are named after. */
-    public static final Set<String> TYPES = Set.of("archive", "git", "link", "mount");
+    /** The types that can give the folder which they are named after other content, under the same resolved path. */
+    public static final Set<String> TYPES = Set.of("archive", "git", "mount");
 
     public static Optional<Replaced> by(Resource resource, List<StepChange> changes) {
         return BuiltInResource.innermost(resource) instanceof BuiltInResource own

@@ -109,9 +109,10 @@ public record RunAs(Resource resource, String user) implements BuiltInResource {
     @Override
     public Resource creatingWith(Attributes later) {
         // The user could not give the file away.
-        return later.owner() == null && later.group() == null
-                ? new RunAs(BuiltInResource.creatingWith(resource, later), user)
-                : this;
+        if (later.owner() == null && later.group() == null) {
+            return new RunAs(BuiltInResource.creatingWith(resource, later), user);
+        }
+        return later.hidesFile() && !id().type().equals("directory") ? creatingWith(Attributes.PRIVATE) : this;
     }
 
     /** The user of a command is a part of what it does. */

@@ -102,7 +102,7 @@ public record EditedFile(
             throw new PlanException(
                     Messages.text("EditedFile.wouldBeTooLarge", path, FilesSource.CONTENT_LIMIT / 1024));
         }
-        FileState after = (is.exists() ? is : owners.predict(Type.FILE, is, newMode())).withContent(edited);
+        FileState after = (is.exists() ? is : fresh().predict(Type.FILE, is, newMode())).withContent(edited);
         List<StepChange> changes = new ArrayList<>();
         if (!is.exists()) {
             changes.add(StepChange.of(Aspect.MODE, "mode", null, after.modeText()));
@@ -143,13 +143,12 @@ public record EditedFile(
     private List<Operation> operations(FileEdit edit, @Nullable Bytes before, @Nullable Bytes after) {
         NewContent result = new NewContent.Edited(edit, create, before, after);
         return List.of(new Effect.PlacedFile(
-                        path,
-                        before == null,
-                        result,
-                        Attributes.ANY,
-                        owners.or(newMode()),
-                        Validators.of(path, validate))
+                        path, before == null, result, Attributes.ANY, fresh(), Validators.of(path, validate))
                 .operation(Messages.text("Operation.edit", path)));
+    }
+
+    private Attributes fresh() {
+        return owners.on(FileState.ABSENT, Type.FILE, newMode()).or(newMode());
     }
 
     private String newMode() {

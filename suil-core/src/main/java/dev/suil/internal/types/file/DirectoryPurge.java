@@ -3,6 +3,7 @@ package dev.suil.internal.types.file;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.FolderScripts;
 import dev.suil.internal.types.base.MountedBelow;
@@ -11,12 +12,14 @@ import dev.suil.internal.types.base.Trees;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
+import dev.suil.resource.Resource;
 import dev.suil.resource.Sh;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -28,7 +31,14 @@ public final class DirectoryPurge {
 
     private DirectoryPurge() {}
 
-    static Fact<Trees.Key, Trees.Entries> all(String path) {
+    /** The folder that {@code resource} purges; empty for any other resource. */
+    public static Optional<String> folderOf(Resource resource) {
+        return BuiltInResource.innermost(resource) instanceof DirectoryResource folder && folder.purge()
+                ? Optional.of(folder.path())
+                : Optional.empty();
+    }
+
+    public static Fact<Trees.Key, Trees.Entries> all(String path) {
         return new Fact<>(Trees.INSTANCE, Trees.Key.all(path));
     }
 
@@ -125,7 +135,7 @@ public final class DirectoryPurge {
     }
 
     /** A {@code find} pattern that matches only {@code text}. */
-    static String literal(String text) {
+    public static String literal(String text) {
         return text.replaceAll("[\\\\*?\\[]", "\\\\$0");
     }
 }

@@ -265,7 +265,9 @@ public record FileRemoval(String path, Part part, String written, List<String> m
                         .predict(FileState.Type.FILE, FileState.ABSENT, "0600")
                         .withContent(content);
         return Verdict.remove(new Work(
-                changes, List.of(Originals.restore(path, found.attributes())), FilesSource.predict(path, then)));
+                changes,
+                List.of(Originals.restore(path, facts.get(Originals.of(path)), found.attributes())),
+                FilesSource.predict(path, then)));
     }
 
     /** The keys and rules that suil added go. Those that it replaced do not come back. */

@@ -31,17 +31,30 @@ public final class Originals extends BuiltInSource<String, Originals.Original> {
     /**
      * @param sha256 null if the host has no original
      * @param content null if there is none, or it is too large
+     * @param path the resolved path under which the host keeps it; null for the declared one
      */
     public record Original(
-            @Nullable String sha256, @Nullable Bytes content) {}
+            @Nullable String sha256,
+            @Nullable Bytes content,
+            @Nullable String path) {
+
+        public Original(@Nullable String sha256, @Nullable Bytes content) {
+            this(sha256, content, null);
+        }
+
+        public Original from(String resolved) {
+            return new Original(sha256, content, resolved);
+        }
+    }
 
     public static Fact<String, Original> of(String path) {
         return new Fact<>(INSTANCE, path);
     }
 
     /** The operation that puts the original of {@code path} back. */
-    public static Operation restore(String path, Attributes attributes) {
-        String copy = "cat \"${SUIL_NODE_STATE:-/var/lib/suil}/originals$path\" > \"$tmp\"\n";
+    public static Operation restore(String path, Original original, Attributes attributes) {
+        String kept = original.path() == null ? "$path\"" : "\"" + Sh.quote(original.path());
+        String copy = "cat \"${SUIL_NODE_STATE:-/var/lib/suil}/originals" + kept + " > \"$tmp\"\n";
         return new Effect.PlacedFile(
                         path,
                         false,

@@ -15,6 +15,7 @@ import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.NodeContext;
 import dev.suil.resource.Operation;
+import dev.suil.resource.Removal;
 import dev.suil.resource.Sh;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,6 +39,17 @@ public record PackageRemoval(PackageManager manager, String name) implements Rem
             "(sudo(-.*)?|(open)?doas|openssh-(sftp-)?server|nftables|iptables(-persistent|-services|-nft)?|ufw"
                     + "|firewalld|libpam-.*|pam(_.*)?|libpwquality|selinux-policy.*)([:.].*)?");
 
+    /** The absence of a package whose name no other one provided. */
+    private static final String UNPROVIDED = "unprovided";
+
+    /** Precedes the package that came for a virtual name. */
+    private static final String PROVIDER = "=";
+
+    /** Whether the record of a package that suil installed leaves open that another one already provided its name. */
+    public static boolean mayHaveBeenProvided(Removal removal, String absence) {
+        return removal.kind().equals("package") && !absence.equals(UNPROVIDED);
+    }
+
     public static PackageRemoval of(String name, NodeContext host) {
         PackageManager manager = PackageResource.manager(host.os().family());
         if (!manager.isName(name)) {
@@ -60,10 +72,40 @@ public record PackageRemoval(PackageManager manager, String name) implements Rem
         return Optional.of(is.held() ? "held" : is.automatic() ? "automatic" : "installed");
     }
 
-    /** The packages that its installation removed, with spaces between them. */
+    @Override
+    public String absence(Facts facts) {
+        return facts.get(manager.fact(name, null)).provider() == null ? UNPROVIDED : "";
+    }
+
+    /** A virtual name stands for the package that it has brought. */
+    @Override
+    public Removable asLeftover(String absence, String left) {
+        String provider = left.startsWith(PROVIDER) ? left.substring(PROVIDER.length()) : name;
+        return absence.equals(UNPROVIDED) && manager.isName(provider) ? new PackageRemoval(manager, provider) : this;
+    }
+
+    @Override
+    public Optional<String> identity(Facts facts) {
+        return Optional.of(manager.fact(name, null))
+                .filter(facts::has)
+                .map(facts::get)
+                .map(is -> is.installed() ? name : is.provider())
+                .map(real -> "package " + real);
+    }
+
+    @Override
+    public Set<String> decides(Facts facts) {
+        return Set.of("package " + name);
+    }
+
+    /** The packages that its installation removed, with spaces between them, or the one that provides a virtual name. */
     @Override
     public String left(String earlier, Facts facts) {
         List<String> displaced = AptTrials.displacedBy(name, facts);
+        if (displaced.isEmpty() && earlier.isEmpty() && facts.has(manager.fact(name, null))) {
+            PackageStatus is = facts.get(manager.fact(name, null));
+            return is.installed() || is.provider() == null ? "" : PROVIDER + is.provider();
+        }
         return displaced.isEmpty() ? earlier : String.join(" ", displaced);
     }
 
@@ -113,7 +155,9 @@ public record PackageRemoval(PackageManager manager, String name) implements Rem
             plan = plan.withRisk(Message.of("PackageRemoval.lost", String.join(", ", lost)));
         }
         List<String> displaced = Stream.of(past.left().split(" ", -1))
-                .filter(other -> !other.isEmpty() && !past.declared().contains("package " + other))
+                .filter(other -> !other.isEmpty()
+                        && !other.startsWith(PROVIDER)
+                        && !past.declared().contains("package " + other))
                 .toList();
         if (!displaced.isEmpty()) {
             plan = plan.withRisk(Message.of("PackageRemoval.displaced", String.join(", ", displaced)));

@@ -59,6 +59,7 @@ import org.jspecify.annotations.Nullable;
  * @param attributes the owner, group and mode of the unpacked files. Only folders and programs get execute permission
  * @param removeOld whether the unchanged files of earlier archives are removed; null for no
  * @param spared the paths in the directory that other resources claim; null until it is planned
+ * @param hidden the files in the directory that other resources hide from some users; null for none
  */
 public record ArchiveResource(
         String path,
@@ -68,11 +69,25 @@ public record ArchiveResource(
         Attributes attributes,
         Unpacking unpacking,
         @DigestedIfSet @Nullable Boolean removeOld,
-        @DigestedIfSet @Nullable Set<String> spared)
+        @DigestedIfSet @Nullable Set<String> spared,
+        @DigestedIfSet @Nullable List<PathAttributes> hidden)
         implements BuiltInResource {
 
     /** The file that records which archive was unpacked last. */
     static final String STAMP = Trees.STAMP;
+
+    /** An archive that hides no files. */
+    public ArchiveResource(
+            String path,
+            @Nullable String url,
+            @Nullable Bytes source,
+            String checksum,
+            Attributes attributes,
+            Unpacking unpacking,
+            @Nullable Boolean removeOld,
+            @Nullable Set<String> spared) {
+        this(path, url, source, checksum, attributes, unpacking, removeOld, spared, null);
+    }
 
     /** An archive that keeps the files of earlier ones. */
     public ArchiveResource(
@@ -121,12 +136,17 @@ public record ArchiveResource(
     @Override
     public Resource among(Set<Fact<?, ?>> asked) {
         return new ArchiveResource(
-                path, url, source, checksum, attributes.in(stampPath(), asked), unpacking, removeOld, spared);
+                path, url, source, checksum, attributes.in(stampPath(), asked), unpacking, removeOld, spared, hidden);
     }
 
     @Override
     public Resource sparing(Set<String> paths) {
-        return new ArchiveResource(path, url, source, checksum, attributes, unpacking, removeOld, paths);
+        return new ArchiveResource(path, url, source, checksum, attributes, unpacking, removeOld, paths, hidden);
+    }
+
+    @Override
+    public Resource skipping(List<PathAttributes> below) {
+        return new ArchiveResource(path, url, source, checksum, attributes, unpacking, removeOld, spared, below);
     }
 
     public boolean removesOld() {
@@ -318,6 +338,7 @@ public record ArchiveResource(
                 + "{ printf '%s\\n' \"$version\"; printf %s " + Sh.quote(unpacking.choices())
                 + "; } > stamp\nchmod 644 stamp\nmv -f stamp new/" + STAMP + "\n"
                 + attributesScript()
+                + hiddenScript()
                 + Bundled.script(ArchiveResource.class, "archive-move.sh");
     }
 
@@ -340,6 +361,20 @@ public record ArchiveResource(
                         ? ""
                         : "find new '(' -type d -o -type f -perm -100 ')' -exec " + modeScript(ofFolders())
                                 + "find new -type f ! -perm -100 -exec " + modeScript(ofFiles()));
+    }
+
+    /** Script lines that give the {@link #hidden} files their attributes. Without its owner, such a file stays private. */
+    private String hiddenScript() {
+        StringBuilder script = new StringBuilder();
+        for (PathAttributes file : hidden == null ? List.<PathAttributes>of() : hidden) {
+            String name = "new" + DirectoryPurge.literal(file.path().substring(path.length()));
+            String set = "exec 2>/dev/null; trap '[ $? = 0 ] || chmod go= \"$1\"' EXIT; set -e\n"
+                    + file.attributes().script("\"$1\"");
+            script.append(Sh.words(List.of(
+                            "find", "new", "-path", name, "-type", "f", "-exec", "sh", "-c", set, "sh", "{}", ";")))
+                    .append('\n');
+        }
+        return script.toString();
     }
 
     private static String modeScript(Attributes attributes) {

@@ -35,7 +35,7 @@ public record MountRemoval(String path, String kind) implements Removable {
         return Removal.of("mount", path, swap ? "swap" : remote ? "remote" : "local");
     }
 
-    private BuiltInResource absent() {
+    public BuiltInResource absent() {
         return kind.equals("swap")
                 ? new SwapResource(path, "", false)
                 : new MountResource(path, "", MountResource.isOfSystem(path) ? null : false);

@@ -45,5 +45,8 @@ absent_ended() {
     fi <"$undo/$operation.absent"
   )
   [ -z "$created" ] || add_written "$created"
+  while IFS= read -r path; do ! resolve "$path" || add_written "$resolved"; done <<EOF
+$created
+EOF
   true >"$undo/$operation.claimed"
 }

@@ -8,6 +8,7 @@ original() {
   item='' may_be_original=yes
   "$@"
   may_be_original=no
+  [ -z "$item" ] || ! resolve "$saved_path" || printf '%s\n' "$resolved" >"$item.resolved"
   [ -z "$item" ] || [ "$item" = "$queued" ] || take_original "$saved_path"
 }
 take_original() {
@@ -27,6 +28,41 @@ claim_path() {
   : >"$item.claimed"
 }
 
+# Sets $resolved to the path $1 without the links above it. Fails if there are none.
+resolve() {
+  linked=${1%/*}
+  while [ -n "$linked" ] && [ ! -L "$linked" ]; do linked=${linked%/*}; done
+  [ -n "$linked" ] || return 1
+  linked=${1%/*}
+  while [ ! -d "${linked:-/}" ]; do linked=${linked%/*}; done
+  resolved=$(cd -P "${linked:-/}" && printf '%s.' "${PWD%/}${1#"$linked"}") || return 1
+  resolved=${resolved%.}
+  case $resolved in *"$nl"* | "$1") return 1 ;; esac
+}
+# A link can lead to another file each time, so each of them has its own original. $1 is the status of the operation.
+resolved_ended() {
+  IFS= read -r resolved <"$item.resolved"
+  ! is_written "$resolved" || return 0
+  take_copy
+  if [ -e "$item.new" ]; then
+    suil_is "$resolved" || return 0
+  else
+    [ -f "$item.was" ] && [ ! -L "$item.was" ] && { [ "$1" = 0 ] || ! cmp -s "$item.was" "$resolved"; } &&
+      keep_original "$resolved" "$item.was" || return 0
+  fi
+  add_written "$resolved"
+  : >"$item.resolved-claimed"
+}
+release_resolved() {
+  if [ -e "$item.resolved-claimed" ]; then
+    IFS= read -r resolved <"$item.resolved"
+    rm -f "$item.resolved-claimed"
+  else
+    is_listed && [ -e "${item%.*}.claimed" ] && resolve "$path" || return 0
+  fi
+  forget_original "$resolved" "$item.was"
+}
+
 # A path is suil's only if the operation has changed it. $1 is the status of the operation, which may be tried again.
 original_ended() {
   IFS= read -r path <"$item.path"
@@ -40,6 +76,7 @@ original_ended() {
   fi
 }
 release_path() {
+  release_resolved
   [ -e "$item.claimed" ] || { is_listed && [ -e "${item%.*}.claimed" ]; } || return 0
   forget_original "$path" "$item.was"
   rm -f "$item.claimed"

@@ -190,6 +190,7 @@ ended() {
     status=$2
     if read -r of <"$item.entry" && is_selected "$3" "$of"; then status=0; fi
     [ ! -e "$item.original" ] || original_ended "$status"
+    [ ! -e "$item.resolved" ] || resolved_ended "$status"
     [ ! -e "$item.untouched" ] || rm -f "$item.untouched"
     [ "$status" = 0 ] || ! is_untouched || : >"$item.untouched"
   done

@@ -12,7 +12,11 @@ suil_ways() {
   k=0 only_root=
   for folder do
     why=$(suil_enter "$folder" 2>&1) || [ $? != 3 ] || suil_refused "refused $k" "$why"
-    while [ ! -e "${folder:-/}" ]; do folder=${folder%/*}; done
+    below=
+    while [ ! -e "${folder:-/}" ]; do below=/${folder##*/}$below folder=${folder%/*}; done
+    above=$folder
+    while [ -n "$above" ] && [ ! -L "$above" ]; do above=${above%/*}; done
+    [ -z "$above" ] || (! cd -P "$folder" 2>/dev/null || suil_refused "real $k" "${PWD%/}$below")
     [ ! -d "$folder" ] || [ -x "$folder" ] || suil_unreadable "refused $k" "$folder"
     k=$((k + 1))
   done

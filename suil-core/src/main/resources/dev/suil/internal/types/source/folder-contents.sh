@@ -3,7 +3,8 @@
 suil_contents() (
   if ! suil_is_folder "$1"; then echo absent; exit; fi
   suil_enter "$1"
-  if [ -z "$(ls -A)" ]; then echo empty; exit; fi
+  # An interrupted apply leaves the private folder of stage.sh.
+  if [ -z "$(find . -mindepth 1 -maxdepth 1 ! '(' -type d -name '.suil.????????.??????' ')')" ]; then echo empty; exit; fi
   { [ ! -f "$2" ] || [ -L "$2" ] || head -c 4096 "$2"; } | sha256sum | cut -c 1-32
   list=$(files_list "$1")
   if [ ! -f "$list" ]; then echo unlisted; exit; fi

@@ -79,7 +79,14 @@ public final class LaterSteps {
 
     private void note(RunContext context, List<Desired> desired, NodePlan steps) {
         ShownChanges shown = new ShownChanges(
-                context, session.safe(), plan.found().probe().memory().secrets(), desired, steps, steps, Message.TODAY);
+                context,
+                session.safe(),
+                plan.found().probe().memory().secrets(),
+                desired,
+                steps,
+                steps,
+                session.reader().known(),
+                Message.TODAY);
         PlanReporter.Reported reported = new PlanReporter(context, shown, Message.TODAY).steps(session.name(), steps);
         journal.reported(reported.planned(), reported.facts().steps());
     }

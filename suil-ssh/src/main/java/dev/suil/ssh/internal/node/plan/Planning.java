@@ -68,6 +68,7 @@ public final class Planning {
                                 planned.desired(),
                                 planned.plan(),
                                 planned.due(),
+                                planned.facts(),
                                 review::wording),
                         review::wording)
                 .report(found, planned, review::used, consent.risks(), !work.isEmpty(), afterPending);

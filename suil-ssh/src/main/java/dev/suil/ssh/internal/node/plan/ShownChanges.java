@@ -21,6 +21,7 @@ import dev.suil.plan.StepInfo;
 import dev.suil.resource.Access;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
+import dev.suil.resource.Facts;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.RunEvent.ShownChange;
@@ -66,12 +67,13 @@ final class ShownChanges {
             List<Desired> desired,
             NodePlan plan,
             NodePlan due,
+            Facts facts,
             UnaryOperator<String> wording) {
         this.safe = safe;
         this.wording = wording;
         this.hadSecret = ReleasedPlan.isBefore040(context.settings().plan())
                 ? hadSecret
-                : OldSecrets.withNeighbours(hadSecret, desired, plan);
+                : OldSecrets.withNeighbours(hadSecret, desired, plan, facts);
         this.due = due.resources().stream().map(PlannedResource::id).collect(Collectors.toSet());
         this.olderPlan = CorrectedRows.isOlder(context.settings().plan());
         this.allDiffs = context.settings().allDiffs() || context.settings().plan() != null;

@@ -8,6 +8,7 @@ import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.plan.OldArchiveFiles;
 import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.plan.node.Narrowed;
+import dev.suil.internal.plan.node.OldSecrets;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.lookup.NodeLookup;
 import dev.suil.internal.state.memory.HostMemory;
@@ -150,7 +151,10 @@ public final class HostRecorder {
                 new HostMemory(
                         memory.digests(),
                         resources,
-                        union(memory.secrets(), secrets(touched)),
+                        withResolved(
+                                union(memory.secrets(), secrets(touched)),
+                                touched,
+                                plan.planned().facts()),
                         lookups,
                         memory.after(),
                         plan.asserts(),
@@ -178,7 +182,11 @@ public final class HostRecorder {
             } else if (journal.isComplete() && !channel.isUnconfirmed()) {
                 // Otherwise the host knows more than suil, and the next run reads the journal there.
                 write(
-                        memory.withAsserts(applied.asserts())
+                        memory.withSecrets(withResolved(
+                                        memory.secrets(),
+                                        applied.desired(),
+                                        session.reader().known()))
+                                .withAsserts(applied.asserts())
                                 .withLedger(plan.bookkeeper(applied.declared())
                                         .applied(withEndedAccess().after(journal.effects(), List.of()))),
                         channel);
@@ -296,11 +304,22 @@ public final class HostRecorder {
         }
         Map<String, Set<String>> resources = untouched(memory.resources());
         Set<String> secrets = new TreeSet<>(memory.secrets());
+        Facts facts = session.reader().known();
         secrets.removeAll(replaced);
+        secrets.removeAll(OldSecrets.behindLinks(replaced, touched, facts));
         touched.forEach(module -> resources.put(module.module(), resources(module)));
-        return new HostMemory(digests, resources, union(secrets, secrets(touched)), lookups(touched), memory.after())
+        return new HostMemory(
+                        digests,
+                        resources,
+                        withResolved(union(secrets, secrets(touched)), touched, facts),
+                        lookups(touched),
+                        memory.after())
                 .withAsserts(applied.asserts())
                 .withReceived(received(true));
+    }
+
+    private static Set<String> withResolved(Set<String> secrets, List<Desired> desired, Facts facts) {
+        return union(secrets, OldSecrets.behindLinks(secrets, desired, facts));
     }
 
     private Map<String, String> received(boolean applied) {

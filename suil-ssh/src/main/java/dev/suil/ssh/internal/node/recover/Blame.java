@@ -105,6 +105,19 @@ record Blame(Journal journal, HandlerUnits units, Node node, List<StepItem> irre
                 .toList();
     }
 
+    /** The changes that cannot roll back, and have also edited one of these files. */
+    List<JournalEntry> stayingIn(Set<String> files) {
+        return journal.entries()
+                .filter(entry -> entry.isDone() && !hasBackups(entry))
+                .filter(entry ->
+                        BuiltInResource.innermost(entry.resource().declared().resource()) instanceof BuiltInResource)
+                .filter(entry -> entry.footprint().claims().stream()
+                        .anyMatch(claim -> claim.backup() == Backup.Copy.PATH
+                                && claim.share() != Claim.Share.WHOLE
+                                && files.contains(claim.name())))
+                .toList();
+    }
+
     private static boolean hasBackups(JournalEntry entry) {
         return entry.footprint().claims().stream().noneMatch(claim -> claim.backup() instanceof Backup.Impossible);
     }

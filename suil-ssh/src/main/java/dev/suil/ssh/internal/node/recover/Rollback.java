@@ -8,14 +8,19 @@ import dev.suil.internal.state.prune.LedgerChanges;
 import dev.suil.internal.state.prune.RemovalOrder;
 import dev.suil.internal.state.undo.Undo;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.CustomRollback;
 import dev.suil.internal.types.service.UnitWatch;
+import dev.suil.internal.types.system.MountRemoval;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.PlannedHandler;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Claim;
+import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
+import dev.suil.resource.PlanException;
+import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.NodeFailure;
@@ -234,9 +239,36 @@ record Rollback(NodeSession session, CheckedPlan plan, OperationRunner runner, B
                 .map(entry -> journal.entry(entry.id()))
                 .filter(JournalEntry::isDone)
                 .forEach(runner::keepTracking);
+        editAgain(paths.keySet(), report);
         markRestored(journal.restorable().stream()
                 .filter(entry -> HandlerUnits.units(entry.footprint()).anyMatch(report::isStopped))
                 .toList());
+    }
+
+    /** A file returns whole. A change that cannot roll back, such as a mount, puts its line there again. */
+    private void editAgain(Set<String> restored, RollbackReport report) throws TransportException {
+        for (JournalEntry entry : blame.stayingIn(restored)) {
+            Resource resource = entry.removal()
+                    .map(removal -> removal.removable() instanceof MountRemoval mount ? mount.absent() : removal)
+                    .map(Resource.class::cast)
+                    .or(() -> blame.units().desired().stream()
+                            .flatMap(module -> module.resources().stream())
+                            .filter(item -> item.id().equals(entry.id()))
+                            .map(Desired.Item::applied)
+                            .findFirst())
+                    .orElse(entry.resource().declared().resource());
+            try {
+                Facts facts = session.reader().again(resource.reads(), runner.channel());
+                for (Operation operation :
+                        BuiltInResource.workOf(resource, facts, false).operations()) {
+                    runner.recover(new HandlerRef(entry.module(), operation.summary()), operation, List.of());
+                }
+            } catch (NodeFailure e) {
+                report.failed(e);
+            } catch (PlanException e) {
+                report.failed(new NodeFailure(entry.id() + ": " + e.getMessage(), null));
+            }
+        }
     }
 
     /** A service whose files could not be restored keeps its pending handler, and is left alone. */
