@@ -92,12 +92,16 @@ final class RealNodesHalfwayTest {
         assertThat(output).contains("restart systemd-journald");
     }
 
-    @Test
-    void mountsKeepTheirLinesIfAServiceRejectsAnEditOfTheTable() {
+    private void picky() {
         nodes.shell(HOST, """
                 printf '[Service]\\nExecStartPre=/bin/sh -c "! grep bad /etc/fstab"\\nExecStart=/bin/sleep infinity\\n' \
                 >/etc/systemd/system/picky.service; systemctl start picky
                 """);
+    }
+
+    @Test
+    void mountsKeepTheirLinesIfAServiceRejectsAnEditOfTheTable() {
+        picky();
         apply(0, MOUNT.formatted("old"));
 
         String output = apply(1, REJECTED, MOUNT.formatted("new"), "{mount: /mnt/old, absent: yes}");
@@ -107,6 +111,33 @@ final class RealNodesHalfwayTest {
                 .isEqualTo("/mnt/new\n/mnt/new");
         assertThat(nodes.shell(HOST, "systemctl is-active picky")).isEqualTo("active");
         assertThat(apply(0, MOUNT.formatted("new"))).contains("nothing to do");
+    }
+
+    @Test
+    void prunedMountLeavesNoLineIfAServiceRejectsAnEarlierEdit() {
+        picky();
+        site.file("modules/later/module.yaml", "resources: [" + MOUNT.formatted("old") + "]");
+        apply(0);
+        site.file("modules/later/module.yaml", "resources: []");
+
+        String output = apply(1, REJECTED);
+
+        assertThat(nodes.shell(HOST, "grep -c /mnt/old /etc/fstab || :"))
+                .as(output)
+                .isEqualTo(nodes.shell(HOST, "grep -c /mnt/old /proc/self/mounts || :"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void fileThatANewArchiveHasBroughtIsNotDeleted(boolean brought) {
+        nodes.shell(HOST, "cd /etc; tar -cf /run/1.tar group; tar -cf /run/2.tar passwd " + (brought ? "hosts" : ""));
+        String archive = "{archive: /srv/shop, url: 'file:///run/%d.tar'}";
+        apply(0, archive.formatted(1), "{file: /srv/shop/hosts, content: one}");
+        apply(0, archive.formatted(2), "{file: /srv/shop/hosts, content: two}");
+
+        apply(0, archive.formatted(2));
+
+        assertThat(nodes.shell(HOST, "ls /srv/shop").contains("hosts")).isEqualTo(brought);
     }
 
     /** The repository gets the package {@code shop}, which provides {@code store}, and the package {@code till}. */
