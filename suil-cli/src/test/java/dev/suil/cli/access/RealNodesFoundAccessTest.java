@@ -163,6 +163,28 @@ final class RealNodesFoundAccessTest extends InheritedHost {
         resources(advice(open.get("user lee")));
         apply();
         assertThat(logsIn("lee", "second")).isFalse();
+        assertThat(nodes.shell(HOST, "useradd next; runuser -u next -- ls /home/lee 2>&1 || :"))
+                .contains("denied");
+    }
+
+    @Test
+    void copyInTheSecondKeyFileGoesWithTheKeyOrIsNamed() throws IOException {
+        resources("{authorized_key: lee, key: ['" + key("lee") + "', '" + key("new") + "']}");
+        apply();
+        nodes.shell(HOST, "cp -p ~lee/.ssh/authorized_keys ~lee/.ssh/authorized_keys2");
+        resources("{authorized_key: lee, key: '" + key("lee") + "'}");
+        assertThat(site.suil().run("apply", "--all", "--dry-run").all())
+                .contains("only in part")
+                .doesNotContain("no longer logs in");
+
+        String advice = advice(String.join("", open(apply()).values()));
+
+        assertThat(logsIn("lee", "new")).isTrue();
+        deployment("prune: yes", ADOPT);
+        resources(advice);
+        apply();
+        assertThat(logsIn("lee", "new")).isFalse();
+        assertThat(logsIn("lee", "lee")).isFalse();
     }
 
     @Test

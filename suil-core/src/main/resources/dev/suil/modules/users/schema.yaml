@@ -17,10 +17,10 @@ properties:
           type: array
           items: {type: string, pattern: "^(ssh|ecdsa|sk)-"}
         sudo:
-          description: Whether this person may become root. With a `password`, sudo asks for it.
+          description: Whether this person may become root. With a `password`, sudo asks for it. Rules in other files of sudo stay.
           type: boolean
         groups:
-          description: The groups of this person, who is removed from all others.
+          description: The groups of this person, who is removed from all others. Without it, from all.
           type: array
           items: {type: string}
         shell: {description: The login shell., type: string, pattern: "^/", default: /bin/bash}

@@ -10,7 +10,7 @@ import java.util.List;
  * @param revisions the first and the latest {@link Revisions} that declared it
  * @param nullFacts the module's named facts that had no value, sorted
  * @param dataOnly the node's modules that had no code, sorted
- * @param adopted whether it is found access that became a leftover while {@code deployment.adopt_access} was set
+ * @param adopted whether it is access that became a leftover while {@code deployment.adopt_access} was set
  */
 public record Applied(
         String module,

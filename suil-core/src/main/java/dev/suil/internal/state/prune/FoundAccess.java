@@ -47,14 +47,17 @@ record FoundAccess(Circumstances run, PruneGuards guards, List<Desired> desired)
         return entry.removal().kind().endsWith("password") ? 1 : 2;
     }
 
+    boolean mayAdopt(LedgerEntry entry) {
+        return run.adoptsAccess() && doubt(entry).isEmpty();
+    }
+
     /** Whether the run treats it as access that suil gave. */
     boolean adopts(Unclaimed candidate, Facts facts) {
         try {
-            return run.adoptsAccess()
+            return mayAdopt(candidate.entry())
                     && isKnown(candidate, facts)
                     && candidate.removable() instanceof Grant grant
-                    && grant.isAdoptable(facts)
-                    && doubt(candidate.entry()).isEmpty();
+                    && grant.isAdoptable(facts);
         } catch (PlanException | FactException e) {
             return false;
         }
@@ -135,9 +138,15 @@ record FoundAccess(Circumstances run, PruneGuards guards, List<Desired> desired)
         }
         String keeps = Messages.text("FoundAccess.logins", String.join(", ", logins));
         List<String> items = account.endedBy(facts);
-        String users = items.isEmpty() ? "" : needing(account, leftover.entry().key());
+        if (items.isEmpty()) {
+            return leftover.staying(keeps, false);
+        }
+        String users = needing(account, leftover.entry().key());
         return leftover.staying(
-                users.isEmpty() ? withItems(keeps, items) : Messages.text("FoundAccess.needed", keeps, users), false);
+                users.isEmpty()
+                        ? Messages.text("FoundAccess.accountEndedBy", keeps, String.join(" and ", items))
+                        : Messages.text("FoundAccess.needed", keeps, users),
+                false);
     }
 
     /** The declared resources that need the account. */

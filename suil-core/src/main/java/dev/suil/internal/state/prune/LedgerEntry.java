@@ -210,7 +210,8 @@ public record LedgerEntry(
 
     /** As a leftover after {@code run}. */
     LedgerEntry undeclared(Circumstances run) {
-        boolean adopted = !leftover && run.adoptsAccess() && FoundAccess.concerns(this, asLeftover(run.host()));
+        boolean adopted =
+                !leftover && run.adoptsAccess() && asLeftover(run.host()).givesAccess();
         return new LedgerEntry(
                 key,
                 resource,

@@ -230,7 +230,8 @@ public final class Leftovers {
             boolean created = entry.provenance() == LedgerEntry.Provenance.CREATED;
             boolean adopted = found.adopts(candidate, facts);
             Unclaimed own = adopted ? candidate.adopted() : candidate;
-            Past past = new Past(created ? null : own.entry().found(), entry.left(), going, declared, made);
+            Past past = new Past(
+                    created ? null : own.entry().found(), entry.left(), going, declared, made, found.mayAdopt(entry));
             boolean pruned = run.isWhole() && prunes(entry, candidate.revoked());
             Leftover leftover = present.contains(candidate.key())
                     ? verdicts.of(own, past, pruned, then).orElse(null)

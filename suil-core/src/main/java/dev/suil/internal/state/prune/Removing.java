@@ -12,6 +12,8 @@ import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.edit.EditRemoval;
 import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.internal.types.file.Originals;
+import dev.suil.internal.types.removal.Account;
+import dev.suil.internal.types.removal.Grant;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Verdict;
@@ -123,7 +125,20 @@ public record Removing(LedgerEntry entry, Removable removable, Past past) implem
         boolean unnamed = known.isEmpty()
                 && endsAccess()
                 && !(removable instanceof FileRemoval || removable instanceof EditRemoval);
-        return unnamed ? List.of(AccessChange.of(StepInfo.Effect.ENDS, Access.Way.RIGHT, "", entry.name())) : known;
+        if (!unnamed) {
+            return known;
+        }
+        boolean partly = !(removable instanceof Account)
+                && removable instanceof Grant
+                && verdict(facts).map(Verdict::stays).isPresent();
+        return List.of(
+                partly
+                        ? AccessChange.of(
+                                StepInfo.Effect.CHANGES,
+                                Access.Way.RIGHT,
+                                "",
+                                Messages.text("Removing.partly", entry.name()))
+                        : AccessChange.of(StepInfo.Effect.ENDS, Access.Way.RIGHT, "", entry.name()));
     }
 
     public boolean endsAccess() {

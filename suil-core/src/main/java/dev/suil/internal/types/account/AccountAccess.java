@@ -37,7 +37,11 @@ public final class AccountAccess {
         }
         String old = before.passwordDigest();
         if (old != null && after.passwordDigest() != null && !old.equals(after.passwordDigest())) {
-            found.add(AccessChange.changed(name, "password", "another", Message.of("Change.asDeclared")));
+            found.add(AccessChange.changed(
+                    name,
+                    "password",
+                    "another",
+                    Bytes.of("*").sha256().equals(after.passwordDigest()) ? "none" : Message.of("Change.asDeclared")));
         }
         return found;
     }

@@ -1,5 +1,9 @@
 package dev.suil.internal.types.account;
 
+import dev.suil.internal.step.AccessChange;
+import dev.suil.internal.step.Work;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.removal.Grant;
 import dev.suil.internal.types.removal.ItemText;
 import dev.suil.internal.types.removal.Past;
@@ -10,6 +14,7 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Removal;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -53,7 +58,9 @@ public record AuthorizedKeyRemoval(KeyFile file, String fingerprint) implements 
 
     @Override
     public Set<Fact<?, ?>> readsToPrune() {
-        return Set.of(SuilLogin.FACT);
+        Set<Fact<?, ?>> reads = new HashSet<>(Set.of(SuilLogin.FACT));
+        second().ifPresent(other -> reads.addAll(other.reads()));
+        return reads;
     }
 
     @Override
@@ -65,13 +72,51 @@ public record AuthorizedKeyRemoval(KeyFile file, String fingerprint) implements 
         if (needed && login.user().equals(file.user())) {
             return SuilLogin.refusal();
         }
-        return Verdict.remove(file.plan(
-                lines -> new KeysEdit(lines.stream().filter(this::isIn).toList(), List.of(), false), facts, false));
+        Parts parts = new Parts(facts, false).add("", without(file, facts));
+        Optional<KeyFile> copy = second().filter(other -> hasKey(other, facts))
+                .filter(other -> past.declared().stream()
+                        .noneMatch(key -> key.endsWith("/" + file.user() + "/.ssh/" + other.path())));
+        if (copy.isEmpty()) {
+            return Verdict.remove(parts.plan());
+        } else if (past.adopts()) {
+            return Verdict.remove(
+                    parts.add(copy.get().path(), without(copy.get(), facts)).plan());
+        }
+        return new Verdict(
+                parts.plan(),
+                Messages.text("AuthorizedKeyRemoval.copy", copy.get().shown(), String.join("", endedBy(facts))));
+    }
+
+    private Work without(KeyFile keys, Facts facts) {
+        return keys.plan(
+                lines -> new KeysEdit(lines.stream().filter(this::isIn).toList(), List.of(), false), facts, false);
+    }
+
+    /** The other file that sshd reads by default. */
+    private Optional<KeyFile> second() {
+        return Optional.of(new KeyFile(file.user(), AuthorizedKeyResource.SECOND))
+                .filter(any -> file.path().equals(AuthorizedKeyResource.DEFAULT));
+    }
+
+    private boolean hasKey(KeyFile keys, Facts facts) {
+        SshFiles.Content content = facts.get(SshFiles.of(keys.user(), keys.path()));
+        return !content.link()
+                && content.bytes().size() <= SshFiles.LIMIT
+                && keys.lines(facts).stream().anyMatch(this::isIn);
+    }
+
+    /** A key that stays in the second file still lets its owner in. */
+    @Override
+    public List<AccessChange> access(Facts facts, Work work) {
+        Facts then = facts.with(work.predicted());
+        return second().filter(other -> hasKey(other, then)).isPresent() ? List.of() : Grant.super.access(facts, work);
     }
 
     @Override
     public Footprint footprint() {
-        return file.footprint();
+        return second().map(
+                        other -> file.footprint().and(Claim.path(other.shown()).shared()))
+                .orElse(file.footprint());
     }
 
     @Override

@@ -235,7 +235,18 @@ public record UserRemoval(String name, boolean service) implements Account {
         if (is.directory() || Objects.equals(is.uid(), 0L) || SuilLogin.is(name, facts)) {
             return List.of();
         }
-        return List.of(ItemText.of("user", name).yaml("end_processes", "yes").absent());
+        String absent = ItemText.of("user", name).yaml("end_processes", "yes").absent();
+        String home = is.home();
+        // The next new user may get the same ID, and would own these files.
+        return home == null || !facts.get(UserLogins.of(name)).kinds().contains("home")
+                ? List.of(absent)
+                : List.of(
+                        absent,
+                        ItemText.of("directory", home)
+                                .text("owner", "root")
+                                .text("group", "root")
+                                .text("mode", "0700")
+                                .toString());
     }
 
     @Override

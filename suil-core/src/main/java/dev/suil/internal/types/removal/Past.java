@@ -11,16 +11,23 @@ import org.jspecify.annotations.Nullable;
  * @param going the keys of the leftovers that suil created and may prune in this run, such as {@code package nginx}
  * @param declared the keys of the objects that are still declared
  * @param made those of them that suil created
+ * @param adopts whether the access that it gives is to end also where suil did not give it
  */
-public record Past(@Nullable String found, String left, Set<String> going, Set<String> declared, Set<String> made) {
+public record Past(
+        @Nullable String found,
+        String left,
+        Set<String> going,
+        Set<String> declared,
+        Set<String> made,
+        boolean adopts) {
 
     public Past(@Nullable String found, String left, Set<String> going, Set<String> declared) {
-        this(found, left, going, declared, Set.of());
+        this(found, left, going, declared, Set.of(), false);
     }
 
     /** The past of access that suil adopts: none of it is to stay. */
     public Past withNothingFound() {
-        return new Past("", left, going, declared, made);
+        return new Past("", left, going, declared, made, true);
     }
 
     public boolean created() {

@@ -47,7 +47,7 @@ suil_entries() {
     ! -name '*[[:cntrl:]]*' "$@"
   printf '%s\n' "$homes" | while IFS= read -r home; do
     find "$home/" -maxdepth 1 -type f '(' -name .pgpass -o -name .my.cnf -o -name .netrc -o -name .forward ')' "$@"
-    find "$home/.ssh" -maxdepth 1 '(' -type d -o -type f '(' -name authorized_keys -o -name config -o -name 'id_*' ')' ')' "$@"
+    find "$home/.ssh" -maxdepth 1 '(' -type d -o -type f '(' -name authorized_keys -o -name authorized_keys2 -o -name config -o -name 'id_*' ')' ')' "$@"
   done
 }
 # A link that a package makes only once, so that it stays away if it was removed.
