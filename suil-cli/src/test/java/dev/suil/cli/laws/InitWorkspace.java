@@ -2,6 +2,7 @@ package dev.suil.cli.laws;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.cli.releases.BuiltSuil;
 import dev.suil.cli.testing.SuilCommand;
 import dev.suil.internal.workspace.FileTrees;
 import java.io.IOException;
@@ -28,7 +29,9 @@ public final class InitWorkspace {
     /** Who agrees to a removal. */
     public enum Pruning {
         AS_INIT_WROTE,
-        YES
+        YES,
+        /** As in a workspace that is older than {@code adopt_access}. */
+        WITHOUT_ADOPTION
     }
 
     /**
@@ -38,7 +41,7 @@ public final class InitWorkspace {
     public InitWorkspace(Path scratch, Map<String, String> connection, Map<String, String> words) throws IOException {
         this.words = words;
         suil = SuilCommand.in(Files.createDirectories(scratch.resolve("workspace")), scratch);
-        assertThat(suil.run("init").exit()).isZero();
+        assertThat(BuiltSuil.newSide().run(suil, "init").exit()).isZero();
         StringBuilder deployment = new StringBuilder("\ndeployment:\n  ssh_config_file: /dev/null\n");
         new TreeMap<>(connection).forEach((key, value) -> deployment.append("  " + key + ": " + value + "\n"));
         String written = Files.readString(suil.folder().resolve(COMMON));
@@ -58,7 +61,11 @@ public final class InitWorkspace {
                 }
             }
         }
-        String own = pruning == Pruning.YES ? settings.replaceFirst("\n  prune: \\w+", "\n  prune: yes") : settings;
+        String own = switch (pruning) {
+            case AS_INIT_WROTE -> settings;
+            case YES -> settings.replaceFirst("\n  prune: \\w+", "\n  prune: yes");
+            case WITHOUT_ADOPTION -> settings.replaceFirst("\n  adopt_access: .*", "");
+        };
         WorkspaceText whole = text.with(COMMON, text.files().getOrDefault(COMMON, "") + own);
         for (Map.Entry<String, String> file : whole.files().entrySet()) {
             String content = file.getValue();

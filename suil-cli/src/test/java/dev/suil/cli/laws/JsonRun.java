@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.suil.cli.releases.BuiltSuil;
 import dev.suil.cli.testing.SuilCommand;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ public record JsonRun(String line, int exit, List<JsonNode> events, String err) 
 
     /** Runs a command. No input may make it crash, or make it blame the command line. */
     public static JsonRun of(SuilCommand suil, String line) throws IOException {
-        SuilCommand.Result result = suil.line(line + " --json");
+        SuilCommand.Result result = BuiltSuil.newSide().run(suil, SuilCommand.arguments(line + " --json"));
         assertThat(result.exit()).as("%s\n%s", line, result.all()).isIn(0, 1, 3, 4);
         assertThat(result.all()).as(line).doesNotContain("\tat dev.suil");
         List<JsonNode> events = JSON.readerFor(JsonNode.class)
@@ -60,15 +61,27 @@ public record JsonRun(String line, int exit, List<JsonNode> events, String err) 
                 .anyMatch(leftover -> leftover.path("waits").asBoolean());
     }
 
-    /** The first command with {@code option} that the failure of the node recommends. */
-    public String advice(String option) {
+    /** The steps of the apply, each with its outcome. */
+    public List<JsonNode> steps() {
+        List<JsonNode> steps = new ArrayList<>();
+        all("steps_ended").forEach(event -> event.path("steps").forEach(steps::add));
+        return steps;
+    }
+
+    /** The commands that the failure of the node recommends. */
+    public List<String> advice() {
         List<String> commands = new ArrayList<>();
         for (JsonNode end : all("node_ended")) {
             Matcher command = APPLY.matcher(
                     end.path("message").asText() + "\n" + end.path("hint").asText());
             command.results().forEach(found -> commands.add(found.group()));
         }
-        return commands.stream()
+        return commands;
+    }
+
+    /** The first command with {@code option} that the failure of the node recommends. */
+    public String advice(String option) {
+        return advice().stream()
                 .filter(command -> command.contains(option))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("no command with " + option + " in: " + this));

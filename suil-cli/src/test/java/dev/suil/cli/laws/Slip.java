@@ -17,7 +17,11 @@ public record Slip(Kind kind, String place, String what, WorkspaceText result) {
         MISSPELT_NAME,
         EMPTY_FILE,
         DROPPED_LINE,
-        INDENTED_LINE
+        INDENTED_LINE,
+        /** A name is changed wherever it stands. */
+        RENAMED,
+        /** An item goes to another module, or a key to another layer. */
+        MOVED
     }
 
     /** Whether the input itself shows that this is a mistake. A dropped line or another name can be intended. */
@@ -25,7 +29,7 @@ public record Slip(Kind kind, String place, String what, WorkspaceText result) {
         return switch (kind) {
             case MISSPELT_KEY, MISSPELT_FILE_NAME -> true;
             case EMPTY_FILE -> place.matches("data/(roles|modules)/.*|modules/.*/module\\.yaml");
-            case MISSPELT_NAME, DROPPED_LINE, INDENTED_LINE -> false;
+            case MISSPELT_NAME, DROPPED_LINE, INDENTED_LINE, RENAMED, MOVED -> false;
         };
     }
 
