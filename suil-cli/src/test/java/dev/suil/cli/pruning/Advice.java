@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 /** The steps that the messages of a run recommend, in their own words. */
 record Advice(JsonRun run) {
 
-    private static final Pattern ITEM = Pattern.compile("\\{\\w+: (?:\"[^\"]*\"|[^{}])*absent: yes[^{}]*}");
+    private static final Pattern ITEM =
+            Pattern.compile("\\{\\w+: (?:\"[^\"]*\"|[^{}])*absent: yes[^{}]*}|\\{directory: [^{}]*}");
     private static final Pattern SQL = Pattern.compile("(?<=run this in psql, as postgres, in the database )\\w+: .*");
     private static final Pattern SPELLING = Pattern.compile("(?<=did you mean ')\\w+(?=')");
 

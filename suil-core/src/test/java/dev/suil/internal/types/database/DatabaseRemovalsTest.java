@@ -84,7 +84,7 @@ final class DatabaseRemovalsTest {
         Set<String> ann = Set.of(role.id().toString());
         PostgresqlNoLoginRemoval locked = new PostgresqlNoLoginRemoval(role);
 
-        Verdict ofSuil = locked.prune(new Past(null, "", Set.of(), ann, ann), host);
+        Verdict ofSuil = locked.prune(new Past(null, "", Set.of(), ann, ann, false), host);
 
         assertThat(locked.exists(host.with(ofSuil.plan().predicted()))).isFalse();
         assertThat(locked.prune(new Past(null, "", Set.of(), ann), host).stays())
