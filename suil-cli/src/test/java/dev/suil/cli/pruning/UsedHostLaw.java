@@ -148,7 +148,8 @@ final class UsedHostLaw {
         JsonRun run = watched.run();
         // After a failure, what pruning took away returns, except access.
         boolean returns = edit.kind() == Slip.Kind.DROPPED_LINE && failsHalfway(run);
-        Predicate<String> free = (returns ? released.and(ACCESS) : released).or(client -> isRisked(client, run));
+        Predicate<String> free = (returns ? released.and(ACCESS) : released)
+                .or(client -> isRisked(client, run) || losesItsDefiner(client, run));
         now.failing().forEach((client, error) -> {
             if (!free.test(client) && (!before.failing().containsKey(client) || text.equals(host.correct()))) {
                 faults.add("works: %s fails after apply %d: %s".formatted(client, runs.size(), error));
@@ -180,6 +181,18 @@ final class UsedHostLaw {
                 && risky(run)
                         .anyMatch(step -> step.path("type").asText().startsWith(service(client))
                                 && !step.path("resource").asText().startsWith("leftover "));
+    }
+
+    /** The rights of an account that is still declared must end, although its views run with them. A risk says so. */
+    private static boolean losesItsDefiner(String client, JsonRun run) {
+        List<String> left = run.all("leftover_found").stream()
+                .map(leftover -> leftover.path("name").asText())
+                .toList();
+        return service(client).equals("mariadb")
+                && risky(run)
+                        .filter(step -> step.path("risks").toString().contains("still defines"))
+                        .map(step -> step.path("name").asText().replaceFirst(".* of mariadb_user ", "mariadb_user "))
+                        .anyMatch(account -> account.startsWith("mariadb_user ") && !left.contains(account));
     }
 
     private static String service(String client) {
