@@ -124,7 +124,8 @@ final class AccountRemovalsTest {
     }
 
     private static Facts with(Facts host, String lines) {
-        return host.with(
-                Map.of(SshFiles.of("ann", KEYS.path()), new SshFiles.Content(Bytes.of(lines + "\n"), false, false)));
+        return host.with(Map.of(SshFiles.of("ann", AuthorizedKeyResource.SECOND), SshFiles.Content.NONE))
+                .with(Map.of(
+                        SshFiles.of("ann", KEYS.path()), new SshFiles.Content(Bytes.of(lines + "\n"), false, false)));
     }
 }
