@@ -47,7 +47,7 @@ final class SudoAliases<E extends Exception> {
     }
 
     static <E extends Exception> List<String> warnings(Outlook<E> outlook) throws E {
-        if (outlook.changes().stream().noneMatch(SudoAliases::mayDefine)) {
+        if (!mayDefine(outlook.changes())) {
             return List.of();
         }
         SudoAliases<E> aliases = new SudoAliases<>(outlook);
@@ -66,12 +66,18 @@ final class SudoAliases<E extends Exception> {
                 .toList();
     }
 
-    private static boolean mayDefine(DueChange change) {
-        return written(change).anyMatch(path -> {
-            String text = text(
-                    (FileState) Objects.requireNonNull(change.work().predicted().get(content(path))));
+    /** Reads only the last version of each file: thousands of lines can edit one. */
+    private static boolean mayDefine(List<DueChange> changes) {
+        Map<String, FileState> last = new TreeMap<>();
+        for (DueChange change : changes) {
+            written(change)
+                    .forEach(path -> last.put(path, (FileState)
+                            Objects.requireNonNull(change.work().predicted().get(content(path)))));
+        }
+        return last.entrySet().stream().anyMatch(file -> {
+            String text = text(file.getValue());
             return text.contains("_Alias") && ALIASES.matcher(text).find()
-                    || path.startsWith(MAIN) && INCLUDE.matcher(text).find();
+                    || file.getKey().startsWith(MAIN) && INCLUDE.matcher(text).find();
         });
     }
 
