@@ -15,6 +15,7 @@ import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.internal.types.base.RunAs;
 import dev.suil.internal.types.command.CommandResource;
 import dev.suil.internal.types.file.DirectoryResource;
+import dev.suil.internal.types.removal.ItemText;
 import dev.suil.internal.types.source.ArchiveResource;
 import dev.suil.internal.types.source.GitResource;
 import dev.suil.internal.types.system.MountResource;
@@ -82,7 +83,9 @@ record HomeParents<E extends Exception>(Outlook<E> outlook, List<Desired> desire
                     .toList();
             if (!parents.isEmpty() && (one.isNew || one.home.equals(homeOf(one.user, now)))) {
                 String items = parents.stream()
-                        .map(parent -> "{directory: " + quoted(parent) + ", owner: " + one.user + "}")
+                        .map(parent -> ItemText.of("directory", parent)
+                                .text("owner", one.user)
+                                .toString())
                         .collect(Collectors.joining(", "));
                 warnings.add(Pitfalls.warning(
                         one.item, Messages.text("HomeParents.root", String.join(", ", parents), one.user, items)));
@@ -154,9 +157,5 @@ record HomeParents<E extends Exception>(Outlook<E> outlook, List<Desired> desire
 
     private static boolean isIn(String path, String folder) {
         return (path + "/").startsWith(folder + "/");
-    }
-
-    private static String quoted(String path) {
-        return path.matches("[\\w./-]+") ? path : "'" + path.replace("'", "''") + "'";
     }
 }
