@@ -110,6 +110,28 @@ final class RealNodesDefinersTest {
     }
 
     @Test
+    void nameOfADeclaredAddressStaysOpenAndManaged() {
+        String resolving = "settings: {skip-name-resolve: off}, allow: [%s]";
+        apply(resolving.formatted(address), SHOP);
+        root("GRANT ALL ON shop.* TO shop@'" + CLIENT + "' IDENTIFIED BY 'x'; CREATE USER shop@'unused.test'");
+        assertThat(remote("shop", "x", "CREATE TABLE t (n INT); CREATE VIEW v AS SELECT * FROM t"))
+                .isEqualTo("yes");
+
+        String changed = SHOP.replace("password: x", "password: y");
+        apply(resolving.formatted(address), changed);
+        assertThat(remote("shop", "y", "SELECT * FROM v")).isEqualTo("yes");
+        assertThat(remote("shop", "x", "DO 0")).contains("Access denied");
+        assertThat(accounts()).doesNotContain("unused.test");
+
+        assertThat(apply(resolving.formatted("192.0.2.1"), changed)).contains("locked, because it defines view shop.v");
+        assertThat(remote("shop", "y", "DO 0")).contains("Access denied");
+        assertThat(local("shop", "y", "SELECT * FROM v")).isEqualTo("yes");
+
+        apply(resolving.formatted(network), changed);
+        assertThat(remote("shop", "y", "SELECT * FROM v")).isEqualTo("yes");
+    }
+
+    @Test
     void lockedNetworkLendsNoRightThatTheDataTookAway() {
         String both = "shop: {password: x, privileges: {shop.*: ALL, other.*: SELECT}}";
         migrated("allow: [" + network + "]", both);

@@ -18,6 +18,11 @@ record MariadbHost(String text) {
         return new MariadbHost(account.substring(account.lastIndexOf('@') + 1));
     }
 
+    /** Whether it is the name of one host. MariaDB prefers such an account to that of the host's address. */
+    boolean isName() {
+        return text.matches("[^%:/]*[A-Za-z][^%:/]*") && !text.equals("localhost");
+    }
+
     /** Whether every client of {@code other} matches this host too. */
     boolean covers(MariadbHost other) {
         Network wide = network();

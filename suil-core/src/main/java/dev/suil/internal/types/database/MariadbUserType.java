@@ -22,6 +22,7 @@ import dev.suil.resource.Removal;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,7 +93,7 @@ public record MariadbUserType(
         if (SYSTEM.contains(name) && (absent || privileges.isPresent() || replacedBy.isPresent())) {
             throw new BadResource(Messages.text("MariadbUserType.systemUser", name));
         }
-        if (isUnused(name, replacedBy)) {
+        if (isUnused(name, replacedBy) && !MariadbHost.of(name).isName()) {
             password = Optional.empty();
             privileges = lendsRights(name, replacedBy) ? privileges : Optional.empty();
         }
@@ -112,6 +113,20 @@ public record MariadbUserType(
         return replacedBy
                 .filter(hosts -> hosts.stream().noneMatch(host -> new MariadbHost(host).covers(MariadbHost.of(name))))
                 .isPresent();
+    }
+
+    /** An account for a name is used by the clients at its addresses. */
+    private boolean isUnused(Facts facts) {
+        return isUnused(name, replacedBy)
+                && addresses().stream()
+                        .flatMap(fact -> facts.get(fact).stream())
+                        .allMatch(address -> isUnused(address, replacedBy));
+    }
+
+    private Optional<Fact<String, List<String>>> addresses() {
+        return Optional.of(MariadbHost.of(name))
+                .filter(host -> !absent && host.isName() && isUnused(name, replacedBy))
+                .map(host -> HostAddresses.of(host.text()));
     }
 
     /** A client also gets the rights on databases that its user has for a wider network, even if that account is locked. */
@@ -143,7 +158,7 @@ public record MariadbUserType(
                         .replace("@host@", SERVER.literal(name.substring(at + 1))));
     }
 
-    /** Whether it is to be dropped or locked, and nothing else of it is managed. */
+    /** Whether it is to be dropped or locked, as far as the item tells, and nothing else of it is managed. */
     private boolean goes() {
         return absent || isUnused(name, replacedBy) && !lendsRights(name, replacedBy);
     }
@@ -165,12 +180,17 @@ public record MariadbUserType(
 
     @Override
     public Set<Fact<?, ?>> reads() {
-        return absent || replacedBy.isPresent() ? Set.of(fact(), MariadbDefiners.fact(name)) : Set.of(fact());
+        Set<Fact<?, ?>> reads = new HashSet<>(Set.of(fact()));
+        if (absent || replacedBy.isPresent()) {
+            reads.add(MariadbDefiners.fact(name));
+        }
+        addresses().ifPresent(reads::add);
+        return reads;
     }
 
     @Override
     public Footprint footprint() {
-        if (goes()) {
+        if (goes() && addresses().isEmpty()) {
             return Footprint.of(Claim.of(id()).removed(Removal.CLEARED));
         }
         MariadbUserRemoval user = new MariadbUserRemoval(name);
@@ -217,7 +237,7 @@ public record MariadbUserType(
         if (absent || replacedBy.isPresent() && defined.isEmpty()) {
             defined.ifPresent(objects -> edit.risk(Message.of("MariadbDefiners.dropped", objects, name)));
             return edit.remove("DROP USER IF EXISTS " + quoted() + ";");
-        } else if (isUnused(name, replacedBy)) {
+        } else if (isUnused(facts)) {
             if (!MariadbUserRemoval.isClosed(is)) {
                 MariadbUserRemoval user = new MariadbUserRemoval(name);
                 edit.lock(
@@ -225,8 +245,10 @@ public record MariadbUserType(
                         user.lock() + (lendsRights(name, replacedBy) ? "" : user.endSessions() + "DELIMITER ;"),
                         MariadbUserRemoval::locked);
             }
-            announceRevoked(edit, is);
-            privileges.ifPresent(all -> MariadbPrivileges.set(edit, is, quoted(), all));
+            if (lendsRights(name, replacedBy)) {
+                announceRevoked(edit, is);
+                privileges.ifPresent(all -> MariadbPrivileges.set(edit, is, quoted(), all));
+            }
             return edit.plan();
         }
         Optional<String> hash = password.flatMap(secret -> DatabasePassword.mariadb(secret, is));
