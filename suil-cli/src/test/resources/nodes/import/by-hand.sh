@@ -42,7 +42,8 @@ usermod -a -G shop www-data
 install -d -m 700 -o ann -g ann /home/ann/.ssh
 ssh-keygen -q -t ed25519 -N '' -C ann@example.com -f /home/ann/.ssh/id_ed25519
 cp /home/ann/.ssh/id_ed25519.pub /home/ann/.ssh/authorized_keys
-chmod 600 /home/ann/.ssh/authorized_keys
+sed 's/ann@/ann-old@/' /home/ann/.ssh/id_ed25519.pub >/home/ann/.ssh/authorized_keys2
+chmod 600 /home/ann/.ssh/authorized_keys*
 echo "from=\"192.0.2.*\",no-pty $(cat /home/ann/.ssh/id_ed25519.pub)" | sed 's/ann@/ann-laptop@/' >>/root/.ssh/authorized_keys
 chown -R ann: /home/ann/.ssh
 echo 'ann ALL=(ALL) NOPASSWD: /usr/bin/systemctl restart hello' >/etc/sudoers.d/ann
