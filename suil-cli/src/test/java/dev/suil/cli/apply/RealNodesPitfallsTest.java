@@ -147,6 +147,7 @@ final class RealNodesPitfallsTest {
         for (String right : List.of(
                 "{directory: /home/old/one, owner: old}",
                 "{directory: /root/.config/tool}",
+                "{mount: /home/old/mnt/tool, device: tmpfs, type: tmpfs, mounted: yes}",
                 "{directory: /srv/new/tool, owner: old}",
                 "{directory: /home/old/.config/tool, as: old}",
                 "{directory: /home/old/.config}, {directory: /home/old/.config/tool}",

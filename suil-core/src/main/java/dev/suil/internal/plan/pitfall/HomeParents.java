@@ -59,7 +59,9 @@ record HomeParents<E extends Exception>(Outlook<E> outlook, List<Desired> desire
         for (int i = 0; i < outlook.changes().size(); i++) {
             DueChange change = outlook.changes().get(i);
             Optional<String> folder = folder(change.resource());
+            // A mount inside a home is refused, whoever owns its parents.
             if (folder.isPresent()
+                    && !(change.resource() instanceof MountResource)
                     && !(change.item().applied() instanceof RunAs other
                             && !other.user().equals("root"))) {
                 suspects.addAll(suspects(change.item(), folder.get(), outlook.before(i), newHomes, brought));
