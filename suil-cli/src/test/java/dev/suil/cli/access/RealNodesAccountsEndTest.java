@@ -152,7 +152,7 @@ final class RealNodesAccountsEndTest {
         resources("""
                   - {user: bob, groups: [staff, adm], shell: /bin/bash, comment: Bob, password: "%s", expires: 2099-01-01}
                 """.formatted(nodes.shell(HOST, "openssl passwd -6 new")) + rest);
-        apply();
+        assertThat(apply()).contains("bob: password: another -> as declared");
         nodes.shell(HOST, "sed -i '2s/^/no-pty /' ~bob/.ssh/authorized_keys; install -g files /dev/null /srv/data");
 
         resources("  - {user: bob}\n" + rest);
@@ -162,7 +162,7 @@ final class RealNodesAccountsEndTest {
         assertThat(nodes.shell(HOST, "id -Gn bob")).contains("adm");
 
         resources("  []");
-        apply("--prune");
+        assertThat(apply("--prune")).contains("password: another -> none").doesNotContain("as declared");
         assertThat(logsIn("bob", "new")).isFalse();
         assertThat(ssh("bob", "old", "id -Gn; getent passwd bob | cut -d : -f 5-")
                         .lines())
