@@ -102,14 +102,15 @@ final class RealNodesCookbookTest {
 
     @Test
     void spareHostGetsTheNodeAndLeavesItsFacts() throws IOException {
-        String facts = sh("cat $(find facts -type f | sort)");
+        String own = "cat $(find facts -type f ! -path 'facts/.set/*' | sort)";
+        String facts = sh(own);
 
         fleet.with(Map.of("192.0.2.99", nodes.host(SPARE).address())).follow("Try a change on a spare host");
 
         assertThat(greeting(SPARE)).isEqualTo("Hello");
-        assertThat(sh("cat $(find facts -type f | sort)"))
-                .isEqualTo(facts)
-                .contains(nodes.host(ONE).address());
+        assertThat(sh(own)).isEqualTo(facts).contains(nodes.host(ONE).address());
+        assertThat(sh("cat $(find facts/.set/" + ONE + " -type f)"))
+                .contains(nodes.host(SPARE).address());
     }
 
     @Test

@@ -475,7 +475,7 @@ final class GitHabitsTest {
         JsonRun apply = checkout.run("suil apply --all --confirm");
 
         assertThat(apply.waits()).as("%s", apply).isFalse();
-        if (pruning == Pruning.AS_INIT_WROTE) {
+        if (pruning != Pruning.YES) {
             apply.exits(1);
             assertThat(team().admitted()).contains(account);
             apply = checkout.run(apply.advice("--prune"));
