@@ -313,10 +313,10 @@ class RealNodesShopTest {
 
     /** Waits until all hosts are measured, and exactly these alerts fire. The clock is that of this machine. */
     private static void awaitAlerts(String... wanted) {
+        // Prometheus may have scraped the target of Debian's own configuration, before its restart.
+        String measured = "count(last_over_time(up{job='node'}[30s]))";
         try {
-            RealNodes.await(
-                    "the alerts",
-                    () -> query("count(up{job='node'})").contains("=> 5 @") && alerts().equals(List.of(wanted)));
+            RealNodes.await("the alerts", () -> query(measured).contains("=> 5 @") && alerts().equals(List.of(wanted)));
         } catch (AssertionError e) {
             assertThat(alerts()).containsExactly(wanted);
             throw e;
