@@ -123,12 +123,38 @@ final class RealNodesDefinersTest {
         assertThat(remote("shop", "x", "DO 0")).contains("Access denied");
         assertThat(accounts()).doesNotContain("unused.test");
 
+        assertThat(withoutTheName()).contains("nothing to do", CLIENT + " does not resolve");
+        assertThat(remote("shop", "y", "SELECT * FROM v")).isEqualTo("yes");
+
         assertThat(apply(resolving.formatted("192.0.2.1"), changed)).contains("locked, because it defines view shop.v");
         assertThat(remote("shop", "y", "DO 0")).contains("Access denied");
         assertThat(local("shop", "y", "SELECT * FROM v")).isEqualTo("yes");
+        assertThat(withoutTheName()).contains("nothing to do").doesNotContain("does not resolve");
 
         apply(resolving.formatted(network), changed);
         assertThat(remote("shop", "y", "SELECT * FROM v")).isEqualTo("yes");
+
+        root("DROP VIEW v");
+        assertThat(withoutTheName()).doesNotContain("does not resolve");
+        assertThat(accounts()).doesNotContain(CLIENT);
+    }
+
+    @Test
+    void unknownNameIsLockedIfTheServerResolvesNoNames() {
+        apply("allow: []", SHOP);
+        root("CREATE USER shop@'gone.test'; CREATE DEFINER = shop@'gone.test' VIEW v AS SELECT 1");
+
+        assertThat(apply("allow: []", SHOP)).contains("locked").doesNotContain("does not resolve");
+    }
+
+    /** Applies while the server cannot resolve the name of the client. */
+    private String withoutTheName() {
+        nodes.shell(SERVER, "cp /etc/hosts /root/hosts && grep -v web-02 /root/hosts >/etc/hosts");
+        try {
+            return run();
+        } finally {
+            nodes.shell(SERVER, "cat /root/hosts >/etc/hosts");
+        }
     }
 
     @Test

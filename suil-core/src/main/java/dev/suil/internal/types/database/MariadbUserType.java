@@ -115,12 +115,29 @@ public record MariadbUserType(
                 .isPresent();
     }
 
-    /** An account for a name is used by the clients at its addresses. */
+    /** An account for a name is used by the clients at its addresses. If they are unknown, it stays open or locked. */
     private boolean isUnused(Facts facts) {
+        if (hasUnknownClients(facts)) {
+            return MariadbUserRemoval.isClosed(facts.get(fact()));
+        }
         return isUnused(name, replacedBy)
                 && addresses().stream()
                         .flatMap(fact -> facts.get(fact).stream())
                         .allMatch(address -> isUnused(address, replacedBy));
+    }
+
+    private boolean hasUnknownClients(Facts facts) {
+        return addresses()
+                .filter(facts::has)
+                .filter(fact ->
+                        facts.get(fact).isEmpty() && facts.get(resolving()).exists())
+                .isPresent();
+    }
+
+    /** Exists if the server looks up the names of its clients. */
+    private static Fact<Question, Entry> resolving() {
+        return DatabaseEdit.fact(
+                "skip_name_resolve", SERVER, null, "SELECT 'name', 'off' FROM DUAL WHERE NOT @@skip_name_resolve");
     }
 
     private Optional<Fact<String, List<String>>> addresses() {
@@ -184,7 +201,7 @@ public record MariadbUserType(
         if (absent || replacedBy.isPresent()) {
             reads.add(MariadbDefiners.fact(name));
         }
-        addresses().ifPresent(reads::add);
+        addresses().ifPresent(fact -> reads.addAll(List.of(fact, resolving())));
         return reads;
     }
 
@@ -206,6 +223,12 @@ public record MariadbUserType(
     /** A restored dump, or an administrator, can bring back what the data does not give. */
     @Override
     public List<String> warnings(Facts facts) {
+        if (hasUnknownClients(facts) && !isUnused(facts)) {
+            return MariadbDefiners.of(name, facts).stream()
+                    .map(objects -> Messages.text(
+                            "MariadbUserType.unresolved", MariadbHost.of(name).text(), objects))
+                    .toList();
+        }
         if (!revoke || absent || replacedBy.isPresent() || SYSTEM.contains(name) || !facts.has(fact())) {
             return List.of();
         }
