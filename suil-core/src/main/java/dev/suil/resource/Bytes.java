@@ -34,6 +34,9 @@ public final class Bytes {
     /** The arrays of {@link #joining} and {@link #computed}, which leave {@link #bytes} empty. */
     private final @Nullable List<Supplier<byte[]>> parts;
 
+    /** The parts of {@link #streaming}, which leaves {@link #bytes} empty too. */
+    private final @Nullable Iterable<Bytes> streamed;
+
     private final long length;
 
     /** Computed lazily and cached, because a resource is planned several times, and its content may be large. */
@@ -43,13 +46,15 @@ public final class Bytes {
         this.bytes = bytes;
         this.length = bytes.length;
         this.parts = null;
+        this.streamed = null;
         this.file = null;
     }
 
-    private Bytes(long length, List<Supplier<byte[]>> parts) {
+    private Bytes(long length, @Nullable List<Supplier<byte[]>> parts, @Nullable Iterable<Bytes> streamed) {
         this.bytes = new byte[0];
         this.length = length;
         this.parts = parts;
+        this.streamed = streamed;
         this.file = null;
     }
 
@@ -57,6 +62,7 @@ public final class Bytes {
         this.bytes = file.head;
         this.length = file.length;
         this.parts = null;
+        this.streamed = null;
         this.file = file;
         this.sha256 = file.sha256;
     }
@@ -87,12 +93,12 @@ public final class Bytes {
             if (part.parts != null) {
                 all.addAll(part.parts);
             } else {
-                byte[] array = part.file == null ? part.bytes : part.toArray();
+                byte[] array = part.isInMemory() ? part.bytes : part.toArray();
                 all.add(() -> array);
             }
             length += part.length;
         }
-        return new Bytes(length, all);
+        return new Bytes(length, all, null);
     }
 
     /**
@@ -102,13 +108,26 @@ public final class Bytes {
      * @since 0.6.0
      */
     public static Bytes computed(int length, Supplier<Bytes> content) {
-        return new Bytes(length, List.of(() -> {
-            Bytes result = content.get();
-            if (result.length != length) {
-                throw new IllegalStateException("computed " + result + " instead of " + length);
-            }
-            return result.toArray();
-        }));
+        return new Bytes(
+                length,
+                List.of(() -> {
+                    Bytes result = content.get();
+                    if (result.length != length) {
+                        throw new IllegalStateException("computed " + result + " instead of " + length);
+                    }
+                    return result.toArray();
+                }),
+                null);
+    }
+
+    /**
+     * The parts one after the other, of any size. Each is opened only when {@link #open} reaches it.
+     *
+     * @param parts must give the same {@code length} bytes each time
+     * @since 0.7.0
+     */
+    public static Bytes streaming(long length, Iterable<Bytes> parts) {
+        return new Bytes(length, null, parts);
     }
 
     private List<byte[]> arrays() {
@@ -119,7 +138,9 @@ public final class Bytes {
 
     /** The bytes in memory. The caller must not change them. */
     private byte[] array() {
-        if (parts == null) {
+        if (streamed != null) {
+            return toArray();
+        } else if (parts == null) {
             return bytes;
         }
         ByteBuffer all = ByteBuffer.allocate(size());
@@ -127,9 +148,9 @@ public final class Bytes {
         return all.array();
     }
 
-    /** False if the bytes stay in a file. */
+    /** False if the bytes may stay in files. */
     public boolean isInMemory() {
-        return file == null;
+        return file == null && streamed == null;
     }
 
     /**
@@ -139,6 +160,11 @@ public final class Bytes {
      */
     public byte[] toArray() {
         try {
+            if (streamed != null) {
+                try (InputStream in = open()) {
+                    return in.readAllBytes();
+                }
+            }
             return file != null ? file.whole() : parts == null ? bytes.clone() : array();
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
@@ -147,6 +173,9 @@ public final class Bytes {
 
     /** Reads the bytes. If they are in a file that has changed, the stream throws before it returns the last byte. */
     public InputStream open() throws IOException {
+        if (streamed != null) {
+            return new JoinedStream(streamed.iterator());
+        }
         return file == null ? new ByteArrayInputStream(array()) : file.open();
     }
 
@@ -188,7 +217,7 @@ public final class Bytes {
         return this == other
                 || (other instanceof Bytes that
                         && length == that.length
-                        && (file == null && that.file == null
+                        && (isInMemory() && that.isInMemory()
                                 ? areSame(arrays(), that.arrays())
                                 : sha256().equals(that.sha256())));
     }

@@ -25,11 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record FactBatch<K, V>(FactSource<K, V> source, List<K> keys) {
 
-    /** An answer grows with its question, so that its size limit is no limit on the number of resources. */
-    private static final int BYTES_FOR_A_KEY = 512;
-
     /** Slow sources that take no lock. Others stay in order, because package managers refuse to run twice at once. */
-    private static final Set<String> ASIDE = Set.of("reply", "service.systemd", "package.apt", "file");
+    private static final Set<String> ASIDE = Set.of("reply", "service.systemd", "package.apt", "file", "synced folder");
 
     /** The built-in sources whose scripts need no subshell. See {@link Section#shares}. */
     private static final Set<String> SHARING = Set.of(
@@ -83,7 +80,9 @@ public record FactBatch<K, V>(FactSource<K, V> source, List<K> keys) {
                 asking(() -> source.script(keys)),
                 isAside(),
                 shares(),
-                keys.size() * BYTES_FOR_A_KEY);
+                source instanceof BuiltInSource<K, V> own
+                        ? own.allowance(keys)
+                        : keys.size() * BuiltInSource.BYTES_FOR_A_KEY);
     }
 
     private <T> T asking(Supplier<T> code) {

@@ -11,6 +11,7 @@ import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.internal.types.base.PathFacts;
 import dev.suil.internal.types.base.RealPaths;
 import dev.suil.internal.types.file.DirectoryResource;
+import dev.suil.internal.types.folder.SyncedFolder;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
@@ -24,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +57,7 @@ final class ClaimedPaths {
                     add(claim, module.touched());
                 }
                 if (module.touched()) {
-                    DirectoryResource.recursive(item.declared().resource()).ifPresent(recursive::add);
+                    setsAttributesIn(item.declared().resource()).ifPresent(recursive::add);
                 }
             }
         }
@@ -67,6 +69,12 @@ final class ClaimedPaths {
                             .computeIfAbsent(Check.parent(set.path()), any -> new ArrayList<>())
                             .add(set));
         }
+    }
+
+    private static Optional<String> setsAttributesIn(Resource resource) {
+        return BuiltInResource.innermost(resource) instanceof SyncedFolder synced
+                ? Optional.of(synced.path())
+                : DirectoryResource.recursive(resource);
     }
 
     /** For planning only these resources. It has no paths unless one of them works on all that is in a folder. */
@@ -120,7 +128,7 @@ final class ClaimedPaths {
 
     /** Returns {@code resource}, adapted to the claimed paths in its folders. */
     Resource spared(Resource declared, Facts facts) {
-        Resource resource = DirectoryResource.recursive(declared)
+        Resource resource = setsAttributesIn(declared)
                 .map(top -> BuiltInResource.skipping(declared, attributesBelow(top, facts)))
                 .orElse(declared);
         if (cleared.isEmpty()) {

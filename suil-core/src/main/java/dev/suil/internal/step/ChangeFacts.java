@@ -28,8 +28,10 @@ public record ChangeFacts(List<Trait> traits, @Nullable ListChange items) {
         BOOKKEEPING,
         /** The new file is a copy of a source that the reader knows. */
         COPY,
-        /** Its lines are suil's own, or repeat another change. */
-        GENERATED;
+        /** Its lines are suil's own, repeat another change, or are a small part of a large one. */
+        GENERATED,
+        /** Its items are the paths of a folder. A report counts them, unless it unfolds everything. */
+        PATHS;
 
         @JsonValue
         @Override

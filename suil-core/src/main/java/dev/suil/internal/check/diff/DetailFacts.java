@@ -5,9 +5,11 @@ import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.step.ChangeFacts;
 import dev.suil.internal.step.ChangeFacts.Trait;
 import dev.suil.internal.step.ListChange;
+import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepFacts;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.types.account.SshKey;
+import dev.suil.internal.types.folder.SyncChanges;
 import dev.suil.plan.StepInfo.Kind;
 import dev.suil.resource.UnknownField;
 import java.util.List;
@@ -38,9 +40,15 @@ final class DetailFacts {
      */
     static List<ChangeFacts> of(
             Difference difference, StepFacts step, Map<String, Object> old, Map<String, Object> now, boolean copy) {
+        List<StepChange> ofFiles = ResourceFields.ofFiles(old, now);
         return difference.details().stream()
                 .map(detail -> {
                     String field = detail.what();
+                    for (StepChange change : ofFiles) {
+                        if (change.isOf(field) && (change.content() == null) == (detail.diff() == null)) {
+                            return SyncChanges.describe(change, new ChangeFacts(List.of(), change.items()), ofFiles);
+                        }
+                    }
                     boolean content = field.equals("content");
                     return new ChangeFacts(List.of(), items(detail, old.get(field), now.get(field)))
                             .with(Trait.IMPLIED, isImplied(detail, step) || copy && field.equals("source"))

@@ -5,7 +5,11 @@ import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.plan.ContentDiff;
 import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.secret.Redactor;
+import dev.suil.internal.step.StepChange;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.folder.SourceTree;
+import dev.suil.internal.types.folder.SyncChanges;
+import dev.suil.internal.types.folder.SyncedFolder;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
 import dev.suil.resource.DeclaredResource;
@@ -17,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -35,12 +40,40 @@ final class ResourceFields {
         VALUE
     }
 
+    private static final String FILES = "files";
+
+    /** The value of the field {@link #FILES} of a synced folder. */
+    private record Copied(String path, SourceTree source) {}
+
     private ResourceFields() {}
+
+    /** How the files of a synced folder change; nothing for other resources. */
+    static List<StepChange> ofFiles(Map<String, Object> before, Map<String, Object> after) {
+        return after.get(FILES) instanceof Copied now
+                ? SyncChanges.between(
+                        now.path(),
+                        before.get(FILES) instanceof Copied old ? old.source() : SourceTree.EMPTY,
+                        now.source())
+                : List.of();
+    }
+
+    private static Difference.Detail detail(StepChange change) {
+        Change view = change.view();
+        if (view instanceof Change.Attribute paths) {
+            return new Difference.Detail(paths.what(), paths.from(), paths.to(), null);
+        }
+        Change.Content lines = (Change.Content) view;
+        Bytes old = Bytes.of(Objects.requireNonNull(lines.from()));
+        return new Difference.Detail(
+                lines.what(), null, null, masked(ContentDiff.whole(lines), old, Bytes.of(lines.to())));
+    }
 
     /** The fields and options. Each entry of a mapping is a field, such as {@code environment.PORT}. */
     static Map<String, Object> of(DeclaredResource declared) {
         Map<String, Object> fields = new LinkedHashMap<>();
         declared.fields().forEach((name, value) -> add(name, value, fields));
+        SyncedFolder.of(declared.resource())
+                .ifPresent(folder -> fields.put(FILES, new Copied(folder.path(), folder.source())));
         options(declared).forEach((name, value) -> add(name, value, fields));
         return fields;
     }
@@ -109,7 +142,9 @@ final class ResourceFields {
         for (String field : names) {
             Object old = before.getOrDefault(field, Missing.VALUE);
             Object now = after.getOrDefault(field, Missing.VALUE);
-            if (!old.equals(now)) {
+            if (now instanceof Copied || old instanceof Copied) {
+                ofFiles(before, after).forEach(change -> details.add(detail(change)));
+            } else if (!old.equals(now)) {
                 details.add(detail(field, readable(field, old), readable(field, now)));
             }
         }

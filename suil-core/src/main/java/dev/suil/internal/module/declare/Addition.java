@@ -15,6 +15,7 @@ import dev.suil.resource.ResourceId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** A further declaration of an object, with an id of its own, such as {@code user ann (docker)}. */
 record Addition(Resource resource, ResourceId id) implements BuiltInResource {
@@ -87,6 +88,11 @@ record Addition(Resource resource, ResourceId id) implements BuiltInResource {
     @Override
     public Optional<OnceFields> onceFields() {
         return OnceFields.of(resource);
+    }
+
+    @Override
+    public Resource adapting(UnaryOperator<Resource> change) {
+        return new Addition(BuiltInResource.adapting(resource, change), id);
     }
 
     @Override

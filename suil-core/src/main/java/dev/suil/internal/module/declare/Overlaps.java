@@ -10,6 +10,8 @@ import dev.suil.internal.types.edit.EditResource;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.file.LinkResource;
+import dev.suil.internal.types.folder.SourceTree;
+import dev.suil.internal.types.folder.SyncedFolder;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Bytes;
@@ -24,6 +26,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds declarations of different objects that undo each other, because one object is a part of the other. */
@@ -38,6 +41,8 @@ public final class Overlaps {
 
     private final Map<String, DeclaredResource> filled = new HashMap<>();
     private final Map<String, DeclaredResource> edited = new HashMap<>();
+
+    private final List<DeclaredResource> synced = new ArrayList<>();
 
     private final Map<String, TextFile> texts = new HashMap<>();
 
@@ -57,12 +62,15 @@ public final class Overlaps {
                 leaves.merge(file.path(), declared, (first, next) -> file.wanted() == null ? first : next);
             } else if (resource instanceof DirectoryResource folder && folder.absent()) {
                 leaves.put(folder.path(), declared);
+            } else if (resource instanceof SyncedFolder) {
+                synced.add(declared);
             }
         }
         for (DeclaredResource declared : all) {
             try {
                 claims(declared);
                 below(declared);
+                synced.forEach(folder -> inSource(declared, folder));
             } catch (BadResource e) {
                 problems.add(Problem.of(
                         ProblemCode.MODULE_RESOURCE,
@@ -129,6 +137,42 @@ public final class Overlaps {
                 }
             }
         }
+    }
+
+    /** One decides or removes a path that the other syncs. */
+    private void inSource(DeclaredResource declared, DeclaredResource syncing) {
+        SyncedFolder folder = (SyncedFolder) inner(syncing);
+        Resource own = inner(declared);
+        if (own instanceof SyncedFolder other && other.path().equals(folder.path())) {
+            return; // their fields are compared
+        }
+        Stream<String> copied =
+                own instanceof SyncedFolder other && other.path().startsWith(folder.path() + "/")
+                        ? other.source().entries().entrySet().stream()
+                                .filter(entry -> !entry.getValue().isFolder())
+                                .map(entry -> other.path() + "/" + entry.getKey())
+                                .filter(path -> folder.at(path) != null)
+                        : Stream.empty();
+        Stream<String> claimed = own.footprint().claims().stream()
+                .filter(claim -> collides(claim, own, folder))
+                .map(Claim::name);
+        Stream.concat(claimed, copied)
+                .findFirst()
+                .filter(path -> mustHold(declared) && mustHold(syncing))
+                .ifPresent(path ->
+                        problems.add(undone(declared, syncing).withHint(Messages.text("Overlaps.syncedHint", path))));
+    }
+
+    private static boolean collides(Claim claim, Resource own, SyncedFolder folder) {
+        SourceTree.Entry entry = folder.at(claim.name());
+        if (claim.kind().equals(Claim.ENTRIES)) {
+            return claim.removal().equals(Removal.CLEARED)
+                    && (claim.name().equals(folder.path()) || entry != null && folder.hasBelow(claim.name()));
+        } else if (entry == null || !claim.kind().equals(Claim.PATH) || claim.share() == Claim.Share.SHARED) {
+            return false;
+        }
+        DirectoryResource directory = DirectoryResource.in(own);
+        return !entry.isFolder() || directory == null || directory.absent();
     }
 
     private boolean mustHold(DeclaredResource declared) {

@@ -58,6 +58,11 @@ final class NodeCircumstances implements Circumstances {
     }
 
     @Override
+    public boolean isAskedToPrune() {
+        return scope.prune();
+    }
+
+    @Override
     public boolean adoptsAccess() {
         return DeploymentReader.adoptsAccess(declared.node());
     }

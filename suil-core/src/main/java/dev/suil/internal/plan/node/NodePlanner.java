@@ -8,6 +8,7 @@ import dev.suil.internal.plan.OpenConditions;
 import dev.suil.internal.plan.Planner;
 import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.plan.RepositoriesFirst;
+import dev.suil.internal.plan.WaitingFiles;
 import dev.suil.internal.state.memory.HostSteps;
 import dev.suil.internal.state.memory.RunElsewhere;
 import dev.suil.internal.state.prune.Bookkeeper;
@@ -138,6 +139,7 @@ public final class NodePlanner {
         // Which files are old after a new archive is known only when it is unpacked.
         rows.addAll(
                 OldArchiveFiles.rows(desired, facts, archive -> !due.certain().contains(archive)));
+        rows.addAll(WaitingFiles.rows(desired, facts));
         LookupChanges lookups = new LookupChanges(scope, declared);
         NodePlan whole = withNotes(lookups.into(foresight.into(plan, rows, facts)), recorded.withoutEffect(due, first));
         List<Problem> narrowed = plan.isEmpty() ? List.of() : lookups.refusals();

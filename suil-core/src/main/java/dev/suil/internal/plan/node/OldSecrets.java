@@ -5,6 +5,7 @@ import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FollowedFiles;
+import dev.suil.internal.types.folder.SyncedFolder;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Claim;
@@ -56,6 +57,11 @@ public final class OldSecrets {
                         && paths(change.declared().resource(), facts)
                                 .anyMatch(path -> withSecret.stream().anyMatch(name -> name.startsWith(path + ": "))))
                 .forEach(change -> all.add(change.id().toString()));
+        for (PlannedResource change : withSecret.isEmpty() ? List.<PlannedResource>of() : plan.resources()) {
+            SyncedFolder.of(change.declared().resource())
+                    .filter(folder -> withSecret.stream().anyMatch(name -> folder.at(name.split(": ", 2)[0]) != null))
+                    .ifPresent(folder -> all.add(change.id().toString()));
+        }
         return all;
     }
 

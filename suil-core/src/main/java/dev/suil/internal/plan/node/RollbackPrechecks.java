@@ -11,6 +11,7 @@ import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.command.WaitForResource;
+import dev.suil.internal.types.folder.SyncRemoval;
 import dev.suil.internal.types.service.SystemdUnitName;
 import dev.suil.internal.types.service.SystemdUnits;
 import dev.suil.internal.types.service.UnitFiles;
@@ -111,7 +112,7 @@ public final class RollbackPrechecks {
         return resource.notifies().isEmpty() && !(resource.declared().resource() instanceof Removing)
                 ? Stream.empty()
                 : Undo.files(resource.declared().resource().footprint()).stream()
-                        .filter(claim -> claim.backup() == Backup.Copy.TREE)
+                        .filter(claim -> claim.backup() == Backup.Copy.TREE && !SyncRemoval.is(claim.removal()))
                         .map(Claim::name)
                         .distinct();
     }

@@ -72,7 +72,7 @@ record HomeParents<E extends Exception>(Outlook<E> outlook, List<Desired> desire
                             .get(UsersSource.of(user.name(), false))
                             .exists()) {
                 newHomes.put(Objects.requireNonNullElse(user.home(), "/home/" + user.name()), user.name());
-            } else if (!(change.resource() instanceof DirectoryResource)) {
+            } else if (DirectoryResource.in(change.resource()) == null) {
                 folder.ifPresent(brought::add);
             }
         }
@@ -98,7 +98,8 @@ record HomeParents<E extends Exception>(Outlook<E> outlook, List<Desired> desire
 
     /** The folder that {@code resource} creates with its parents. */
     private static Optional<String> folder(Resource resource) {
-        if (resource instanceof DirectoryResource folder && !folder.absent()) {
+        DirectoryResource folder = DirectoryResource.in(resource);
+        if (folder != null && !folder.absent()) {
             return Optional.of(folder.path());
         } else if (resource instanceof ArchiveResource archive) {
             return Optional.of(archive.path());

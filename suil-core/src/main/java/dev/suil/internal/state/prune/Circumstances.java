@@ -19,6 +19,11 @@ public interface Circumstances {
 
     boolean prunes();
 
+    /** Whether the run itself asks for pruning, and not only the data. */
+    default boolean isAskedToPrune() {
+        return false;
+    }
+
     /** The value of {@code deployment.adopt_access}. */
     default boolean adoptsAccess() {
         return false;

@@ -4,6 +4,7 @@ import dev.suil.internal.declared.Desired;
 import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.file.FileRemoval;
+import dev.suil.internal.types.folder.SyncedFolder;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.service.UnitRemoval;
 import dev.suil.resource.Claim;
@@ -49,6 +50,8 @@ final class Claims {
     /** The objects that are only used or removed. */
     private final Set<String> untracked = new HashSet<>();
 
+    private final List<SyncedFolder> synced = new ArrayList<>();
+
     /** The claimed paths that no resource removes. */
     private final Lazy<NavigableSet<String>> staying = new Lazy<>(() ->
             paths().filter(claim -> !clears(claim)).map(Claim::name).collect(Collectors.toCollection(TreeSet::new)));
@@ -68,6 +71,7 @@ final class Claims {
 
     private void add(Desired module, Desired.Item item) {
         resources.add(item.id().toString());
+        SyncedFolder.of(item.declared().resource()).ifPresent(synced::add);
         List<Claim> own = new ArrayList<>();
         for (Claim claim : item.declared().resource().footprint().claims()) {
             byObject.computeIfAbsent(claim.toString(), any -> new ArrayList<>()).add(claim);
@@ -125,7 +129,25 @@ final class Claims {
     }
 
     boolean hasPath(String path) {
-        return byObject.containsKey(Claim.PATH + " " + path) || byObject.containsKey(Claim.ENTRIES + " " + path);
+        return has(Claim.PATH, path) || has(Claim.ENTRIES, path) || isSynced(path);
+    }
+
+    boolean has(String kind, String name) {
+        return byObject.containsKey(kind + " " + name);
+    }
+
+    List<SyncedFolder> synced() {
+        return synced;
+    }
+
+    /** Whether a synced folder has the path in its source. */
+    private boolean isSynced(String path) {
+        for (SyncedFolder folder : synced) {
+            if (folder.at(path) != null) {
+                return true;
+            }
+        }
+        return false;
     }
 
     boolean declares(String resource) {
@@ -162,8 +184,11 @@ final class Claims {
     private Cover coverOfPath(String path, Removal removal) {
         List<Claim> same = on(Claim.PATH + " " + path);
         if (same.stream().anyMatch(Claims::clears)
+                || isSynced(path)
                 || removal.kind().equals("tree")
-                        && on(Claim.ENTRIES + " " + path).stream().anyMatch(Claims::clears)) {
+                        && on(Claim.ENTRIES + " " + path).stream()
+                                .anyMatch(claim ->
+                                        clears(claim) || claim.removal().equals(Removal.NONE))) {
             return Cover.CLEARED;
         }
         boolean content = removal.kind().equals("tree");

@@ -60,6 +60,7 @@ public final class Leftovers {
     private final List<Desired> desired;
     private final FoundAccess found;
     private final SparedFolders spared;
+    private final SyncedFolders synced;
     private @Nullable RemovalOrder order;
 
     public Leftovers(Ledger ledger, List<Desired> desired, Circumstances run) {
@@ -75,6 +76,7 @@ public final class Leftovers {
             }
         }
         this.spared = new SparedFolders(ledger, desired, claims, new PruneGuards(run, modules));
+        this.synced = new SyncedFolders(ledger, desired, claims, new PruneGuards(run, modules));
         for (int i = ledger.entries().size() - 1; i >= 0; i--) {
             LedgerEntry entry = ledger.entries().get(i);
             if (!claims.tracked().containsKey(entry.key())) {
@@ -138,7 +140,7 @@ public final class Leftovers {
 
     /** The facts that {@link #judge} needs, in one set for each leftover. */
     public List<Set<Fact<?, ?>>> reads() {
-        return Stream.concat(candidates.stream().map(Unclaimed::reads), spared.reads())
+        return Stream.concat(candidates.stream().map(Unclaimed::reads), Stream.concat(spared.reads(), synced.reads()))
                 .toList();
     }
 
@@ -184,6 +186,7 @@ public final class Leftovers {
      * @return the leftovers that a plan lists, those that give access first
      */
     public List<Leftover> judge(Facts facts, List<PlannedResource> changes) {
+        synced.see(facts);
         List<Leftover> purged = spared.judge(facts, new Verdicts(run, new PruneGuards(run, modules), Map.of()));
         purged.forEach(folder -> candidates.removeIf(
                 candidate -> candidate.key().equals(folder.entry().key())));
@@ -370,7 +373,7 @@ public final class Leftovers {
      * @param done the resources that the apply has changed so far
      */
     public List<Desired> into(List<Desired> declared, Set<ResourceId> done) {
-        return spared.into(order == null ? declared : order.merged(declared, done));
+        return synced.into(spared.into(order == null ? declared : order.merged(declared, done)));
     }
 
     /** The names of the removals that neither a revocation nor the run itself asks for. */

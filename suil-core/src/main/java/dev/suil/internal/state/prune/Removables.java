@@ -26,6 +26,7 @@ import dev.suil.internal.types.file.DirectoryRemoval;
 import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.internal.types.file.LinkRemoval;
 import dev.suil.internal.types.file.PathRemoval;
+import dev.suil.internal.types.folder.SyncRemoval;
 import dev.suil.internal.types.network.FirewallRemoval;
 import dev.suil.internal.types.packages.PackageRemoval;
 import dev.suil.internal.types.removal.Removable;
@@ -68,7 +69,10 @@ public final class Removables {
             case "path" -> new PathRemoval(Check.pathBelowRoot(arguments.get(0)));
             case "file" -> FileRemoval.of(arguments);
             case "link" -> new LinkRemoval(Check.pathBelowRoot(arguments.get(0)));
-            case "directory" -> new DirectoryRemoval(Check.pathBelowRoot(arguments.get(0)));
+            case "directory" ->
+                arguments.size() > 1
+                        ? new SyncRemoval(Check.pathBelowRoot(arguments.get(0)))
+                        : new DirectoryRemoval(Check.pathBelowRoot(arguments.get(0)));
             case "line", "section line", "block", "replace" -> EditRemoval.of(kind, arguments);
             case "tree" -> new TreeRemoval(Check.pathBelowRoot(arguments.get(0)), arguments.get(1));
             case "crontab" -> new AnsibleEntry(arguments.get(0), arguments.get(1));

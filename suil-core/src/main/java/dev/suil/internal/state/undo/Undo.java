@@ -10,9 +10,11 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.CommandCheck;
 import dev.suil.internal.types.base.CommandChecks;
+import dev.suil.internal.types.base.Effect;
 import dev.suil.internal.types.base.FolderScripts;
 import dev.suil.internal.types.base.OtherUsers;
 import dev.suil.internal.types.base.Trees;
+import dev.suil.internal.types.folder.SyncRemoval;
 import dev.suil.internal.types.service.SystemdScripts;
 import dev.suil.internal.types.source.OwnFiles;
 import dev.suil.internal.types.source.TreeMerge;
@@ -56,6 +58,7 @@ public final class Undo {
                 + Bundled.script(Undo.class, "queued-files.sh")
                 + Bundled.script(Undo.class, "restore-path.sh")
                 + Bundled.script(Undo.class, "restore-folder.sh")
+                + Bundled.script(Undo.class, "synced-folder.sh")
                 + Bundled.script(Undo.class, "restore-accounts.sh")
                 + Bundled.script(Undo.class, "restore-services.sh")
                 + Bundled.script(Undo.class, "restore-packages.sh")
@@ -87,7 +90,13 @@ public final class Undo {
                 : builtIn && !change.changes().isEmpty() ? "attributes " : "";
         Set<String> calls = new LinkedHashSet<>();
         for (Claim claim : resource.footprint().claims()) {
-            if (builtIn && claim.backup() == Backup.Copy.TREE) {
+            if (SyncRemoval.is(claim.removal())) {
+                calls.add(onPath("synced", claim.name()));
+                change.operations().stream()
+                        .flatMap(operation -> Effect.in(operation).stream())
+                        .forEach(effect ->
+                                calls.addAll(effect instanceof Effect.Synced sync ? sync.saving() : List.of()));
+            } else if (builtIn && claim.backup() == Backup.Copy.TREE) {
                 boolean mayBeFile = resource.id().type().equals("file");
                 calls.add(
                         (mayBeFile && originals ? "original " : "") + onPath(howFilled(claim.removal()), claim.name()));

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** A resource of suil itself. It must state its footprint, from which {@link #fills} and {@link #edits} follow. */
@@ -147,6 +148,15 @@ public interface BuiltInResource extends Resource {
     /** The resource whose work it does, if it only adapts another one; otherwise itself. */
     default Resource adapted() {
         return this;
+    }
+
+    /** Returns a copy in which {@code change} has replaced the {@link #adapted} resource. */
+    default Resource adapting(UnaryOperator<Resource> change) {
+        return change.apply(this);
+    }
+
+    static Resource adapting(Resource resource, UnaryOperator<Resource> change) {
+        return resource instanceof BuiltInResource own ? own.adapting(change) : change.apply(resource);
     }
 
     /** Returns {@code resource} without the resources that only adapt it. */

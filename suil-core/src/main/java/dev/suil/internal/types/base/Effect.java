@@ -53,6 +53,9 @@ public sealed interface Effect {
     /** @param whole true if its resource also manages everything in it */
     record PlacedFolder(String path, boolean isNew, Attributes attributes, boolean whole) implements Placed {}
 
+    /** @param saving the calls of the undo that save the paths which the operation of a synced folder changes */
+    record Synced(List<String> saving) implements Effect {}
+
     /** The script of the operation contains those of {@code parts}. */
     record Several(List<Operation> parts) implements Effect {}
 

@@ -56,6 +56,16 @@ public record FileState(
         /** Known only after the operations planned so far, or not read because suil refused to read it. */
         UNKNOWN;
 
+        /** @param mode as {@code stat -c %f} prints it */
+        public static Type ofMode(int mode) {
+            return switch (mode & 0170000) {
+                case 0100000 -> FILE;
+                case 0040000 -> DIRECTORY;
+                case 0120000 -> LINK;
+                default -> SPECIAL;
+            };
+        }
+
         /** The name shown to the user, such as {@code file}. */
         @Override
         public String toString() {

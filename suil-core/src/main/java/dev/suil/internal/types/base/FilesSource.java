@@ -296,7 +296,7 @@ public final class FilesSource extends BuiltInSource<FileKey, FileState> {
         }
         try {
             int raw = Integer.parseInt(part[0], 16);
-            Type type = type(raw);
+            Type type = Type.ofMode(raw);
             Ident owner = ident(part[4], part[1]);
             Ident group = ident(part[5], part[2]);
             String target = type == Type.LINK ? text(decode(answer.next("link "))) : null;
@@ -382,15 +382,6 @@ public final class FilesSource extends BuiltInSource<FileKey, FileState> {
             throw answer.wrong();
         }
         return keys;
-    }
-
-    private static Type type(int raw) {
-        return switch (raw & 0170000) {
-            case 0100000 -> Type.FILE;
-            case 0040000 -> Type.DIRECTORY;
-            case 0120000 -> Type.LINK;
-            default -> Type.SPECIAL;
-        };
     }
 
     private static Ident ident(String name, String id) {

@@ -41,7 +41,7 @@ public final class PathScript {
     /** Stands for {@link #FUNCTIONS}, which would fill the memory in a plan of many files. No script has a NUL. */
     private static final String LEFT_OUT = "\0place\n";
 
-    private static final String FUNCTIONS = FolderScripts.MAKE
+    public static final String FUNCTIONS = FolderScripts.MAKE
             + Bundled.script(PathScript.class, "chown.sh")
             + Bundled.script(PathScript.class, "place.sh");
 
@@ -296,6 +296,12 @@ public final class PathScript {
 
     private String staged(String path) {
         return Objects.requireNonNull(staged.get(path));
+    }
+
+    /** The first three arguments of {@code suil_set}. */
+    public static String setting(Attributes attributes, boolean newFolder) {
+        String mode = newFolder && attributes.mode() == null ? FOLDER_MODE : mode(attributes);
+        return Sh.words(List.of(owners(attributes), mode, rights(attributes)));
     }
 
     private static String owners(Attributes attributes) {

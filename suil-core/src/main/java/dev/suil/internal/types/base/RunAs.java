@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -119,6 +120,11 @@ public record RunAs(Resource resource, String user) implements BuiltInResource {
     @Override
     public Optional<OnceFields> onceFields() {
         return OnceFields.of(resource).map(own -> own.with("as", id().type().equals("command") ? user : null));
+    }
+
+    @Override
+    public Resource adapting(UnaryOperator<Resource> change) {
+        return new RunAs(BuiltInResource.adapting(resource, change), user);
     }
 
     @Override

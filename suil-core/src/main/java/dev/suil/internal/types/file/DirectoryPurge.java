@@ -33,7 +33,11 @@ public final class DirectoryPurge {
 
     /** The folder that {@code resource} purges; empty for any other resource. */
     public static Optional<String> folderOf(Resource resource) {
-        return BuiltInResource.innermost(resource) instanceof DirectoryResource folder && folder.purge()
+        Resource own = BuiltInResource.innermost(resource);
+        if (own instanceof FilledFolder filled && filled.purge()) {
+            return Optional.of(filled.folder().path());
+        }
+        return own instanceof DirectoryResource folder && folder.purge()
                 ? Optional.of(folder.path())
                 : Optional.empty();
     }

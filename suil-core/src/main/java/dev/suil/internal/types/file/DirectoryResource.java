@@ -166,11 +166,16 @@ public record DirectoryResource(
 
     /** The folder in which {@code resource} sets the attributes of everything; empty for any other resource. */
     public static Optional<String> recursive(Resource resource) {
-        return BuiltInResource.innermost(resource) instanceof DirectoryResource folder
-                        && folder.recurse
-                        && !folder.absent
-                ? Optional.of(folder.path)
-                : Optional.empty();
+        DirectoryResource folder = in(resource);
+        return folder != null && folder.recurse && !folder.absent ? Optional.of(folder.path) : Optional.empty();
+    }
+
+    /** The directory that {@code resource} declares, with or without its content; null for any other resource. */
+    public static @Nullable DirectoryResource in(Resource resource) {
+        Resource own = BuiltInResource.innermost(resource);
+        return own instanceof DirectoryResource folder
+                ? folder
+                : own instanceof FilledFolder filled ? filled.folder() : null;
     }
 
     @Override

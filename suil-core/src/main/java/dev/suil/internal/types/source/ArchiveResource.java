@@ -323,7 +323,7 @@ public record ArchiveResource(
         return "path=" + Sh.quote(path) + "\n"
                 + FolderScripts.MAKE
                 + TreeMerge.FUNCTIONS + OwnFiles.FUNCTIONS
-                + Bundled.script(ArchiveResource.class, "archive-start.sh") + """
+                + TreeMerge.START + """
                 if [ -n "$missing" ]; then
                   :
                 """

@@ -18,5 +18,8 @@ public final class TreeMerge {
      */
     public static final String FUNCTIONS = FolderScripts.REMOVE + Bundled.script(TreeMerge.class, "tree-merge.sh");
 
+    /** Creates and enters the folder {@code $path}. If the script fails while {@code $moving} is set, the old files return. */
+    public static final String START = Bundled.script(TreeMerge.class, "archive-start.sh");
+
     private TreeMerge() {}
 }

@@ -4,6 +4,7 @@
 
 # Saves a path with everything in it. $2 says how the host learns what the operation wrote:
 #   unpacked, checked_out   the operation lists it
+#   synced                  the same, with a copy of only those paths: see synced-folder.sh
 #   emptied                 it writes nothing, and only removes
 #   compared                the folder is compared with its copy
 tree() {
@@ -35,7 +36,10 @@ folder_ended() {
   list_written sure >"$item.written" || rm -f "$item.written"
   suil_flush_files "$item.written"
   [ "$1" = 0 ] && [ -e "$item.list" ] || return 0
-  if [ "$how" != unpacked ]; then
+  if [ "$how" = synced ]; then
+    synced_ended
+    return 0
+  elif [ "$how" != unpacked ]; then
     store_files_list "$path" "$item.list" "$item.written"
     return 0
   fi
@@ -45,7 +49,7 @@ folder_ended() {
     store_files_list "$path" "$item.marked"
   # In a folder that an older suil filled, every file would look like someone else's.
   if suil_is_folder "$item.was" && { [ -s "$item.list" ] || [ ! -e "$item.was/.suil-archive" ]; }; then
-    keep_replaced
+    keep_replaced 'the archive'
   fi
 }
 
@@ -72,7 +76,7 @@ homes_ended() {
   suil_flush_files "$undo/$operation".*.written
 }
 
-# Sets aside the files of others that an archive has replaced, and prints where they are.
+# Sets aside the files of others that $1 has replaced, and prints where they are.
 keep_replaced() {
   old_entries "$item.written" >"$item.old"
   suil_select others "$item.list" <"$item.old" | suil_select others "$item.written" |
@@ -85,7 +89,7 @@ keep_replaced() {
   aside=$state/aside/${undo##*.}.${item##*/}$path
   (umask 077; mkdir -p "${aside%/*}") && cp -a -- "$item.was" "$aside" && cd -P "$aside" || return 0
   suil_select others "$item.replaced" <"$item.old" | suil_take_back
-  printf 'set aside: the archive replaced what suil did not write, such as %s; the old versions are in %s\n' "$path${first#.}" "$aside"
+  printf 'set aside: %s replaced what suil did not write, such as %s; the old versions are in %s\n' "$1" "$path${first#.}" "$aside"
 }
 put_files_list() {
   if [ -s "$item.list" ]; then store_files_list "$path" "$item.list"; else rm -f "$(files_list "$path")"; fi
@@ -99,7 +103,10 @@ new_entries() { ! suil_is_folder "$path" || (suil_enter "$path"; suil_entries | 
 list_written() {
   read -r how <"$item.tree"
   [ "$how:$1" != checked_out:unsure ] || how=compared
-  case $how in unpacked | checked_out) cat "${item%.*}.wrote" ;; esac
+  case $how in
+    unpacked | checked_out) cat "${item%.*}.wrote" ;;
+    synced) sed '/^=/d' "${item%.*}.wrote"; return ;;
+  esac
   # An archive can remove the files of earlier ones. Only those that are missing come back.
   [ "$how" != unpacked ] || suil_dropped "$item.list" "${item%.*}.wrote" 'gone  .'
   [ "$how" != unpacked ] && { [ -e "$item.new" ] || suil_is "$item.was"; } || return 0
@@ -127,11 +134,14 @@ put_folder() {
   fi
   folder_steps >"$item.steps"
   suil_enter "$path"
-  sed -n 's/^remove //p' "$item.steps" | suil_take_back
+  sed -n 's/^clear //p' "$item.steps" | suil_take_back
   sed -n 's/^aside \.//p' "$item.steps" | while IFS= read -r entry; do
     ! suil_is "$path$entry" || (suil_enter "$path${entry%/*}"; set_aside "$path$entry" mv)
   done
-  suil_is_folder "$item.was" || return 0
+  ! suil_is_folder "$item.was" || put_old_files
+  sed -n 's/^remove //p' "$item.steps" | suil_take_back
+}
+put_old_files() {
   [ -e "$item.list" ] || (cd "$item.was"; owners_here) >"$item.owners"
   suil_stage
   cp -a -- "$item.was/." new/
@@ -146,10 +156,16 @@ put_folder() {
   suil_move_tree ''
 }
 
-# Decides on each name: "remove" what suil wrote, move data "aside" if an old file needs its place, and "skip" the old
-# files that need not come back. A power cut can leave suil's files empty, and an empty file holds no data.
+# Decides on each name: "remove" what suil wrote, or "clear" it first if an old file needs its place, move data "aside"
+# for the same reason, and "skip" the old files that need not come back.
+# A power cut can leave suil's files empty, and an empty file holds no data.
 folder_steps() {
   awk -v empty="$(sha256sum </dev/null | cut -c 1-64)" '
+    function removal(up) {
+      if (was[up] != "") return "clear "
+      while (sub("/[^/]*$", "", up) && up != ".") if (was[up] != "" && was[up] != "folder") return "clear "
+      return "remove "
+    }
     { name = substr($0, length($1) + 3) }
     $1 == "odd" { next }
     FILENAME == ARGV[1] { wrote[name] = $1 ""; next }
@@ -161,10 +177,10 @@ folder_steps() {
         if (w == "gone") back[name] = n == ""
         else if (w == "folder" && o == "folder") continue
         else if (n == w || n == empty && o != "") {
-          if (o == "" || o == "folder" || n == "folder") { print "remove " n "  " name; now[name] = "" }
+          if (o == "" || o == "folder" || n == "folder") { print removal(name) n "  " name; now[name] = "" }
           if (o != "" && n == "folder") print "aside " name
           back[name] = 1
-        } else if (n == empty && w != "unknown") print "remove " n "  " name
+        } else if (n == empty && w != "unknown") print removal(name) n "  " name
         else if (o != "" && o != w && o != n) {
           if (n != "") { print "aside " name; now[name] = "" }
           back[name] = 1

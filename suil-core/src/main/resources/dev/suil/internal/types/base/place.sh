@@ -161,22 +161,26 @@ suil_unpack() {
 # Their owners and modes. suil_keep_all is suil_keep for many files.
 suil_keep_all() {
   [ -n "$pinned" ] || return 0
-  for part in . $aside; do
-    into=./new/$part/
-    set --
-    for file in "$into"* "$into".[!.]* "$into"..?*; do
-      old=$pinned/$part/${file##*/}
-      ! suil_is_file "$file" || ! suil_is_file "$old" || set -- "$@" "$old"
-    done
-    [ $# -gt 0 ] || continue
-    cp --attributes-only --preserve=mode,ownership,xattr "$@" "$into" 2>/dev/null ||
-      cp --attributes-only --preserve=mode,ownership "$@" "$into" 2>/dev/null || {
-      # This cp copies no ACL, so a file would lack what it inherits in its own folder.
-      [ "$part" = . ] || exit 1
-      suil_keep_plain "$@"
-    }
-    [ ! -e /sys/fs/selinux/enforce ] || cp --attributes-only --preserve=context "$@" "$into" 2>/dev/null || :
+  for part in . $aside; do suil_keep_in "$part"; done
+}
+suil_keep_in() {
+  part=$1 into=./new/$1/
+  set --
+  for file in "$into"* "$into".[!.]* "$into"..?*; do
+    old=$pinned/$part/${file##*/}
+    ! suil_is_file "$file" || ! suil_is_file "$old" || set -- "$@" "$old"
+    [ $# -lt 500 ] || { suil_keep_these "$@"; set --; }
   done
+  [ $# = 0 ] || suil_keep_these "$@"
+}
+suil_keep_these() {
+  cp --attributes-only --preserve=mode,ownership,xattr "$@" "$into" 2>/dev/null ||
+    cp --attributes-only --preserve=mode,ownership "$@" "$into" 2>/dev/null || {
+    # This cp copies no ACL, so a file would lack what it inherits in its own folder.
+    [ -z "$aside" ] || [ "$part" = . ] || exit 1
+    suil_keep_plain "$@"
+  }
+  [ ! -e /sys/fs/selinux/enforce ] || cp --attributes-only --preserve=context "$@" "$into" 2>/dev/null || :
 }
 suil_keep_plain() {
   stat -c %u:%g/%a "$@" >rights

@@ -5,7 +5,7 @@
 moving=
 suil_undo() {
   [ -z "$moving" ] || (cd -P "$own/.."; suil_restore_tree '') ||
-    echo "a part of the archive is left in $path" >&2
+    echo "a part of the new files is left in $path" >&2
 }
 suil_make "$path"
 suil_enter "$path"

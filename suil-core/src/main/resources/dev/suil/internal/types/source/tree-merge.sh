@@ -2,7 +2,7 @@
 # shellcheck shell=sh
 own=/proc/self/fd/8
 suil_save_tree() (
-  # shellcheck disable=SC2030 # suil_link runs in this subshell
+  # shellcheck disable=SC2030 # suil_link_old runs in this subshell
   new=$own/new$1 old=$own/old$1 fresh=$own/fresh$1
   for name in "$new"/* "$new"/.[!.]* "$new"/..?*; do
     name=${name##*/}
@@ -23,53 +23,65 @@ suil_save_tree() (
     if suil_is "$new/$name" && suil_is "./$name" && ! suil_is_folder "./$name"; then
       set -- "$@" "./$name"
     fi
-    [ $# -lt 500 ] || { suil_link "$@"; set --; }
+    [ $# -lt 500 ] || { suil_link_old "$@"; set --; }
   done
-  suil_link "$@"
+  suil_link_old "$@"
 )
-suil_link() {
+suil_link_old() {
   # shellcheck disable=SC2031 # runs in the subshell of suil_save_tree
   [ $# = 0 ] || ln -- "$@" "$old/" 2>/dev/null || for file do
     # Not every file system has hard links.
     suil_is "$old/${file##*/}" || cp -a -- "$file" "$old/"
   done
 }
-suil_move_tree() (
-  new=$own/new$1
-  set -- "$1"
-  for name in "$new"/* "$new"/.[!.]* "$new"/..?*; do
-    name=${name##*/}
-    if ! suil_is "$new/$name"; then
-      continue
-    elif suil_is_folder "$new/$name" && suil_is_folder "./$name"; then
-      (suil_down "$name"; suil_move_tree "$1/$name")
-    else
-      ! suil_is_folder "$new/$name" || rm -f -- "./$name"
-      set -- "$@" "$new/$name"
-    fi
-    [ $# -lt 500 ] || { suil_move "$@"; set -- "$1"; }
-  done
-  suil_move "$@"
-)
-suil_move() {
-  shift
-  [ $# = 0 ] || mv -f -- "$@" ./
+# New names come first, so that no file refers to one that is not there yet.
+suil_move_tree() {
+  suil_move_part "$1" new
+  suil_move_part "$1" changed
 }
-suil_restore_tree() (
-  old=$own/old$1 fresh=$own/fresh$1
-  for name in "$fresh"/* "$fresh"/.[!.]* "$fresh"/..?*; do
-    name=${name##*/}
-    if suil_is_folder "$fresh/$name"; then
-      (suil_down "$name"; suil_restore_tree "$1/$name")
-    elif suil_is "$fresh/$name"; then
-      suil_remove "$name"
+suil_move_part() (
+  new=$own/new$1 below=$1 part=$2
+  set --
+  for folders in yes no; do
+    for name in "$new"/* "$new"/.[!.]* "$new"/..?*; do
+      if [ -d "$name" ] && [ ! -L "$name" ]; then
+        [ "$folders" = yes ] || continue
+        name=${name##*/}
+        if suil_is_folder "./$name"; then
+          (suil_down "$name"; suil_move_part "$below/$name" "$part")
+          continue
+        fi
+        [ "$part" = new ] || rm -f -- "./$name"
+      else
+        [ "$folders" = no ] && suil_is "$name" || continue
+        name=${name##*/}
+      fi
+      [ "$part" = new ] && suil_is "./$name" || set -- "$@" "$new/$name"
+      [ $# -lt 500 ] || { mv -f -- "$@" ./; set --; }
+    done
+  done
+  [ $# = 0 ] || mv -f -- "$@" ./
+)
+suil_restore_tree() {
+  suil_restore_old "$1"
+  suil_remove_fresh "$1"
+}
+suil_restore_old() (
+  for name in "$own/old$1"/* "$own/old$1"/.[!.]* "$own/old$1"/..?*; do
+    if suil_is_folder "$name"; then
+      (suil_down "${name##*/}"; suil_restore_old "$1/${name##*/}")
+    elif suil_is "$name"; then
+      ! suil_is_folder "./${name##*/}" || suil_remove "${name##*/}"
+      mv -f -- "$name" ./
     fi
   done
-  for name in "$old"/* "$old"/.[!.]* "$old"/..?*; do
-    name=${name##*/}
-    if suil_is "$old/$name" && ! suil_is_folder "$old/$name"; then
-      ! suil_is_folder "./$name" || suil_remove "$name"
-      mv -f -- "$old/$name" ./
+)
+suil_remove_fresh() (
+  for name in "$own/fresh$1"/* "$own/fresh$1"/.[!.]* "$own/fresh$1"/..?*; do
+    if suil_is_folder "$name"; then
+      (suil_down "${name##*/}"; suil_remove_fresh "$1/${name##*/}")
+    elif suil_is "$name"; then
+      suil_remove "${name##*/}"
     fi
   done
 )

@@ -3,15 +3,19 @@ package dev.suil.ssh.internal.report;
 import dev.suil.internal.step.ChangeFacts.Trait;
 import dev.suil.internal.step.ListChange;
 import dev.suil.internal.step.StepRole;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.Titles;
 import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.report.Diffs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Words one step. */
 final class StepRow {
+
+    private static final int NAMED = 3;
 
     private StepRow() {}
 
@@ -19,7 +23,19 @@ final class StepRow {
         List<String> parts = new ArrayList<>(step.remarks());
         Optional.ofNullable(step.caveat()).ifPresent(caveat -> parts.add(caveat.toString()));
         List<String> diffs = new ArrayList<>();
+        List<String> paths = new ArrayList<>();
         for (ReportedChange change : shown(step, layout)) {
+            ListChange items = change.facts().items();
+            if (items != null && change.is(Trait.PATHS)) {
+                List<String> all = items.added().isEmpty() ? items.removed() : items.added();
+                parts.add(counted(step, change.what(), all, layout));
+                if (!layout.folds()) {
+                    all.forEach(path -> paths.add(change.what() + ": " + path));
+                }
+                continue;
+            } else if (change.is(Trait.GENERATED) && step.is(StepRole.FOLDER) && layout.folds()) {
+                continue;
+            }
             // The items of a list say more than its lines, unless they are long.
             Optional<String> lines = change.lines()
                     .filter(any -> showsLines(step, change, layout))
@@ -44,8 +60,19 @@ final class StepRow {
                 Titles.beside(step.subject(), step.title()),
                 parts,
                 diffs,
-                step.notes(),
+                Stream.concat(paths.stream(), step.notes().stream()).toList(),
                 place(step, layout));
+    }
+
+    /** Such as {@code 300 new}. A few paths are named too. */
+    private static String counted(ReportedStep step, String what, List<String> paths, Layout layout) {
+        String start = step.name() + "/";
+        List<String> names = paths.stream()
+                .map(path -> path.startsWith(start) ? path.substring(start.length()) : path)
+                .toList();
+        return layout.folds() && paths.size() <= NAMED
+                ? Messages.text("StepRow.namedPaths", paths.size(), what, String.join(", ", names))
+                : Messages.text("StepRow.paths", paths.size(), what);
     }
 
     /** The changes that say more than the mark and the name of the row. */

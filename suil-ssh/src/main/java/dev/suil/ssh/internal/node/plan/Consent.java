@@ -2,8 +2,10 @@ package dev.suil.ssh.internal.node.plan;
 
 import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.plan.node.NodePlanner;
+import dev.suil.internal.step.Step;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.folder.SyncedFolder;
 import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.plan.NodePlan;
 import dev.suil.ssh.NoticeCode;
@@ -87,6 +89,16 @@ public record Consent(NodeSession session, Inspection found, NodePlanner.Result 
         List<String> risks = Remarks.needingReview(planned.desired(), planned.due(), planned.facts());
         if (!risks.isEmpty()) {
             refuse(String.join("\n", risks), Messages.text("Consent.riskHint", session.name()));
+        }
+        List<String> purges = planned.plan().resources().stream()
+                .flatMap(step -> Step.of(step).risks().stream())
+                .filter(risk -> risk.is(SyncedFolder.FIRST_PURGE))
+                .map(Message::toString)
+                .toList();
+        if (!purges.isEmpty() && !settings.prune()) {
+            refuse(
+                    String.join("\n", purges),
+                    Messages.text("Consent.purgeHint", command("--prune", settings.pruneAnyway())));
         }
         List<String> removals = planned.leftovers().needingConsent();
         if (!removals.isEmpty() && !settings.prune() && DeploymentReader.isReviewed(found.node())) {

@@ -10,6 +10,7 @@ import dev.suil.internal.state.undo.Undo;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.FileCheck;
+import dev.suil.internal.types.folder.SyncedFolder;
 import dev.suil.internal.types.service.SystemdUnit;
 import dev.suil.internal.types.service.SystemdUnits;
 import dev.suil.plan.HandlerRef;
@@ -151,7 +152,9 @@ record Blame(Journal journal, HandlerUnits units, Node node, List<StepItem> irre
                 .toList();
         List<JournalEntry> writers = changed()
                 .filter(entry -> entry.removal().isEmpty()
-                        && !entry.id().type().equals("directory")
+                        && (!entry.id().type().equals("directory")
+                                || SyncedFolder.of(entry.resource().declared().resource())
+                                        .isPresent())
                         && paths(entry).stream()
                                 .anyMatch(path -> files.stream().anyMatch(file -> (file + "/").startsWith(path + "/"))))
                 .toList();

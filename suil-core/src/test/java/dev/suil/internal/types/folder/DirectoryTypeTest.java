@@ -1,10 +1,11 @@
-package dev.suil.internal.types.file;
+package dev.suil.internal.types.folder;
 
 import static dev.suil.internal.types.Fixtures.declare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.OsFacts;
 import dev.suil.internal.types.base.OwnerFields;
+import dev.suil.internal.types.file.FileResource;
 import dev.suil.resource.ModuleFiles;
 import dev.suil.resource.NodeContext;
 import java.nio.file.Path;
@@ -29,7 +30,16 @@ class DirectoryTypeTest {
     void emptyFoldersAreCopiedToo(@TempDir Path module) {
         OwnerFields owner = new OwnerFields(Optional.empty(), Optional.empty());
         DirectoryType type = new DirectoryType(
-                "/srv", owner, Optional.empty(), Optional.of("www"), Optional.empty(), false, false, false, false);
+                "/srv",
+                owner,
+                Optional.empty(),
+                Optional.of("www"),
+                Optional.empty(),
+                false,
+                false,
+                false,
+                false,
+                false);
         NodeContext node = new NodeContext("n", "r", new OsFacts("debian", "1", null, null, null), Map.of());
 
         assertThat(type.resources(node, new OneFile(module)))

@@ -1,18 +1,22 @@
-package dev.suil.internal.types.file;
+package dev.suil.internal.types.folder;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.IdleFields;
+import dev.suil.internal.types.base.LineAccess;
 import dev.suil.internal.types.base.OwnerFields;
+import dev.suil.internal.types.base.Validators;
+import dev.suil.internal.types.file.DirectoryResource;
+import dev.suil.internal.types.file.FileResource;
+import dev.suil.internal.types.file.LinkResource;
 import dev.suil.resource.Description;
 import dev.suil.resource.Mode;
 import dev.suil.resource.ModuleFiles;
 import dev.suil.resource.NodeContext;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceType;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,6 +41,11 @@ record DirectoryType(
                 + " keep their mode, or get `0644` if they are new.")
         Optional<Mode> fileMode,
 
+        @Description(
+                "Treat `source` as one resource, as for a built site: add new files, replace changed ones, and then"
+                        + " remove those that have left the source. The executable bit follows the source. Default: no.")
+        boolean sync,
+
         @Description("Remove the directory. Default: no.") boolean absent,
 
         @Description(
@@ -59,6 +68,8 @@ record DirectoryType(
         path = Check.pathBelowRoot(path);
         if (recurse && !absent && owner.attributes(mode).equals(Attributes.ANY)) {
             throw new BadResource(Messages.text("DirectoryType.recurseAlone"));
+        } else if (sync && !absent && source.isEmpty()) {
+            throw new BadResource(Messages.text("DirectoryType.syncAlone"));
         }
     }
 
@@ -71,12 +82,36 @@ record DirectoryType(
     @Override
     public List<Resource> resources(NodeContext node, ModuleFiles files) {
         List<Resource> resources = new ArrayList<>();
-        resources.add(new DirectoryResource(path, owner.attributes(mode), absent, recurse, purge, Set.of()));
+        resources.add(
+                sync && !absent
+                        ? synced(source.orElseThrow(), files)
+                        : new DirectoryResource(path, owner.attributes(mode), absent, recurse, purge, Set.of()));
         if (rotates) {
             resources.add(new Rotation(path));
         }
-        source.ifPresent(folder -> resources.addAll(copied(folder, files)));
+        source.filter(any -> !sync).ifPresent(folder -> resources.addAll(copied(folder, files)));
         return resources;
+    }
+
+    private SyncedFolder synced(String from, ModuleFiles files) {
+        if (purge) {
+            Check.removable(path);
+        }
+        SourceTree tree = SourceTree.read(files, from);
+        tree.entries().forEach((name, entry) -> {
+            String to = path + "/" + name;
+            if (!entry.isFolder() && (LineAccess.isIn(to) || Validators.of(to, null) != null)) {
+                throw new BadResource(Messages.text("DirectoryType.checkedFile", to));
+            }
+        });
+        Attributes attributes = owner.attributes(mode);
+        return new SyncedFolder(
+                new DirectoryResource(path, attributes, false, recurse),
+                tree,
+                attributes,
+                fileMode.orElse(null),
+                purge,
+                SyncedFolder.Around.NOTHING);
     }
 
     /** Each folder and file is a separate resource, so that its difference is shown separately. */
@@ -88,7 +123,7 @@ record DirectoryType(
                         path + "/" + file.substring(0, slash),
                         folder -> DirectoryResource.of(folder, owner.attributes(mode)));
             }
-            copied.put(path + "/" + file, copied(path + "/" + file, source + "/" + file, file, files));
+            copied.put(path + "/" + file, copied(path + "/" + file, SourceTree.entry(files, source, file)));
         }
         for (String folder : files.moduleFolders(source)) {
             copied.computeIfAbsent(path + "/" + folder, at -> DirectoryResource.of(at, owner.attributes(mode)));
@@ -96,21 +131,13 @@ record DirectoryType(
         return List.copyOf(copied.values());
     }
 
-    private Resource copied(String to, String from, String name, ModuleFiles files) {
-        Optional<String> target = files.linkTarget(from).filter(link -> staysBelow(name, link));
-        if (target.isPresent()) {
-            return new LinkResource(to, target.get(), true, owner.attributes(Optional.empty()));
+    private Resource copied(String to, SourceTree.Entry from) {
+        if (from.type() == FileState.Type.LINK) {
+            return new LinkResource(to, from.target(), true, owner.attributes(Optional.empty()));
         }
         // A change such as go-w applies to the default mode, which is different for an executable file.
         int executable = fileMode.map(mode -> mode.of(0755, false)).orElse(0755);
-        Optional<Mode> mode =
-                files.isExecutable(from) ? Optional.of(new Mode(FileState.modeText(executable))) : fileMode;
-        return FileResource.of(to, files.moduleBytes(from), owner.attributes(mode));
-    }
-
-    /** Whether a link to {@code target} at {@code name} points inside the folder being copied. */
-    private static boolean staysBelow(String name, String target) {
-        Path inside = Path.of(name).resolveSibling(target).normalize();
-        return !inside.isAbsolute() && !inside.startsWith("..");
+        Optional<Mode> mode = from.executable() ? Optional.of(new Mode(FileState.modeText(executable))) : fileMode;
+        return FileResource.of(to, from.content(), owner.attributes(mode));
     }
 }

@@ -1,4 +1,4 @@
-package dev.suil.internal.types.file;
+package dev.suil.internal.types.folder;
 
 import dev.suil.internal.step.Work;
 import dev.suil.internal.types.base.BuiltInResource;

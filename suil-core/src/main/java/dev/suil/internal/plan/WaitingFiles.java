@@ -1,0 +1,42 @@
+package dev.suil.internal.plan;
+
+import dev.suil.internal.declared.Desired;
+import dev.suil.internal.state.prune.SyncedFolders;
+import dev.suil.internal.types.folder.SyncedFolder;
+import dev.suil.plan.NodePlan;
+import dev.suil.resource.Facts;
+import dev.suil.resource.PlanException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Lists the synced folders whose removals wait, or go only because the run overrules a doubt. Each has one row. */
+public final class WaitingFiles {
+
+    private WaitingFiles() {}
+
+    public static List<NodePlan.Leftover> rows(List<Desired> desired, Facts facts) {
+        List<NodePlan.Leftover> rows = new ArrayList<>();
+        for (Desired module : desired) {
+            for (Desired.Item item : module.touched() ? module.resources() : List.<Desired.Item>of()) {
+                SyncedFolder.of(item.declared().resource())
+                        .filter(folder -> folder.mayRemove(facts))
+                        .flatMap(folder -> SyncedFolder.of(new ClaimedPaths(desired).spared(folder, facts)))
+                        .flatMap(folder -> row(module.module(), folder, facts))
+                        .ifPresent(rows::add);
+            }
+        }
+        return rows.stream().distinct().toList();
+    }
+
+    private static Optional<NodePlan.Leftover> row(String module, SyncedFolder folder, Facts facts) {
+        String name = SyncedFolders.name(folder.path());
+        try {
+            return folder.policy().isOverruled()
+                    ? Optional.of(new NodePlan.Leftover(module, name, false, "pruned", null))
+                    : folder.doubt(facts).map(why -> new NodePlan.Leftover(module, name, false, "kept", why, true));
+        } catch (PlanException e) {
+            return Optional.empty(); // its step reports it
+        }
+    }
+}

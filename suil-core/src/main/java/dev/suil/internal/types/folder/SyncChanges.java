@@ -1,0 +1,157 @@
+package dev.suil.internal.types.folder;
+
+import dev.suil.internal.step.ChangeFacts;
+import dev.suil.internal.step.ChangeFacts.Trait;
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.StepChange.Aspect;
+import dev.suil.internal.support.text.Message;
+import dev.suil.internal.types.base.FileState.Type;
+import dev.suil.internal.types.folder.FolderListings.Found;
+import dev.suil.resource.Bytes;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** The changes of a synced folder as a plan and a diff show them: lists of paths, and the lines of a few files. */
+public final class SyncChanges {
+
+    /** The most files that show their lines, and the most paths of a change in which they do so by default. */
+    private static final int FEW = 5;
+
+    private static final int SMALL = 20;
+
+    /** The host sends no more of a file. */
+    private static final int LONGEST = 1 << 16;
+
+    private SyncChanges() {}
+
+    static List<StepChange> of(SyncedFolder folder, FolderDelta delta) {
+        Map<String, SourceTree.Entry> source = folder.source().entries();
+        Predicate<String> inSource =
+                name -> Objects.requireNonNull(source.get(name)).isFolder();
+        Predicate<String> onHost = name -> delta.removed.getOrDefault(name, false);
+        List<String> fresh = new ArrayList<>(delta.placed.keySet());
+        fresh.removeAll(delta.replacing);
+        List<String> old = new ArrayList<>(delta.removed.keySet());
+        old.removeAll(delta.others);
+        List<StepChange> changes = new ArrayList<>();
+        String path = folder.path();
+        add(changes, path, "new", leaves(fresh, inSource, delta.placed.keySet()), true);
+        add(changes, path, "changed", delta.replacing, true);
+        add(changes, path, "with another owner or mode", delta.adjusted.keySet(), true);
+        add(changes, path, "removed", leaves(old, onHost, delta.removed.keySet()), false);
+        add(changes, path, "of others removed", others(delta), false);
+        if (!delta.kept.isEmpty()) {
+            changes.add(StepChange.of(
+                    String.join(", ", delta.kept), Message.of("SyncChanges.changed"), Message.of("SyncChanges.kept")));
+        }
+        if (changes.isEmpty() && !delta.isEmpty()) {
+            changes.add(StepChange.of("list of copied files", "outdated", Message.of("SyncChanges.listed")));
+        }
+        for (String name : delta.replacing.size() > FEW ? Set.<String>of() : delta.replacing) {
+            Bytes before = delta.host.contents().get(name);
+            Found is = delta.found(name);
+            if (before != null && is != null && before.sha256().equals(is.kind())) {
+                addLines(changes, name, before, Objects.requireNonNull(source.get(name)));
+            }
+        }
+        return changes;
+    }
+
+    /** The entries of others that go. An empty folder ends with a slash. */
+    static List<String> others(FolderDelta delta) {
+        return leaves(delta.others, name -> delta.removed.getOrDefault(name, false), delta.removed.keySet());
+    }
+
+    /** How a host that has {@code before} changes. */
+    public static List<StepChange> between(String path, SourceTree before, SourceTree after) {
+        Map<String, SourceTree.Entry> old = before.entries();
+        Map<String, SourceTree.Entry> now = after.entries();
+        List<String> fresh =
+                now.keySet().stream().filter(name -> !old.containsKey(name)).toList();
+        List<String> gone =
+                old.keySet().stream().filter(name -> !now.containsKey(name)).toList();
+        List<String> changed = now.keySet().stream()
+                .filter(name -> old.containsKey(name) && !Objects.equals(old.get(name), now.get(name)))
+                .toList();
+        List<StepChange> changes = new ArrayList<>();
+        add(changes, path, "new", leaves(fresh, name -> isFolder(now, name), now.keySet()), true);
+        add(changes, path, "changed", changed, true);
+        add(changes, path, "removed", leaves(gone, name -> isFolder(old, name), old.keySet()), false);
+        for (String name : changed.size() > FEW ? List.<String>of() : changed) {
+            SourceTree.Entry was = Objects.requireNonNull(old.get(name));
+            if (was.type() == Type.FILE && was.content().length() <= LONGEST) {
+                addLines(changes, name, was.content(), Objects.requireNonNull(now.get(name)));
+            }
+        }
+        return changes;
+    }
+
+    private static boolean isFolder(Map<String, SourceTree.Entry> tree, String name) {
+        return Objects.requireNonNull(tree.get(name)).isFolder();
+    }
+
+    /** Adds how a report shows one of the {@code changes} of a step. */
+    public static ChangeFacts describe(StepChange change, ChangeFacts usual, List<StepChange> changes) {
+        return usual.with(Trait.PATHS, change.items() != null)
+                .with(Trait.GENERATED, change.content() != null && !isSmall(changes));
+    }
+
+    private static boolean isSmall(List<StepChange> changes) {
+        return changes.stream()
+                        .mapToInt(change ->
+                                change.items() == null ? 0 : change.items().size())
+                        .sum()
+                <= SMALL;
+    }
+
+    /** Leaves out the folders that have some of {@code all} in them, and ends the others with a slash. */
+    private static List<String> leaves(Collection<String> names, Predicate<String> isFolder, Set<String> all) {
+        Set<String> parents = new HashSet<>();
+        (names.isEmpty() ? Set.<String>of() : all).forEach(name -> parents.add(SourceTree.parent(name)));
+        return names.stream()
+                .filter(name -> !parents.contains(name))
+                .map(name -> isFolder.test(name) ? name + "/" : name)
+                .toList();
+    }
+
+    /** The value names every path, so that a saved plan is bound to them. */
+    private static void add(
+            List<StepChange> changes, String path, String what, Collection<String> names, boolean stay) {
+        if (names.isEmpty()) {
+            return;
+        }
+        List<String> shown = names.stream().map(HostNames::shown).toList();
+        List<String> paths = shown.stream().map((path + "/")::concat).toList();
+        String value = String.join(", ", shown);
+        changes.add(
+                stay
+                        ? StepChange.of(Aspect.CONTENT, what, null, value).ofItems(List.of(), paths)
+                        : StepChange.of(Aspect.CONTENT, what, value, "absent").ofItems(paths, List.of()));
+    }
+
+    private static void addLines(List<StepChange> changes, String name, Bytes before, SourceTree.Entry after) {
+        Bytes content = after.content();
+        if (after.type() == Type.FILE && content.length() <= LONGEST && !content.equals(before)) {
+            byte[] old = before.toArray();
+            byte[] now = content.toArray();
+            if (isText(old) && isText(now)) {
+                changes.add(StepChange.content(old, Bytes.of(now)).named(name));
+            }
+        }
+    }
+
+    private static boolean isText(byte[] content) {
+        for (byte one : content) {
+            if (one == 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+}
