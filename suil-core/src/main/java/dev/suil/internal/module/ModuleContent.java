@@ -265,7 +265,8 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
 
     private Bytes content(String kind, String name) {
         record(kind, name);
-        if (!Names.isFilePath(name)) {
+        if (!Names.isFilePath(name)
+                && !(Names.isPathOnDisk(name) && folder.files().isFile(kind + "/" + name))) {
             throw new BadResource(Messages.text("ModuleContent.invalidFileName", shown(name), kind));
         }
         try {

@@ -107,7 +107,7 @@ public final class ModuleFolder {
 
     /** Like {@link #read}, but a large file stays on the disk. */
     public Optional<Bytes> content(String folder, String name) throws IOException {
-        if (!Names.isFilePath(name)) {
+        if (!Names.isPathOnDisk(name)) {
             return Optional.empty();
         }
         String path = folder.isEmpty() || folder.equals(".") ? stored(name) : folder + "/" + name;

@@ -1,5 +1,6 @@
 package dev.suil.internal.workspace;
 
+import java.io.File;
 import java.util.List;
 
 /** The names that are valid in a workspace. Other names are rejected before they become part of a path. */
@@ -36,6 +37,11 @@ public final class Names {
             }
         }
         return true;
+    }
+
+    /** Like {@link #isFilePath}, but a name may have a backslash where that separates nothing, as those of a copied folder can. */
+    public static boolean isPathOnDisk(String path) {
+        return isFilePath(File.separatorChar == '/' ? path.replace('\\', '_') : path);
     }
 
     /** Checks an OS fact value: letters, digits and {@code ._+~-}, starting with a letter or digit. */

@@ -28,6 +28,7 @@ import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.file.GivenContent;
 import dev.suil.internal.types.file.LinkResource;
+import dev.suil.internal.types.folder.Synced;
 import dev.suil.internal.types.network.FirewallDefault;
 import dev.suil.internal.types.network.FirewallRules;
 import dev.suil.internal.types.network.SelfSignedCertificate;
@@ -64,6 +65,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -267,6 +269,12 @@ class HostileUserTest {
                         tree,
                         home -> new DirectoryResource(
                                 home + "/app", Attributes.ANY, false, false, true, Set.of(home + "/app/conf/passwd"))),
+                work(
+                        "directory",
+                        "sync",
+                        tree + "; echo x >app/passwd; echo x >app/conf/shadow",
+                        home -> new Synced(Map.of("passwd", "x\n", "conf/passwd", "new", "conf/group", "new"))
+                                .into(home + "/app", Optional.of("4712"))),
                 work(
                         "archive",
                         "unpack",

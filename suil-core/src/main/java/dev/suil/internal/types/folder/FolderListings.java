@@ -183,7 +183,7 @@ final class FolderListings extends BuiltInSource<FolderListings.Key, FolderListi
                 int space = line.indexOf(' ');
                 if (space >= DIGEST) {
                     digest(line, space);
-                } else if (space > 0 && line.charAt(space + 1) == ' ') {
+                } else if (space > 0 && line.startsWith("  ", space)) {
                     state(line, space);
                 } else if (space > 0) {
                     tagged(line.substring(0, space), line.substring(space + 1));
