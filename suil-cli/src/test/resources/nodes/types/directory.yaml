@@ -3,12 +3,16 @@ items:
   - {directory: /a}
 edits: |
   directory: /a, owner: (a|b), group: (a|b), mode: (700|750), source: (d|e), file_mode: (600|640), recurse: (no|yes), purge: (no|yes)
+  directory: /a, source: (d|e), sync: (no|yes)
+  directory: /a, sync: yes, owner: (a|b), group: (a|b), mode: (700|750), source: (d|e), file_mode: (600|640), purge: (no|yes)
   directory: /a, rotates: (no|yes)
   directory: /a, absent: (no|yes)
 host_edits: |
   directory: $P, owner: (daemon|mail), group: (adm|mail), mode: ('700'|'750'), source: (d|e), file_mode: ('600'|'640')
   directory: $P, owner: daemon, recurse: (no|>yes), purge: (no|>yes)
     before: lines
+  directory: $P, source: d, sync: (no|yes)
+  directory: $P, sync: yes, owner: (daemon|mail), group: (adm|mail), mode: ('700'|'750'), source: (d|e), file_mode: ('600'|'640')
   directory: $P, rotates: (no|yes)
   directory: $P, absent: (no|yes)
 steps:
@@ -81,6 +85,28 @@ steps:
       ./tree 755 games root
       ./tree/deep 755 games root
       ./tree/deep/file 644 games root
+  - before: |
+      cd /srv/types/directory
+      chmod 644 site/run
+      touch site/more
+      rm -r site/releases/2
+      chgrp adm site/releases
+      chmod 2755 site/releases
+    resources:
+      - directory: /srv/types/directory/site
+        source: site
+        sync: yes
+        owner: games
+    state: |
+      cd /srv/types/directory
+      find site -printf '%p %m %u %g\n' | sort
+    expected: |
+      site 750 games root
+      site/more 644 root root
+      site/releases 2755 games adm
+      site/releases/2 2755 games adm
+      site/releases/2/index.html 644 games adm
+      site/run 755 games root
   - resources:
       - directory: [/srv/types/directory/new/deep, /srv/types/directory/purged]
         absent: yes

@@ -55,8 +55,8 @@ record DirectoryType(
                 withAbsent = true)
         boolean recurse,
 
-        @Description("Remove everything in the directory, at any depth, except what resources of any"
-                + " module declare and what is below that. Default: no.")
+        @Description("Remove everything in the directory, except what resources of any module declare and what is"
+                + " below that. It looks into the subfolders of `source` only with `sync`. Default: no.")
         boolean purge,
 
         @Description("The module itself deletes old entries of the directory, such as old releases. They are not"

@@ -234,7 +234,7 @@ final class FolderDelta {
             if (entry.startsWith(name + "/") && !removed.containsKey(entry)) {
                 throw new PlanException(
                         doubt == null
-                                ? Messages.text("FolderDelta.inTheWay", folder.path(), name, HostNames.shown(entry))
+                                ? Messages.text("FolderDelta.inTheWay", folder.path(), name, RawNames.shown(entry))
                                 : Messages.text("FolderDelta.waitsInTheWay", folder.path(), name, doubt));
             }
         }

@@ -123,7 +123,7 @@ final class FolderListings extends BuiltInSource<FolderListings.Key, FolderListi
             } else {
                 lines.append(one.isFolder() ? "folder" : "link");
             }
-            lines.append("  ./").append(HostNames.inLine(named.getKey())).append('\n');
+            lines.append("  ./").append(RawNames.inLine(named.getKey())).append('\n');
         }
         return Sh.quote(lines.toString());
     }
@@ -198,7 +198,7 @@ final class FolderListings extends BuiltInSource<FolderListings.Key, FolderListi
                 case "listed" -> {
                     int space = rest.indexOf(' ');
                     String name = rest.substring(space + 2);
-                    listed.put(name(HostNames.ofLine(name)), rest.substring(0, space));
+                    listed.put(name(RawNames.ofLine(name)), rest.substring(0, space));
                 }
                 case "folders", "files" -> {
                     for (String name : parts(rest)) {
@@ -208,7 +208,7 @@ final class FolderListings extends BuiltInSource<FolderListings.Key, FolderListi
                 case "links" -> {
                     List<String> parts = parts(rest);
                     for (int at = 0; at < parts.size(); at += 2) {
-                        String target = HostNames.decode(parts.get(at + 1));
+                        String target = RawNames.decode(parts.get(at + 1));
                         found.computeIfPresent(
                                 name(parts.get(at)),
                                 (name, is) -> new Found(is.type(), is.mode(), is.uid(), is.gid(), is.kind(), target));
@@ -279,7 +279,7 @@ final class FolderListings extends BuiltInSource<FolderListings.Key, FolderListi
             if (!bytes.startsWith("./") || bytes.contains("/../") || bytes.endsWith("/..")) {
                 throw answer.wrong();
             }
-            return HostNames.decode(bytes.substring(2));
+            return RawNames.decode(bytes.substring(2));
         }
 
         private static List<String> parts(String base64) {

@@ -126,7 +126,7 @@ public final class SyncChanges {
         if (names.isEmpty()) {
             return;
         }
-        List<String> shown = names.stream().map(HostNames::shown).toList();
+        List<String> shown = names.stream().map(RawNames::shown).toList();
         List<String> paths = shown.stream().map((path + "/")::concat).toList();
         String value = String.join(", ", shown);
         changes.add(

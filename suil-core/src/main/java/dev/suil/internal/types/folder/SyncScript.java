@@ -78,12 +78,12 @@ final class SyncScript {
             Found is = Objects.requireNonNull(delta.found(name));
             line(lines, is.kind(), name);
         }
-        delta.removed.keySet().forEach(name -> line(lines, "gone", HostNames.shown(name)));
+        delta.removed.keySet().forEach(name -> line(lines, "gone", RawNames.shown(name)));
         return lines.toString();
     }
 
     private static void line(StringBuilder lines, String kind, String name) {
-        lines.append(kind).append("  ./").append(HostNames.inLine(name)).append('\n');
+        lines.append(kind).append("  ./").append(RawNames.inLine(name)).append('\n');
     }
 
     private String calls() {
@@ -175,7 +175,7 @@ final class SyncScript {
     }
 
     private static String word(String folder) {
-        return folder.isEmpty() ? "." : HostNames.word("./" + folder);
+        return folder.isEmpty() ? "." : RawNames.word("./" + folder);
     }
 
     private static Map<String, List<String>> byFolder(Collection<String> names) {
@@ -194,7 +194,7 @@ final class SyncScript {
     private static void each(StringBuilder calls, String call, String start, List<String> names) {
         for (int from = 0; from < names.size(); from += CHUNK) {
             calls.append(call)
-                    .append(HostNames.words(start, names.subList(from, Math.min(names.size(), from + CHUNK))))
+                    .append(RawNames.words(start, names.subList(from, Math.min(names.size(), from + CHUNK))))
                     .append('\n');
         }
     }

@@ -177,7 +177,7 @@ public record SyncedFolder(
     public List<Need> needs() {
         List<Need> needs = new ArrayList<>(folder.needs());
         needs.add(Needs.program("tar"));
-        needs.add(Locks.open(path()));
+        needs.add(Locks.open(path() + "/.suil"));
         return needs;
     }
 
@@ -212,7 +212,7 @@ public record SyncedFolder(
         List<Message> risks = new ArrayList<>(top.risks());
         if (!delta.others.isEmpty()) {
             List<String> others = SyncChanges.others(delta).stream()
-                    .map(name -> path() + "/" + HostNames.shown(name))
+                    .map(name -> path() + "/" + RawNames.shown(name))
                     .toList();
             CharSequence shown = DirectoryPurge.shown(path(), others.isEmpty() ? absolute(delta.others) : others);
             risks.add(
@@ -226,7 +226,7 @@ public record SyncedFolder(
     }
 
     private List<String> absolute(Set<String> names) {
-        return names.stream().map(name -> path() + "/" + HostNames.shown(name)).toList();
+        return names.stream().map(name -> path() + "/" + RawNames.shown(name)).toList();
     }
 
     /** What other resources ask about the paths that change is read again. */

@@ -260,7 +260,7 @@ dpkg_selections: {write: "{package: NAME, hold: yes}"}
 raw script exec: {write: "command: COMMAND"}
 ini_file: {write: "{line: PATH, section: SECTION, text: KEY = VALUE, match: ^KEY *=, create: yes}"}
 unarchive: {write: "archive: FOLDER"}
-synchronize: {write: "{directory: PATH, source: FOLDER}"}
+synchronize: {write: "{directory: PATH, source: FOLDER, sync: yes}"}
 known_hosts: {write: "{known_host: NAME, key: KEY}"}
 ufw firewalld iptables: {write: "firewall: NAME", ready: firewall}
 postgresql_privs: {write: "{postgresql_user: NAME, privileges: {DATABASE: read}}", ready: postgresql}

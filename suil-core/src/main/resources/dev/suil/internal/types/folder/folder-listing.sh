@@ -1,5 +1,5 @@
 # Prints what FolderListings reads. Needs enter.sh and state-read.sh. Names can have any bytes, so they are passed on
-# with a NUL at their end. HostNames has their form in the lines of a list.
+# with a NUL at their end. RawNames has their form in the lines of a list.
 # shellcheck disable=SC2016 # awk and other shells expand the scripts in single quotes
 # shellcheck shell=sh
 suil_names() { tr '\n' '\0' | sed "s,//n,\\n,g; s,//r,$(printf '\r'),g"; }
@@ -50,10 +50,11 @@ suil_listing() (
   done
 )
 
-# Lists all that is below the folders on standard input.
+# Lists all that is below the folders on standard input, except the private folders of stage.sh.
 suil_inside() {
   while IFS= read -r folder; do
-    find "$folder" -xdev -mindepth 1 -type d -print0 2>/dev/null | suil_block folders
-    find "$folder" -xdev -mindepth 1 ! -type d -print0 2>/dev/null | suil_block files
+    set -- "$folder" -xdev -mindepth 1 -type d -name '.suil.????????.??????' -prune -o
+    find "$@" -type d -print0 2>/dev/null | suil_block folders
+    find "$@" ! -type d -print0 2>/dev/null | suil_block files
   done
 }

@@ -6,17 +6,16 @@
 nl='
 '
 top=$PWD
-suil_to() {
-  suil_cd "$top/$1" && [ "$PWD" = "$top${1#.}" ] || suil_fail "$path${1#.} is no longer a directory"
-}
+suil_reach() { suil_cd "$top/$1" && [ "$PWD" = "$top${1#.}" ]; }
+suil_to() { suil_reach "$1" || suil_fail "$path${1#.} is no longer a directory"; }
 suil_delete() (
-  suil_to "$1"
+  suil_reach "$1" || exit 0
   shift
   rm -f -- "$@"
 )
 # A folder stays if others have put something into it.
 suil_delete_folders() (
-  suil_to "$1"
+  suil_reach "$1" || exit 0
   shift
   rmdir -- "$@" 2>/dev/null || :
 )

@@ -9,11 +9,11 @@ import java.util.Collection;
 import java.util.stream.Collectors;
 
 /** The names of files on a host, which can have any bytes. A byte that is not UTF-8 is kept as a lone surrogate. */
-final class HostNames {
+final class RawNames {
 
     private static final int STRAY = 0xdc00;
 
-    private HostNames() {}
+    private RawNames() {}
 
     /** @param bytes one character for each byte */
     static String decode(String bytes) {
@@ -40,7 +40,7 @@ final class HostNames {
     private static boolean hasStray(String name) {
         for (int at = 0; at < name.length(); at++) {
             if (Character.isLowSurrogate(name.charAt(at))) {
-                return name.codePoints().anyMatch(HostNames::isStray);
+                return name.codePoints().anyMatch(RawNames::isStray);
             }
         }
         return false;
