@@ -38,7 +38,7 @@ suil_adjust_files() (
   suil_set "$owners" "$mode" "$keeps_rights" "$@"
 )
 suil_save_old() {
-  (cd -P ..; suil_save_tree '')
+  (cd -P .. || exit; suil_save_tree '')
   pinned=./old
 }
 # Lists what is about to change (see OwnFiles), and moves it into place. What follows only removes, and is not taken back.
@@ -48,7 +48,7 @@ suil_publish() {
     sync /proc/self/fd/7 2>/dev/null || :
   fi
   moving=yes
-  (cd -P ..; suil_move_tree '')
+  (cd -P .. || exit; suil_move_tree '')
   moving=
 }
 suil_list_links() (

@@ -53,10 +53,11 @@ suil_move_part() (
         fi
         [ "$part" = new ] || rm -f -- "./$name"
       else
-        [ "$folders" = no ] && suil_is "$name" || continue
+        if [ "$folders" = yes ] || ! suil_is "$name"; then continue; fi
         name=${name##*/}
       fi
-      [ "$part" = new ] && suil_is "./$name" || set -- "$@" "$new/$name"
+      [ "$part" != new ] || ! suil_is "./$name" || continue
+      set -- "$@" "$new/$name"
       [ $# -lt 500 ] || { mv -f -- "$@" ./; set --; }
     done
   done
