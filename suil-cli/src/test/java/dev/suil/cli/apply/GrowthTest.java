@@ -2,6 +2,7 @@ package dev.suil.cli.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.cli.git.Repository;
 import dev.suil.cli.testing.PruningHost;
 import dev.suil.internal.workspace.FileTrees;
 import dev.suil.testing.Needs;
@@ -68,6 +69,32 @@ final class GrowthTest extends PruningHost {
             resources("{directory: HOST/moved, source: site}");
             measure("leftovers", DRY_RUN + " --prune", "- file HOST/site/d0/f0");
         });
+    }
+
+    @Test
+    @Needs(programs = "git")
+    void diffOfTree() throws Exception {
+        check(100, size -> {
+            resources("{directory: HOST/site, source: site, purge: yes}", "{directory: HOST/copy, source: site}");
+            pages(size, "page", "old");
+            Repository.in(workspace()).commit();
+            pages(size, "page", "new");
+            measureDiff("edits", "files/site/d0/page0");
+            FileTrees.delete(workspace().resolve("modules/m/files/site"));
+            pages(size, "renamed", "old");
+            measureDiff("renames", "files/site/d0/renamed0");
+        });
+    }
+
+    private void pages(int size, String name, String footer) throws Exception {
+        for (int i = 0; i < size; i++) {
+            write("modules/m/files/site/d" + i / 10 + "/" + name + i, "page " + i + "\n" + footer);
+        }
+    }
+
+    private void measureDiff(String step, String expected) throws Exception {
+        measure(step + " as JSON", "diff --json", expected);
+        measure(step, "diff --diff full", expected);
     }
 
     static List<String> edits() {

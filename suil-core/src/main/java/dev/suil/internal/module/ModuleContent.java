@@ -257,7 +257,7 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
                 && (kind.isEmpty()
                         || (Names.isFilePath(name)
                                 && folder.files().entry(kind + "/" + name).link() != null))) {
-            reads.add("/"); // another program, or a link, can reach any file
+            reads.add(RecordedReads.ANY_FILE); // another program, or a link, can reach any file
         } else if (reads != null) {
             reads.file(kind + "/" + name);
         }

@@ -7,6 +7,7 @@ import dev.suil.internal.template.Unknown;
 import dev.suil.internal.types.base.HostFacts;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.NodeContext;
+import dev.suil.resource.ResourceId;
 import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,6 +33,7 @@ public final class OfflineHost extends AbstractMap<String, Object> implements Un
     private final Map<String, Object> values;
     private final RecordedReads reads;
     private final List<Trace> traces = new ArrayList<>();
+    private final List<Copy> copies = new ArrayList<>();
     private boolean inCode;
     private boolean stopped;
 
@@ -55,6 +57,14 @@ public final class OfflineHost extends AbstractMap<String, Object> implements Un
             return named && guard.isEmpty();
         }
     }
+
+    /**
+     * A {@code directory} with a {@code source}.
+     *
+     * @param source relative to the module
+     * @param resources the directory, and then the others of its item
+     */
+    public record Copy(String source, List<ResourceId> resources) {}
 
     /** Thrown if code in Java asks for an unknown value. */
     public static final class UnknownValueException extends RuntimeException {
@@ -89,6 +99,10 @@ public final class OfflineHost extends AbstractMap<String, Object> implements Un
 
     public List<Trace> traces() {
         return traces;
+    }
+
+    public List<Copy> copies() {
+        return copies;
     }
 
     /** Those of {@code declared} that each host gets, and of which at most the content is unknown. */

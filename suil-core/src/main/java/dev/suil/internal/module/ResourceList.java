@@ -2,6 +2,7 @@ package dev.suil.internal.module;
 
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
+import dev.suil.data.Scalar;
 import dev.suil.data.Value;
 import dev.suil.internal.module.config.ItemFields;
 import dev.suil.internal.module.config.TypeRecord;
@@ -92,9 +93,18 @@ public record ResourceList(
                 // The host's record is enough to know that it is done.
                 fields.put("triggers", new Texts.Rendered(List.of("once"), true).value(about.origin()));
             }
+            String source = type.name().equals("directory") && fields.get("source") instanceof Scalar name
+                    ? "files/" + name.text()
+                    : null;
             for (ResourceType one : type.bind(about, fields, place, item, confidential || path == null, wrong)) {
                 ReadContent files = new ReadContent(content, content.folder().isJob());
-                for (Resource resource : answer(one, "resources", one.resources(node, files))) {
+                List<Resource> made = answer(one, "resources", one.resources(node, files));
+                if (source != null && node.host() instanceof OfflineHost host) {
+                    host.copies()
+                            .add(new OfflineHost.Copy(
+                                    source, made.stream().map(Resource::id).toList()));
+                }
+                for (Resource resource : made) {
                     tryOut(resource);
                     Resource declared = as.map(user -> as(resource, user)).orElse(resource);
                     resources.add(new DeclaredResource(

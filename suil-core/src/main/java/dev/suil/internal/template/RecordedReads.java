@@ -24,6 +24,9 @@ public final class RecordedReads {
     /** Ends the read of an entry that only has to exist. */
     public static final String EXISTS = "#/";
 
+    /** Read by what can reach each file of the module. */
+    public static final String ANY_FILE = "/";
+
     private final boolean secretsUnknown;
     private final Map<String, @Nullable Object> facts;
     private final Set<String> all = new HashSet<>();
@@ -63,7 +66,12 @@ public final class RecordedReads {
 
     /** @param path a file or a folder, relative to the module */
     public void file(String path) {
-        add("/" + path + "/");
+        add(ofFile(path));
+    }
+
+    /** The read of a file or a folder. */
+    public static String ofFile(String path) {
+        return "/" + path + "/";
     }
 
     public void add(String path) {

@@ -26,6 +26,7 @@ final class Traces {
     private final Rendered after;
     private final Map<String, List<OfflineHost.Trace>> old;
     private final Map<String, List<OfflineHost.Trace>> now;
+    private final CopiedFiles copied;
     private final Set<String> all = new HashSet<>();
 
     /** The reads of the facts that the two revisions ask in different ways. */
@@ -39,6 +40,7 @@ final class Traces {
         this.after = after;
         this.old = bySubject(before);
         this.now = bySubject(after);
+        this.copied = new CopiedFiles(before, after);
         all.addAll(before.reads().all());
         all.addAll(after.reads().all());
         after.reads().questions().forEach((name, question) -> {
@@ -78,9 +80,11 @@ final class Traces {
 
     /** What was read to declare {@code subject}; for the module as a whole, everything. */
     Set<String> reads(String subject) {
-        return old.containsKey(subject) || now.containsKey(subject)
-                ? of(subject).flatMap(trace -> trace.reads().stream()).collect(Collectors.toSet())
-                : all;
+        return copied.reads(
+                subject,
+                old.containsKey(subject) || now.containsKey(subject)
+                        ? of(subject).map(OfflineHost.Trace::reads).toList()
+                        : List.of(all));
     }
 
     Set<String> readsAndItems(String subject, LayerEdits code) {
@@ -88,7 +92,11 @@ final class Traces {
         for (boolean isOld : List.of(true, false)) {
             (isOld ? old : now)
                     .getOrDefault(subject, List.of()).stream()
-                            .flatMap(trace -> trace.resources().stream().flatMap(one -> Stream.ofNullable(one.place())))
+                            // All resources of an item have its place.
+                            .flatMap(trace -> Stream.ofNullable(
+                                    trace.resources().isEmpty()
+                                            ? null
+                                            : trace.resources().get(0).place()))
                             .forEach(place -> reads.add(code.item(place.line(), isOld)));
         }
         return reads;
