@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,6 +111,10 @@ public final class GitDiff {
                 broken = Files.isDirectory(old.resolve("data"));
                 before = Suil.open(empty, both);
             }
+            Predicate<String> ignored = copies.ignoredFolders(newer);
+            WorkspaceFacade.layered(after).data().revision().ignore(ignored);
+            // Files that have left Git have not left the hosts.
+            WorkspaceFacade.layered(before).data().revision().ignore(ignored.or(copies.ignoredFolders(old)));
             WorkspaceDiff diff = FleetComparison.of(
                     WorkspaceFacade.layered(before),
                     WorkspaceFacade.layered(after),

@@ -13,10 +13,12 @@ import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.ReadContent;
 import dev.suil.internal.types.base.RunAs;
 import dev.suil.internal.types.remark.Remark;
+import dev.suil.internal.workspace.Names;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
+import dev.suil.resource.ModuleFiles;
 import dev.suil.resource.NodeContext;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceType;
@@ -96,8 +98,13 @@ public record ResourceList(
             String source = type.name().equals("directory") && fields.get("source") instanceof Scalar name
                     ? "files/" + name.text()
                     : null;
+            ModuleFiles seen = source != null
+                            && Names.isFilePath(source)
+                            && content.folder().files().isIgnored(source)
+                    ? new WithoutFiles(content)
+                    : content;
             for (ResourceType one : type.bind(about, fields, place, item, confidential || path == null, wrong)) {
-                ReadContent files = new ReadContent(content, content.folder().isJob());
+                ReadContent files = new ReadContent(seen, content.folder().isJob());
                 List<Resource> made = answer(one, "resources", one.resources(node, files));
                 if (source != null && node.host() instanceof OfflineHost host) {
                     host.copies()
@@ -116,7 +123,7 @@ public record ResourceList(
                             options.retries(),
                             options.title(),
                             new ItemFields(
-                                    declared, one, files.read(), fromData, other -> other.resources(node, content))));
+                                    declared, one, files.read(), fromData, other -> other.resources(node, seen))));
                 }
             }
         } catch (BadResource e) {

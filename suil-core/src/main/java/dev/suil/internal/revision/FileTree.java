@@ -42,6 +42,11 @@ public interface FileTree {
     /** Notes that a run depends on all that Git has at {@code path}. See {@link Revision#needed}. */
     default void need(String path) {}
 
+    /** Whether a comparison leaves out the files of {@code folder}. See {@link Revision#ignore}. */
+    default boolean isIgnored(String folder) {
+        return false;
+    }
+
     default boolean isFile(String path) {
         return entry(path).kind() == FileEntry.Kind.FILE;
     }
@@ -67,7 +72,7 @@ public interface FileTree {
     }
 
     default FileTree below(String folder) {
-        return new Subtree(this, folder);
+        return new Subtree(this, folder, this::isIgnored);
     }
 
     static String join(String folder, String name) {

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,7 @@ public final class Revision {
     private final ReadOnce files;
     private final Map<Path, ReadOnce> checkouts = new ConcurrentHashMap<>();
     private volatile Baseline baseline;
+    private volatile Predicate<String> ignored = path -> false;
 
     /** The baseline before the last {@link #continueAs}. */
     private volatile @Nullable Baseline earlier;
@@ -123,6 +125,19 @@ public final class Revision {
         return files;
     }
 
+    /** The files of a module in the workspace. */
+    public FileTree module(String path) {
+        return new Subtree(files, path, below -> ignored.test(below));
+    }
+
+    /**
+     * For a revision that is only compared with another: a {@code directory} copies nothing from these folders, whether they
+     * exist or not.
+     */
+    public void ignore(Predicate<String> folders) {
+        ignored = folders;
+    }
+
     /** A module in the cache. Its folder is named after its version, and nothing edits it. */
     public FileTree checkout(Path folder) {
         return checkouts.computeIfAbsent(folder, unused -> new ReadOnce(new DiskFolder(folder)));
@@ -154,7 +169,12 @@ public final class Revision {
 
     /** Whether all that was read is still the same in the folder. */
     public boolean isCurrent() {
-        return files.paths().stream().allMatch(path -> files.isSame(path, disk));
+        return isCurrent(Set.of());
+    }
+
+    /** Like {@link #isCurrent()}, without a look at these paths. */
+    public boolean isCurrent(Set<String> except) {
+        return files.paths().stream().allMatch(path -> except.contains(path) || files.isSame(path, disk));
     }
 
     /** Refuses if a module is no longer as it was read. For programs that read the folder themselves. */

@@ -5,9 +5,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
-/** One folder of a tree. */
-record Subtree(FileTree whole, String top) implements FileTree {
+/**
+ * One folder of a tree.
+ *
+ * @param ignored answers {@link #isIgnored} for a path in the whole tree
+ */
+record Subtree(FileTree whole, String top, Predicate<String> ignored) implements FileTree {
 
     @Override
     public FileEntry entry(String path) {
@@ -37,6 +42,11 @@ record Subtree(FileTree whole, String top) implements FileTree {
     @Override
     public void need(String path) {
         whole.need(FileTree.join(top, path));
+    }
+
+    @Override
+    public boolean isIgnored(String folder) {
+        return ignored.test(FileTree.join(top, folder));
     }
 
     @Override

@@ -113,12 +113,12 @@ public record ModuleHomes(
         }
         String folder = "modules/" + name;
         if (revision.files().isFolder(folder)) {
-            return Optional.of(new Home(name, revision.files().below(folder), folder, false));
+            return Optional.of(new Home(name, revision.module(folder), folder, false));
         }
         if (source instanceof ModuleSource.Builtin builtin) {
             return ready(name, builtin, problems);
         } else if (this.code.containsKey(name)) { // the program has its code, so it needs no folder
-            return Optional.of(new Home(name, revision.files().below(folder), folder, false));
+            return Optional.of(new Home(name, revision.module(folder), folder, false));
         }
         if (modules.present() && modules.problems().isEmpty()) {
             Origin place = source == null ? Origin.file(revision.files().stored(ModulesFile.FILE)) : source.place();

@@ -231,7 +231,8 @@ final class Edits {
             try {
                 return folder != null
                         && !folder.ready()
-                        && paths(folder, folder, false).stream().anyMatch(path -> touches(folder.place(path)));
+                        && paths(folder, folder, false).stream()
+                                .anyMatch(path -> touches(folder.place(path)) && !UncomparedFolders.isIn(folder, path));
             } catch (IOException e) {
                 return true;
             }

@@ -50,6 +50,7 @@ public final class FleetComparison {
     private final NodeSettings settings;
     private final ModuleComparison modules;
     private final ReaskedLookups reasked;
+    private final UncomparedFolders uncompared = new UncomparedFolders();
     private final ProblemCollector problems = new ProblemCollector();
     private final ProblemCollector oldProblems = new ProblemCollector();
     private final Map<DiffStep, Joined> joined = new LinkedHashMap<>();
@@ -66,7 +67,7 @@ public final class FleetComparison {
         this.after = after;
         this.edits = new Edits(before, after);
         this.settings = new NodeSettings(before, after, edits);
-        this.modules = new ModuleComparison(edits, unseen);
+        this.modules = new ModuleComparison(edits, unseen, uncompared);
         this.reasked = new ReaskedLookups(before, after, edits);
     }
 
@@ -131,6 +132,7 @@ public final class FleetComparison {
                                 && Objects.equals(known.place(), warning.place())))
                 .forEach(ofNew::add);
         disorder.values().forEach(ofNew::addAll);
+        ofNew.addAll(uncompared.warnings());
         List<Problem> warnings = new ArrayList<>(oldProblems.list());
         warnings.addAll(ofNew);
         return new WorkspaceDiff(all.size(), new DifferenceList(steps, groups, ofNew), problems.list(), warnings);

@@ -40,6 +40,7 @@ final class ModuleComparison {
 
     private final Edits edits;
     private final UnseenInput unseen;
+    private final UncomparedFolders uncompared;
 
     private final Map<List<Object>, Shared<Outcome>> outcomes = new ConcurrentHashMap<>();
     private final Map<List<Object>, Shared<Rendered>> renderings = new ConcurrentHashMap<>();
@@ -95,9 +96,10 @@ final class ModuleComparison {
     /** The differences of one module on one node, with their causes. */
     record Result(ComparedModule module, List<Difference> differences) {}
 
-    ModuleComparison(Edits edits, UnseenInput unseen) {
+    ModuleComparison(Edits edits, UnseenInput unseen, UncomparedFolders uncompared) {
         this.edits = edits;
         this.unseen = unseen;
+        this.uncompared = uncompared;
     }
 
     /**
@@ -121,7 +123,10 @@ final class ModuleComparison {
             general.addAll(edits.ofModule(any.node(), module));
         } else {
             values = ValueEdit.between(KeyPath.of(module), before.configuration(), after.configuration());
-            general.addAll(edits.ofCode(before.code(), after.code()));
+            Supplier<ComparedModule> compared =
+                    () -> outcome(module, before, after, facts.get()).module();
+            general.addAll(
+                    UncomparedFolders.without(edits.ofCode(before.code(), after.code()), after.code(), compared));
             if (before.code().edition() != after.code().edition()) {
                 general.addAll(edits.ofEdition());
             }
@@ -139,6 +144,9 @@ final class ModuleComparison {
                     && !moved
                     && !after.code().isCompiled()
                     && !after.code().isBuilt()) {
+                if (uncompared.areIn(after.code())) {
+                    compared.get(); // this notes them
+                }
                 return Optional.empty();
             }
         }
@@ -322,10 +330,12 @@ final class ModuleComparison {
                         : null);
     }
 
-    private static Outcome compare(String module, @Nullable Input old, @Nullable Input now, SavedFacts facts) {
+    private Outcome compare(String module, @Nullable Input old, @Nullable Input now, SavedFacts facts) {
         Input any = Objects.requireNonNull(now == null ? old : now);
         Rendered before = old == null ? Rendered.NOTHING : old.render(facts);
         Rendered after = now == null ? Rendered.NOTHING : now.render(facts);
+        uncompared.add((old == null ? any : old).code(), before);
+        uncompared.add(any.code(), after);
         LoadedModule loaded = any.code().loaded();
         ComparedModule compared = new ComparedModule(module, loaded != null && loaded.isReady(), before, after);
         Traces traces = compared.traces();

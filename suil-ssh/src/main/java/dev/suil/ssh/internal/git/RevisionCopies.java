@@ -27,12 +27,16 @@ public final class RevisionCopies implements AutoCloseable {
 
     private static final String LINK = "120000";
     private static final String SUBMODULE = "160000";
+    private static final String PATTERNS = ".gitignore";
 
     private final Path workspace;
     private final GitProgram git;
     private final Path scratch;
     private int copies;
     private final Set<String> leaving = new TreeSet<>();
+
+    /** By the folder of a copied workspace. */
+    private final Map<Path, IgnoreRules> rules = new HashMap<>();
 
     public RevisionCopies(Path workspace, Map<String, String> environment, ChildEnvironment children)
             throws IOException {
@@ -94,16 +98,29 @@ public final class RevisionCopies implements AutoCloseable {
             write(
                     top,
                     commit,
-                    path -> path.startsWith(prefix) && Revision.covers(path.substring(prefix.length())),
+                    path -> path.startsWith(prefix) && Revision.covers(path.substring(prefix.length()))
+                            || path.endsWith(PATTERNS)
+                                    && (prefix + "modules/")
+                                            .startsWith(path.substring(0, path.length() - PATTERNS.length())),
                     target,
                     links);
             redirect(links, top, target, prefix);
+            rules.put(target.resolve(prefix), new IgnoreRules(git, top, target, prefix));
         } catch (GitException e) {
             throw Rejections.failed(
                     Messages.text("RevisionCopies.failed", commit, e.getMessage()),
                     Messages.text("RevisionCopies.failedHint"));
         }
         return Files.createDirectories(target.resolve(prefix));
+    }
+
+    /**
+     * Finds the folders whose files Git does not have, by the patterns of that revision.
+     *
+     * @param folder the workspace, or a {@link #copy}
+     */
+    public Predicate<String> ignoredFolders(Path folder) {
+        return new IgnoredFolders(folder, rules.getOrDefault(folder, new IgnoreRules(git, workspace)));
     }
 
     public Path newFolder() throws IOException {
