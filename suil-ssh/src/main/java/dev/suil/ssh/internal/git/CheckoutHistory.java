@@ -45,11 +45,16 @@ final class CheckoutHistory {
         String opened = revision.commit().orElse(now);
         if (now.isEmpty()) {
             return Optional.empty();
-        } else if (opened.equals(now) && revision.isCurrent()) {
-            LocalEdits edits = new LocalEdits(revision, git);
+        }
+        SyncedSources synced = new SyncedSources(revision, git);
+        String inSources = synced.listing();
+        Set<String> ignored = synced.ignored(inSources);
+        if (opened.equals(now) && revision.isCurrent(ignored)) {
+            LocalEdits edits = new LocalEdits(revision, git, ignored);
             String changed = onInput("diff-index", "--relative", "--ignore-submodules=none", "-z", now);
-            Map<String, CommitTree.Item> edited =
-                    edits.find(changed, onInput("ls-files", "-v", "--cached", "--others", "-z"), now);
+            String listed =
+                    onInput(words(List.of("ls-files", "-v", "--cached", "--others", "-z"), synced.exclusions()));
+            Map<String, CommitTree.Item> edited = edits.find(changed, listed + inSources, now);
             if (edited.isEmpty()) {
                 return clean(now);
             }
@@ -65,7 +70,7 @@ final class CheckoutHistory {
         }
         // A workspace that is opened at the end of a checkout has the new files, and Git still has the old commit.
         for (String commit : new LinkedHashSet<>(List.of(opened, now))) {
-            if (tree(commit).has(revision)) {
+            if (tree(commit).has(revision, ignored)) {
                 return clean(commit);
             }
         }

@@ -56,17 +56,22 @@ final class CommitTree {
         }
     }
 
-    /** Whether all that {@code revision} has read is in the commit. In doubt, as behind a link or a filter, it is not. */
-    boolean has(Revision revision) {
-        return revision.paths().stream().allMatch(path -> path.isEmpty() || has(revision, path));
+    /**
+     * Whether all that {@code revision} has read is in the commit. In doubt, as behind a link or a filter, it is not.
+     *
+     * @param ignored the paths that the commit may lack
+     */
+    boolean has(Revision revision, Set<String> ignored) {
+        return revision.paths().stream().allMatch(path -> path.isEmpty() || has(revision, path, ignored));
     }
 
-    private boolean has(Revision revision, String path) {
+    private boolean has(Revision revision, String path, Set<String> ignored) {
         FileEntry entry = revision.files().entry(path);
         Item item = items.get(path);
         String link = entry.link();
         if (item == null) {
-            return !entry.exists() || entry.kind() == FileEntry.Kind.FOLDER && link == null; // Git has no empty folders
+            // Git has no empty folders.
+            return ignored.contains(path) || !entry.exists() || entry.kind() == FileEntry.Kind.FOLDER && link == null;
         } else if (link != null) {
             return item.mode().equals(LINK) && is(item, Bytes.of(link));
         }
@@ -74,16 +79,17 @@ final class CommitTree {
                 && entry.executable() == item.mode().equals(EXECUTABLE)
                 && revision.known(path).map(content -> is(item, content)).orElse(true)
                 && revision.listed(path)
-                        .map(names -> hasNames(revision, path, names))
+                        .map(names -> hasNames(revision, path, names, ignored))
                         .orElse(true);
     }
 
     /** A folder that the commit lacks only counts through the files that were read in it. */
-    private boolean hasNames(Revision revision, String folder, List<String> names) {
+    private boolean hasNames(Revision revision, String folder, List<String> names, Set<String> ignored) {
         Set<String> committed = folders.getOrDefault(folder, Set.of());
         return Set.copyOf(names).containsAll(committed)
                 && names.stream()
                         .allMatch(name -> committed.contains(name)
+                                || ignored.contains(FileTree.join(folder, name))
                                 || Files.isDirectory(
                                         revision.folder().resolve(folder).resolve(name)));
     }

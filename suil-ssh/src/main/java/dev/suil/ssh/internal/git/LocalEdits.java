@@ -20,8 +20,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the files of a checkout that may differ from its commit, also those that {@code git status} hides. */
-record LocalEdits(Revision revision, GitProgram git) {
+/**
+ * Finds the files of a checkout that may differ from its commit, also those that {@code git status} hides.
+ *
+ * @param ignored the paths that are no part of the revision
+ */
+record LocalEdits(Revision revision, GitProgram git, Set<String> ignored) {
 
     /** What goes to hosts byte for byte. */
     private static final Pattern SENT = Pattern.compile("(?s)modules/[^/]+/(files|templates)/.*");
@@ -97,7 +101,8 @@ record LocalEdits(Revision revision, GitProgram git) {
     /** The files that have CRLF here, and LF in every new clone. */
     private List<String> withOtherLineEnds() throws GitException {
         List<String> suspects = revision.paths().stream()
-                .filter(path -> SENT.matcher(path).matches()
+                .filter(path -> !ignored.contains(path)
+                        && SENT.matcher(path).matches()
                         && revision.known(path).filter(LocalEdits::isCrlfText).isPresent())
                 .toList();
         List<String> found = new ArrayList<>();
