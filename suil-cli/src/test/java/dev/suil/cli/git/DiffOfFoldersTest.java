@@ -115,6 +115,46 @@ final class DiffOfFoldersTest {
     }
 
     @Test
+    void sourceCanIgnoreItsOwnFiles() throws IOException {
+        site.file(DIST + ".gitignore", "*\n!.gitignore\n")
+                .file(DIST + "a", "a\n")
+                .commit();
+
+        assertThat(rowsWithout("dist", diff("HEAD"))).isEmpty();
+        assertThat(rowsWithout("dist", diff("HEAD..HEAD"))).isEmpty();
+    }
+
+    @Test
+    void moduleInJavaFollowsTheSameRules() throws IOException {
+        Files.delete(site.folder().resolve(MODULE));
+        site.file("site/modules/m/Site.java", """
+                import dev.suil.module.Module;
+                import dev.suil.module.Resources;
+
+                public final class Site implements Module<Site.Configuration> {
+                    public record Configuration() {}
+
+                    public Class<Configuration> configuration() {
+                        return Configuration.class;
+                    }
+
+                    public void declare(Configuration configuration, Resources resources) {
+                        resources.directory("/www").source("dist");
+                        resources.directory("/docs").source("docs");
+                    }
+                }
+                """);
+        site.file(".gitignore", "dist\n")
+                .file(FILES + "docs/a", "a\n")
+                .file(FILES + "docs/b", "b\n")
+                .commit();
+        site.file(DIST + "app.js", "").file(FILES + "docs/a", "1\n").file(FILES + "docs/b", "2\n");
+
+        assertThat(rowsWithout("dist", diff("HEAD")))
+                .containsExactly("changed file /docs/a [files/docs/a:1]", "changed file /docs/b [files/docs/b:1]");
+    }
+
+    @Test
     void ignoredSourceIsNoFailure() {
         site.file(".gitignore", "dist\n").file(DIST + "a", "a\n").commit();
 

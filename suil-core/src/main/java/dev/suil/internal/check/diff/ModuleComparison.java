@@ -145,7 +145,7 @@ final class ModuleComparison {
                     && !after.code().isCompiled()
                     && !after.code().isBuilt()) {
                 if (uncompared.areIn(after.code())) {
-                    compared.get(); // this notes them
+                    outcome(module, before, after, facts.get()); // declaring the module notes them
                 }
                 return Optional.empty();
             }
