@@ -132,7 +132,7 @@ final class DiffOfFoldersTest {
                 import dev.suil.module.Resources;
 
                 public final class Site implements Module<Site.Configuration> {
-                    public record Configuration() {}
+                    public record Configuration(String who) {}
 
                     public Class<Configuration> configuration() {
                         return Configuration.class;
@@ -140,10 +140,11 @@ final class DiffOfFoldersTest {
 
                     public void declare(Configuration configuration, Resources resources) {
                         resources.directory("/www").source("dist");
-                        resources.directory("/docs").source("docs");
+                        resources.directory("/docs").source("docs").owner(configuration.who());
                     }
                 }
                 """);
+        site.file("site/data/modules/m.yaml", "m: {who: ann}\n");
         site.file(".gitignore", "dist\n")
                 .file(FILES + "docs/a", "a\n")
                 .file(FILES + "docs/b", "b\n")
@@ -152,6 +153,9 @@ final class DiffOfFoldersTest {
 
         assertThat(rowsWithout("dist", diff("HEAD")))
                 .containsExactly("changed file /docs/a [files/docs/a:1]", "changed file /docs/b [files/docs/b:1]");
+        site.file("site/data/modules/m.yaml", "m: {who: lee}\n");
+        assertThat(rowsWithout("dist", diff("HEAD")))
+                .contains("changed file /docs/a [data/modules/m.yaml:1, files/docs/a:1]");
     }
 
     @Test

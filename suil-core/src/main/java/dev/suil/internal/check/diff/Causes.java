@@ -17,6 +17,9 @@ import java.util.stream.Stream;
 
 /** The edits of one module's input, by the recorded reads that see them. The work is linear in edits and differences. */
 final class Causes {
+    /** The read that sees each edit of the data, and none of a module's files. */
+    static final String ANY_VALUE = "#values/";
+
     /** A read that sees more edits than this says little about one resource. */
     private static final int MANY = 32;
 
@@ -41,6 +44,9 @@ final class Causes {
         starts(path)
                 .forEach(start -> below.computeIfAbsent(start, any -> new LinkedHashSet<>())
                         .addAll(edits));
+        if (!path.startsWith("/")) {
+            below.computeIfAbsent(ANY_VALUE, any -> new LinkedHashSet<>()).addAll(edits);
+        }
     }
 
     /** Adds an edit of a module's code. Its part in an item of {@code file} changes only what that item declares. */

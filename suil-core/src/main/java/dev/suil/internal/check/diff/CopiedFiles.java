@@ -73,6 +73,8 @@ final class CopiedFiles {
     private Set<String> rest(Set<String> reads) {
         return reads.stream()
                 .filter(read -> !read.equals(RecordedReads.ANY_FILE) && !isOfSource(read))
+                // Code in Java counts as having read everything.
+                .map(read -> read.isEmpty() ? Causes.ANY_VALUE : read)
                 .collect(Collectors.toSet());
     }
 
