@@ -97,7 +97,10 @@ final class Warmup {
                   - {directory: /suil-rehearsal, owner: root, group: root, source: site}
                   - {line: /suil-rehearsal/lines, text: one, create: true}
                   - {cron: suil-rehearsal, user: suil-rehearsal, minute: "0", command: /bin/true}
-                """);
+                  - {directory: '%s', source: site, sync: true}
+                """.formatted(
+                        workspace.resolve("synced").toString().replace("'", "''")));
+        write(workspace.resolve("synced/pages/0"), "other text\n");
         for (int page = 0; page < 30; page++) {
             write(workspace.resolve("modules/types/files/site/pages/" + page), "text\n");
         }
