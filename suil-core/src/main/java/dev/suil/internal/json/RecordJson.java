@@ -1,5 +1,6 @@
 package dev.suil.internal.json;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -79,7 +80,7 @@ public final class RecordJson {
     public static void fields(Record record, JsonGenerator json) throws IOException {
         for (RecordComponent component : components(record)) {
             @Nullable Object value = value(record, component);
-            if (value != null) {
+            if (value != null && !component.getAccessor().isAnnotationPresent(JsonIgnore.class)) {
                 json.writeFieldName(component.getName());
                 write(value, json);
             }

@@ -105,6 +105,9 @@ public final class Planner {
 
     /** False to plan an earlier folder again after an archive. */
     private boolean keepsFolders = true;
+
+    /** False to plan the entries of a copied folder in the order of their names. */
+    private boolean ordersFolders = true;
     /** Null to take every condition as it was read. */
     private @Nullable OpenConditions conditions;
 
@@ -186,10 +189,18 @@ public final class Planner {
         return planner.plan();
     }
 
+    /** The plan with the entries of each copied folder in the order of their names, as older golden files have them. */
+    public static NodePlan inDeclaredOrder(List<Desired> desired, Facts facts) {
+        Planner planner = new Planner(desired, ModulePart.of(desired), facts, Set.of(), null, false);
+        planner.ordersFolders = false;
+        return planner.plan();
+    }
+
     /** The plan as 0.6.0 wrote it into golden files, with a step for each folder that precedes an archive above it, and for each mode of a new file. */
     public static NodePlan withFoldersAgain(List<Desired> desired, Facts facts) {
         Planner planner = new Planner(desired, ModulePart.of(desired), facts, Set.of(), null, false);
         planner.keepsFolders = false;
+        planner.ordersFolders = false;
         planner.laterModes = new LaterModes(desired, true);
         return planner.plan();
     }
@@ -236,7 +247,7 @@ public final class Planner {
     private List<PlannedResource> resources(ModulePart part, int position) {
         Batcher resources = new Batcher();
         List<Desired.Item> right = new ArrayList<>();
-        for (Desired.Item item : part.resources()) {
+        for (Desired.Item item : ordersFolders ? FolderOrder.of(part.resources(), () -> open) : part.resources()) {
             if (only != null && !only.contains(item.id()) || !planned.add(item.id())) {
                 continue;
             }

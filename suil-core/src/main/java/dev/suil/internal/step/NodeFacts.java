@@ -1,5 +1,6 @@
 package dev.suil.internal.step;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.suil.plan.NodeInfo;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param group null in an event
  * @param failure null unless an operation has failed
  * @param messages the templates of the messages in its steps, by key. Only an event has them, for the saved plan
+ * @param folders its copied folders; null for none. No JSON has them, so only the report of a running plan folds them
  */
 public record NodeFacts(
         List<StepFacts> steps,
@@ -21,7 +23,8 @@ public record NodeFacts(
         List<String> noted,
         @Nullable NodeGroup group,
         @Nullable Failed failure,
-        @Nullable Map<String, String> messages)
+        @Nullable Map<String, String> messages,
+        @JsonIgnore @Nullable List<FolderFacts> folders)
         implements NodeInfo {
 
     public static final NodeFacts NONE = of(List.of());
@@ -40,21 +43,31 @@ public record NodeFacts(
     }
 
     public static NodeFacts of(List<StepFacts> steps) {
-        return new NodeFacts(steps, List.of(), List.of(), null, null, null);
+        return new NodeFacts(steps, List.of(), List.of(), null, null, null, null);
+    }
+
+    public List<FolderFacts> copiedFolders() {
+        return folders == null ? List.of() : folders;
     }
 
     /** Adds the steps that an apply has found later. */
     public NodeFacts and(NodeFacts later) {
         return new NodeFacts(
-                Stream.concat(steps.stream(), later.steps.stream()).toList(), risks, noted, group, failure, messages);
+                Stream.concat(steps.stream(), later.steps.stream()).toList(),
+                risks,
+                noted,
+                group,
+                failure,
+                messages,
+                folders);
     }
 
     /** As files have it. */
     public NodeFacts stored(@Nullable NodeGroup own) {
-        return new NodeFacts(steps, risks, noted, own, failure, null);
+        return new NodeFacts(steps, risks, noted, own, failure, null, null);
     }
 
     public NodeFacts ended(List<StepFacts> outcomes, @Nullable Failed how) {
-        return new NodeFacts(outcomes, risks, noted, group, how, null);
+        return new NodeFacts(outcomes, risks, noted, group, how, null, null);
     }
 }

@@ -240,7 +240,10 @@ public final class ModuleTests {
                     plan,
                     List.of(),
                     List.of(
-                            () -> PlanText.of(new FormerOrder(checked.modules()).of(plan), false),
+                            () -> PlanText.of(
+                                    new FormerOrder(checked.modules())
+                                            .of(Planner.inDeclaredOrder(checked.modules(), facts)),
+                                    false),
                             () -> PlanText.of(Planner.withFoldersAgain(checked.modules(), facts), false)));
         } catch (SuilException e) {
             return new Outcome(nothing, e.problems());

@@ -30,7 +30,7 @@ public interface Shortcut {
 
     /** An empty shortcut of each kind. */
     static List<Shortcut> kinds() {
-        return List.of(new JoinedPaths(), new JoinedAccounts());
+        return List.of(new JoinedPaths(), new JoinedAccounts(), new JoinedRemovals());
     }
 
     /** Takes the only operation of {@code changes} as its next one, or returns false and stays as it is. */

@@ -77,7 +77,8 @@ public final class RemovalOrder {
         RemovalPlaces places = new RemovalPlaces(
                 desired,
                 changing,
-                ledger.entries().stream().map(LedgerEntry::key).collect(Collectors.toSet()));
+                ledger.entries().stream().map(LedgerEntry::key).collect(Collectors.toSet()),
+                facts);
         Map<Integer, List<Removing>> steps = steps(places, done);
         Map<String, Part> parts = new LinkedHashMap<>();
         Part first = new Part(new Desired(FIRST, List.of(), Map.of(), true, false));
@@ -137,7 +138,9 @@ public final class RemovalOrder {
         for (boolean moved = true; moved; ) {
             moved = false;
             for (int later = 0; later < at.length; later++) {
-                for (int earlier = 0; earlier < at.length; earlier++) {
+                boolean mayWait = at[later] != RemovalPlaces.LAST
+                        && all.get(later).removable().goesAfterOthers();
+                for (int earlier = 0; mayWait && earlier < at.length; earlier++) {
                     if (at[later] < at[earlier]
                             && all.get(later)
                                     .removable()
@@ -200,16 +203,16 @@ public final class RemovalOrder {
         private final Desired module;
         private final List<Desired.Item> items = new ArrayList<>();
         private final Map<String, Desired.Handler> handlers;
+        private final Set<String> notified = new HashSet<>();
 
         Part(Desired module) {
             this.module = module;
             this.handlers = new LinkedHashMap<>(module.handlers());
+            module.resources().forEach(item -> notified.addAll(item.declared().notifies()));
         }
 
         boolean knows(String handler) {
-            return module.handlers().containsKey(handler)
-                    || module.resources().stream()
-                            .anyMatch(item -> item.declared().notifies().contains(handler));
+            return module.handlers().containsKey(handler) || notified.contains(handler);
         }
 
         String define(String name, Operation operation) {

@@ -9,6 +9,7 @@ import dev.suil.internal.types.removal.Removable;
 import dev.suil.plan.HandlerRef;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Claim;
+import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
@@ -36,6 +37,7 @@ final class RemovalPlaces {
     private final List<Slot> slots = new ArrayList<>();
     private final Set<ResourceId> changing;
     private final Set<String> known;
+    private final PathsInUse inUse;
 
     /** The first place of each module, and of each resource. */
     private final Map<String, Integer> ofModule = new HashMap<>();
@@ -58,7 +60,8 @@ final class RemovalPlaces {
      * @param changing the declared resources that the apply may change
      * @param known the keys of the objects that the host has from earlier applies
      */
-    RemovalPlaces(List<Desired> desired, Set<ResourceId> changing, Set<String> known) {
+    RemovalPlaces(List<Desired> desired, Set<ResourceId> changing, Set<String> known, Facts facts) {
+        this.inUse = new PathsInUse(desired, facts);
         this.changing = changing;
         this.known = known;
         for (Desired module : desired) {
@@ -102,9 +105,18 @@ final class RemovalPlaces {
             return beforeServicesStart();
         }
         boolean file = !Undo.files(removal.footprint()).isEmpty();
-        return withItsHandlers(removal)
+        int unused = removable.wholePath().map(inUse::until).orElse(FIRST);
+        Optional<Integer> successor = beforeItsSuccessor(removal);
+        if (successor.isPresent()) {
+            // No handler and no validation runs inside a copied folder.
+            return inUse.afterCopy(successor.get(), successor.get());
+        }
+        // With the last change that shares a handler, the service never reads a file that refers to a removed one.
+        int place = sharing(entry)
+                .last()
                 .or(() -> start.filter(own -> !file || !dismantled))
                 .orElse(file && (dismantled || !entry.notifies().isEmpty()) ? LAST : FIRST);
+        return Math.max(place, unused);
     }
 
     /** Packages, folders, releases and the accounts of services. */
@@ -132,17 +144,13 @@ final class RemovalPlaces {
         return at;
     }
 
-    /**
-     * With the last change that shares a handler, so that the service never reads a file that refers to a removed one.
-     * A new file in the same folder may be the same one under another name, so the old one goes before it.
-     */
-    private Optional<Integer> withItsHandlers(Removing removal) {
+    /** A new file in the same folder that shares a handler may be the same one under another name. */
+    private Optional<Integer> beforeItsSuccessor(Removing removal) {
         Sharing sharing = sharing(removal.entry());
         return paths(removal.footprint())
                 .map(Check::parent)
                 .flatMap(folder -> Stream.ofNullable(sharing.firstNew().get(folder)))
-                .min(Integer::compare)
-                .or(sharing::last);
+                .min(Integer::compare);
     }
 
     /** Whether a change of the same type has notified its handlers already, as a new release does. */

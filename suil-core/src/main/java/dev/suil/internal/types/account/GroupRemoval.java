@@ -84,6 +84,11 @@ public record GroupRemoval(String name) implements Removable {
     }
 
     @Override
+    public boolean goesAfterOthers() {
+        return true;
+    }
+
+    @Override
     public boolean goesAfter(Removable other, Facts facts) {
         GroupUses.Uses uses = facts.get(GroupUses.of(name));
         return other instanceof MembershipRemoval membership

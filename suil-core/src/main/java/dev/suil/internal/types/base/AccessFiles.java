@@ -36,6 +36,13 @@ public final class AccessFiles {
                 && GRANTING.matcher(path).matches();
     }
 
+    /** Whether the file {@link #grants} or {@link #limits} with some content. */
+    public static boolean concerns(String path) {
+        return grants(path)
+                || LIMITING.matcher(path).matches()
+                || OF_DATABASE.matcher(path).matches();
+    }
+
     /** Like {@link #grants}, but not for a main file, whose rules the system and other users need too. */
     public static boolean isAdoptable(String path) {
         return grants(path) && !path.equals("/etc/sudoers") && !path.equals("/etc/doas.conf");

@@ -1,5 +1,6 @@
 package dev.suil.internal.types.base;
 
+import dev.suil.internal.step.Work;
 import dev.suil.resource.Batch;
 import dev.suil.resource.Command;
 import dev.suil.resource.Operation;
@@ -55,6 +56,19 @@ public sealed interface Effect {
 
     /** @param saving the calls of the undo that save the paths which the operation of a synced folder changes */
     record Synced(List<String> saving) implements Effect {}
+
+    /** A file, a link or an empty folder that pruning removes. */
+    record Removed(String path, FileState.Type type) implements Effect {
+        /** Returns {@code work}, whose only operation does this, with this effect. */
+        public Work of(Work work) {
+            return new Work(
+                    work.changes(),
+                    work.operations().stream().map(this::of).toList(),
+                    work.predicted(),
+                    work.unforeseen(),
+                    work.risks());
+        }
+    }
 
     /** The script of the operation contains those of {@code parts}. */
     record Several(List<Operation> parts) implements Effect {}

@@ -3,6 +3,7 @@ package dev.suil.internal.types.file;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.Effect;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.MountPoints;
@@ -55,7 +56,8 @@ public record DirectoryRemoval(String path) implements Removable {
             if (!content.isEmpty()) {
                 return Verdict.keep(Messages.text("DirectoryRemoval.notEmpty"));
             }
-            return Verdict.remove(new DirectoryResource(path, Attributes.ANY, true, false).work(facts, false));
+            return Verdict.remove(new Effect.Removed(path, FileState.Type.DIRECTORY)
+                    .of(new DirectoryResource(path, Attributes.ANY, true, false).work(facts, false)));
         }
         PathNote found = PathNote.parse(past.found());
         FileState is = facts.get(FilesSource.attributes(path));
@@ -70,6 +72,11 @@ public record DirectoryRemoval(String path) implements Removable {
     @Override
     public Footprint footprint() {
         return Footprint.of(Claim.path(path));
+    }
+
+    @Override
+    public boolean goesAfterOthers() {
+        return true;
     }
 
     @Override

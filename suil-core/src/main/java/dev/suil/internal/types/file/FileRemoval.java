@@ -9,10 +9,12 @@ import dev.suil.internal.types.base.AccessFiles;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.CommandChecks;
+import dev.suil.internal.types.base.Effect;
 import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.FileScripts;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.LineAccess;
 import dev.suil.internal.types.removal.Grant;
 import dev.suil.internal.types.removal.ItemText;
 import dev.suil.internal.types.removal.Past;
@@ -104,10 +106,28 @@ public record FileRemoval(String path, Part part, String written, List<String> m
                 : FilesSource.digest(path);
     }
 
+    private boolean judgesContent() {
+        return part != Part.ATTRIBUTES && part != Part.PRECIOUS && part != Part.KEY;
+    }
+
+    /** Whether the lines of the file decide. Of any other, only its digest does, and whether it holds a private key. */
+    private boolean judgesLines() {
+        return AccessFiles.concerns(path) || LineAccess.isIn(path) || Precious.mayMount(path);
+    }
+
     private Fact<FileKey, FileState> whole() {
-        return part == Part.ATTRIBUTES || part == Part.PRECIOUS || part == Part.KEY
-                ? state()
-                : FilesSource.content(path, null);
+        if (!judgesContent()) {
+            return state();
+        }
+        return judgesLines() ? FilesSource.content(path, null) : FilesSource.digest(path);
+    }
+
+    /** A large file is a program or data that may only mention a key. */
+    private boolean hostFindsKey(FileState is, Facts facts) {
+        return judgesContent()
+                && !judgesLines()
+                && is.size() <= FilesSource.CONTENT_LIMIT
+                && facts.get(KeySearch.in(path));
     }
 
     @Override
@@ -119,6 +139,9 @@ public record FileRemoval(String path, Part part, String written, List<String> m
     public Set<Fact<?, ?>> readsToPrune() {
         Set<Fact<?, ?>> reads = new HashSet<>(SuilLogin.readsFor(path));
         reads.addAll(List.of(whole(), Originals.of(path)));
+        if (judgesContent() && !judgesLines()) {
+            reads.add(KeySearch.in(path));
+        }
         unit().ifPresent(unit -> reads.addAll(List.of(isPackaged(unit), isInactive(unit))));
         return reads;
     }
@@ -161,7 +184,7 @@ public record FileRemoval(String path, Part part, String written, List<String> m
             return Verdict.keep(AccessFiles.whyKept(path));
         } else if (Precious.mounts(path, content)) {
             return Verdict.keep(Messages.text("Precious.mount"));
-        } else if (part == Part.KEY || Precious.holdsPrivateKey(path, content)) {
+        } else if (part == Part.KEY || Precious.holdsPrivateKey(path, content) || hostFindsKey(is, facts)) {
             return Verdict.keep(Messages.text("FileRemoval.privateKey"));
         }
         String now = PathNote.digest(is.sha256());
@@ -197,7 +220,7 @@ public record FileRemoval(String path, Part part, String written, List<String> m
                 List.of(FileState.Type.FILE.becoming(FileState.Type.ABSENT)),
                 List.of(Operation.of(Messages.text("Operation.remove", path), FileScripts.remove(path))),
                 FilesSource.predict(path, FileState.ABSENT));
-        Work whole = withUnits(plan, before);
+        Work whole = withUnits(new Effect.Removed(path, FileState.Type.FILE).of(plan), before);
         // A unit that was declared too has its own removal, which names this risk.
         return Verdict.remove(stoppedUnit(past, facts)
                 .filter(unit -> !facts.get(isInactive(unit)) && !past.going().contains("unit " + unit))

@@ -2,6 +2,7 @@ package dev.suil.internal.types.file;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AccessFiles;
+import dev.suil.internal.types.base.Effect;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.removal.Past;
@@ -56,7 +57,8 @@ public record LinkRemoval(String path) implements Removable {
             return Verdict.keep(AccessFiles.whyKept(path));
         }
         return found == null
-                ? Verdict.remove(new LinkResource(path, null, false).work(facts, false))
+                ? Verdict.remove(new Effect.Removed(path, FileState.Type.LINK)
+                        .of(new LinkResource(path, null, false).work(facts, false)))
                 : FileRemoval.restored(path, found, facts);
     }
 

@@ -18,7 +18,8 @@ public final class Precious {
 
     private static final Pattern KEY_STORE = Pattern.compile(".*\\.(p12|pfx|jks|keystore)");
 
-    private static final List<String> KEY =
+    /** A file with one of these holds a private key. */
+    public static final List<String> KEY =
             List.of("PRIVATE KEY-----", "PRIVATE KEY BLOCK-----", "AGE-SECRET-KEY-", "PuTTY-User-Key-File-");
 
     private Precious() {}
@@ -27,6 +28,11 @@ public final class Precious {
     public static boolean mounts(String path, String text) {
         return MOUNTING_FILE.matcher(path).matches()
                 && MOUNTING_LINE.matcher(text).find();
+    }
+
+    /** Whether the file {@link #mounts} with some content. */
+    public static boolean mayMount(String path) {
+        return MOUNTING_FILE.matcher(path).matches();
     }
 
     public static boolean isMountUnit(String unit) {

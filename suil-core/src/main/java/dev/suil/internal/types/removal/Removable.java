@@ -155,6 +155,11 @@ public interface Removable {
         return Set.of();
     }
 
+    /** Whether {@link #goesAfter} can hold for any other. */
+    default boolean goesAfterOthers() {
+        return false;
+    }
+
     /** Whether it can only go after {@code other} has gone. The facts include {@link #readsToPrune}. */
     default boolean goesAfter(Removable other, Facts facts) {
         return false;

@@ -28,25 +28,35 @@ is_selected() { case $1 in all | *" $2 "*) ;; *) return 1 ;; esac; }
 
 # Prints the saved paths of the entries $1 in the order in which they are restored. The last operation comes first.
 # Within an operation, new paths are removed first, a folder after its content. Then old paths are restored, a folder
-# before its content.
+# before its content. With $2, an old path of a shortcut also has a try before the new ones, marked with "early.": what
+# is there now may refer to them. That try can fail for want of the room which they take.
 in_order() {
   {
     saved path | while IFS=. read -r op position; do
       read -r of <"$undo/$op.$position.entry" || of=
-      if [ -e "$undo/$op.$position.new" ]; then echo "$op 0 -$position $op.$position $of"; else echo "$op 1 $position $op.$position $of"; fi
+      if [ -e "$undo/$op.$position.new" ]; then
+        echo "$op 0 -$position $op.$position $of"
+      else
+        [ -z "${2:-}" ] || [ ! -e "$undo/$op.absent" ] || echo "$op -1 $position early.$op.$position $of"
+        echo "$op 1 $position $op.$position $of"
+      fi
     done
     for op in $(saved absent); do
       while next_absent; do echo "$op 0 -$number $op.$number $of"; done <"$undo/$op.absent"
     done
   } | while read -r op old position at of; do
-    ! is_selected "$1" "$of" || [ -e "$undo/$at.untouched" ] || echo "$op $old $position $at"
+    ! is_selected "$1" "$of" || [ -e "$undo/${at#early.}.untouched" ] || echo "$op $old $position $at"
   done | sort -k 1,1nr -k 2,2n -k 3,3n | cut -d ' ' -f 4
 } 2>/dev/null
 
 # Restores the paths of the entries $1, and their originals. With $2, also those that were restored before.
 restore_paths() {
-  for at in $(in_order "$1"); do
-    [ -n "${2:-}" ] || [ ! -e "$undo/$at.back" ] || continue
+  for at in $(in_order "$1" early); do
+    [ -n "${2:-}" ] || [ ! -e "$undo/${at#early.}.back" ] || continue
+    if [ "$at" != "${at#early.}" ]; then
+      ! /bin/sh "$0" put "${at#early.}" >/dev/null 2>&1 </dev/null || true >"$undo/${at#early.}.back"
+      continue
+    fi
     why=$(/bin/sh "$0" put "$at" 2>&1 </dev/null)
     status=$? item=$undo/$at
     [ "$status" != 0 ] || { true >"$item.back"; continue; }

@@ -238,9 +238,13 @@ suil_place_all() {
   # shellcheck disable=SC2034,SC2317 # suil_leave calls suil_undo, and exits with $status
   suil_undo() { status=${cut_off:-$status}; }
   set --
-  for entry in new/* new/.[!.]* new/..?*; do
-    case " $aside " in *" ${entry#new/} "*) [ ! -d "$entry" ] || continue ;; esac
-    ! suil_is "$entry" || set -- "$@" "$entry"
+  # New names come first, because a file that is replaced may refer to them.
+  for wanted in new ${pinned:+replaces}; do
+    for entry in new/* new/.[!.]* new/..?*; do
+      case " $aside " in *" ${entry#new/} "*) [ ! -d "$entry" ] || continue ;; esac
+      if [ -n "$pinned" ] && suil_is "$pinned/${entry#new/}"; then kind=replaces; else kind=new; fi
+      [ "$kind" != "$wanted" ] || ! suil_is "$entry" || set -- "$@" "$entry"
+    done
   done
   [ $# -gt 0 ] || return 0
   ! mv -f -- "$@" ../ 2>/dev/null || return 0

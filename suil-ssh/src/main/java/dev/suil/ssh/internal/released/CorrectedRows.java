@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.released;
 
+import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.declared.BuiltInHandlers;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.module.declare.Handlers;
@@ -121,6 +122,11 @@ public record CorrectedRows(SavedPlan plan, NodePlan planned, UnaryOperator<Stri
                         .filter(one -> has(now, one) || !notified.contains(new HandlerRef(one.module(), one.handler())))
                         .toList(),
                 saved.risks());
+    }
+
+    /** Returns {@code saved} with the {@link MovedSteps} at today's places. */
+    public PlannedNode inTodaysOrder(PlannedNode saved, PlannedNode now, NodePlanner.Result result) {
+        return isUpTo060() ? MovedSteps.asToday(saved, now, result) : saved;
     }
 
     /** 0.6.0 replaced the same files, and kept no copy. */

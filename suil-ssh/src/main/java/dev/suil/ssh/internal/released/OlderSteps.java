@@ -56,7 +56,7 @@ public final class OlderSteps {
             steps.add(StepFacts.handler(StepDescriptions.shown(handler.module()), handler.handler())
                     .with(handler.undecided() ? Certainty.UNDECIDED : Certainty.CERTAIN, null));
         }
-        return new NodeFacts(steps, risks, List.of(), null, null, null);
+        return new NodeFacts(steps, risks, List.of(), null, null, null, null);
     }
 
     public static NodeFacts of(NodeRecord node) {

@@ -64,7 +64,7 @@ final class PlanSteps {
         }
         steps.addAll(handlers);
         steps.addAll(commands(node, "after"));
-        return steps;
+        return FolderRows.of(steps, facts.copiedFolders(), layout);
     }
 
     /** What a leftover's removal says of the leftover is not repeated. */

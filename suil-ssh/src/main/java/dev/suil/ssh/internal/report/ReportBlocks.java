@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.report;
 
+import dev.suil.internal.step.FolderFacts;
 import dev.suil.internal.step.NodeFacts;
 import dev.suil.internal.step.StepFacts;
 import dev.suil.internal.step.StepRole;
@@ -60,8 +61,7 @@ final class ReportBlocks {
         List<String> nodes = List.of(node);
         facts.risks().forEach(text -> risk(nodes, text, true));
         steps.stream().filter(step -> !step.isIdle()).forEach(step -> dangers(nodes, step, step.caveat() == null));
-        left.stream()
-                .filter(LeftoverText::isUrgent)
+        counted(left.stream().filter(LeftoverText::isUrgent).toList(), facts)
                 .forEach(one -> add(risks, LeftoverText.row(List.of(one), node, layout), nodes));
     }
 
@@ -87,12 +87,36 @@ final class ReportBlocks {
                         !layout.folds() || !one.fate().equals(PlannedLeftover.KEPT) || !noted.contains(one.name()))
                 .toList();
         LoopRows.groups(
-                        staying,
+                        counted(staying, facts),
                         one -> one.fate().equals(PlannedLeftover.KEPT)
                                 ? Arrays.asList(one.module(), one.reason())
                                 : one,
                         1)
                 .forEach(same -> add(leftovers, LeftoverText.row(same, node, layout), List.of(node)));
+    }
+
+    /** Many leftovers of a copied folder that have the same fate become one. */
+    private List<PlannedLeftover> counted(List<PlannedLeftover> all, NodeFacts facts) {
+        if (!layout.folds() || facts.copiedFolders().isEmpty()) {
+            return all;
+        }
+        Map<String, String> names = new HashMap<>();
+        LoopRows.groups(
+                        all,
+                        one -> Arrays.asList(one.module(), one.fate(), one.reason(), one.waits()),
+                        FolderFacts.MANY)
+                .forEach(same -> names.putAll(
+                        FolderNames.of(same.stream().map(PlannedLeftover::name).toList(), facts.copiedFolders())));
+        return all.stream()
+                .map(one -> new PlannedLeftover(
+                        one.module(),
+                        names.getOrDefault(one.name(), one.name()),
+                        one.access(),
+                        one.fate(),
+                        one.reason(),
+                        one.waits()))
+                .distinct()
+                .toList();
     }
 
     void failure(String node, Failure failure) {

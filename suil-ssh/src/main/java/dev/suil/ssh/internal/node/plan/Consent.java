@@ -3,6 +3,8 @@ package dev.suil.ssh.internal.node.plan;
 import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.step.Step;
+
+import dev.suil.internal.plan.node.PlannedFolders;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.folder.SyncedFolder;
@@ -18,7 +20,9 @@ import dev.suil.ssh.internal.git.WorkspaceCommit;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.node.inspect.Inspection;
+import dev.suil.ssh.internal.report.FolderNames;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -105,7 +109,13 @@ public record Consent(NodeSession session, Inspection found, NodePlanner.Result 
             String count = Messages.count(removals.size(), "thing");
             String hint = Messages.text("Consent.removes", count, command("--prune", settings.pruneAnyway()));
             if (session.context().applies()) {
-                refuse(Messages.text("Consent.needed", String.join("\n  ", removals)), hint);
+                Map<String, String> counted = FolderNames.of(
+                        removals, PlannedFolders.of(planned, found.probe().ledger()));
+                List<String> names = removals.stream()
+                        .map(name -> counted.getOrDefault(name, name))
+                        .distinct()
+                        .toList();
+                refuse(Messages.text("Consent.needed", String.join("\n  ", names)), hint);
             }
             session.notice(NoticeCode.NEEDS_REVIEW, hint);
         }

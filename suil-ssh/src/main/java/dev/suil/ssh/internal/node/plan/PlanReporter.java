@@ -7,6 +7,7 @@ import dev.suil.internal.module.declare.Handlers;
 import dev.suil.internal.plan.AffectedModules;
 import dev.suil.internal.plan.StepDescriptions;
 import dev.suil.internal.plan.node.NodePlanner;
+import dev.suil.internal.plan.node.PlannedFolders;
 import dev.suil.internal.resolve.NodeCommand;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.state.prune.RemovalOrder;
@@ -137,7 +138,8 @@ public final class PlanReporter {
                 result.leftovers().noted(found.probe().memory().secrets()),
                 null,
                 null,
-                templates.get());
+                templates.get(),
+                PlannedFolders.of(result, found.probe().ledger()));
         if (!steps.isEmpty() || !risks.isEmpty() || !leftovers.isEmpty()) {
             context.listener().on(new RunEvent.StepsPlanned(node.name(), facts));
         }

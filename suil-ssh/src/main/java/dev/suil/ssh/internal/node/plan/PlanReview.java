@@ -111,8 +111,10 @@ final class PlanReview {
         }
         CorrectedRows corrected = new CorrectedRows(plan, planned.plan(), this::wording);
         PlannedNode now = corrected.asSaved(today, stored);
-        PlannedNode saved =
-                corrected.withoutKeptFolders(corrected.withoutIdleHandlers(stored, today), today, planned.desired());
+        PlannedNode saved = corrected.inTodaysOrder(
+                corrected.withoutKeptFolders(corrected.withoutIdleHandlers(stored, today), today, planned.desired()),
+                now,
+                planned);
         PlannedNode whole = released == null ? saved : released.completed(saved, now, this::wording);
         Optional<UnfinishedPlan> unfinished = whole.differences(now).isEmpty()
                 ? Optional.empty()

@@ -1,0 +1,111 @@
+package dev.suil.internal.plan.node;
+
+import dev.suil.internal.declared.CopiedFolder;
+import dev.suil.internal.declared.Desired;
+import dev.suil.internal.state.prune.Ledger;
+import dev.suil.internal.state.prune.PathsInUse;
+import dev.suil.internal.state.prune.Removing;
+import dev.suil.internal.step.FolderFacts;
+import dev.suil.internal.step.Step;
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.PathFacts;
+import dev.suil.internal.types.file.LinkResource;
+import dev.suil.plan.NodePlan;
+import dev.suil.resource.ResourceId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the steps and leftovers of a plan that belong to a copied folder, or to one whose place a new copy takes. */
+public final class PlannedFolders {
+
+    private static final Set<String> TYPES = Set.of("file", "link", "directory");
+
+    private PlannedFolders() {}
+
+    public static List<FolderFacts> of(NodePlanner.Result planned, Ledger ledger) {
+        Map<ResourceId, Step> steps = new HashMap<>();
+        planned.plan().resources().forEach(step -> steps.put(step.id(), Step.of(step)));
+        if (steps.isEmpty() && planned.plan().leftovers().isEmpty()) {
+            return List.of();
+        }
+        Map<String, List<String>> entries = new LinkedHashMap<>();
+        Map<String, Integer> purged = new HashMap<>();
+        for (Desired module : planned.desired()) {
+            for (CopiedFolder folder : CopiedFolder.in(module.resources())) {
+                folder.items().stream()
+                        .filter(item -> !Removing.is(item) && steps.containsKey(item.id()))
+                        .map(item -> item.id().toString())
+                        .forEach(entries.computeIfAbsent(folder.path(), any -> new ArrayList<>())::add);
+                Optional.ofNullable(steps.get(folder.directory().id()))
+                        .ifPresent(step -> purged.putIfAbsent(folder.path(), purged(folder.path(), step, ledger)));
+            }
+        }
+        formerCopies(planned, entries.keySet()).forEach(path -> entries.putIfAbsent(path, List.of()));
+        Map<String, List<String>> leftovers = new HashMap<>();
+        for (NodePlan.Leftover leftover : planned.plan().leftovers()) {
+            String[] words = leftover.name().split(" ", 2);
+            if (!leftover.access() && words.length == 2 && TYPES.contains(words[0]) && words[1].startsWith("/")) {
+                holder(words[1], entries.keySet())
+                        .ifPresent(folder -> leftovers
+                                .computeIfAbsent(folder, any -> new ArrayList<>())
+                                .add(leftover.name()));
+            }
+        }
+        return entries.entrySet().stream()
+                .map(folder -> new FolderFacts(
+                        folder.getKey(),
+                        folder.getValue(),
+                        leftovers.getOrDefault(folder.getKey(), List.of()),
+                        purged.getOrDefault(folder.getKey(), 0)))
+                .toList();
+    }
+
+    /** The folders that a link leaves for a copied one, such as the last release. */
+    private static List<String> formerCopies(NodePlanner.Result planned, Set<String> copies) {
+        return planned.desired().stream()
+                .flatMap(module -> module.resources().stream())
+                .filter(item -> BuiltInResource.innermost(item.applied()) instanceof LinkResource link
+                        && link.target() != null
+                        && holder(link.path(), copies).isEmpty()
+                        && holder(PathFacts.resolved(Check.parent(link.path()), link.target()), copies)
+                                .isPresent())
+                .flatMap(item -> PathsInUse.oldTarget(item, planned.facts()).stream())
+                .toList();
+    }
+
+    /** The nearest of {@code folders} that is {@code path} or has it. */
+    private static Optional<String> holder(String path, Set<String> folders) {
+        return Stream.iterate(path, at -> !at.equals("/"), Check::parent)
+                .filter(folders::contains)
+                .findFirst();
+    }
+
+    private static int purged(String folder, Step step, Ledger ledger) {
+        List<String> paths = step.changes().stream()
+                .filter(change -> change.aspect() == StepChange.Aspect.REMOVAL)
+                .flatMap(change -> Stream.of(Objects.toString(change.from(), "").split(", ", -1)))
+                .map(name -> folder + "/" + name)
+                .toList();
+        if (paths.isEmpty()) {
+            return 0;
+        }
+        Set<String> keys = ledger.entries().stream().map(entry -> entry.key()).collect(Collectors.toSet());
+        boolean own =
+                paths.stream().allMatch(path -> TYPES.stream().anyMatch(type -> keys.contains(type + " " + path)));
+        return own
+                ? (int) paths.stream()
+                        .filter(path -> !keys.contains("directory " + path))
+                        .count()
+                : 0;
+    }
+}
