@@ -1,5 +1,6 @@
 package dev.suil.internal.types.file;
 
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AccessFiles;
 import dev.suil.internal.types.base.Effect;
@@ -12,6 +13,8 @@ import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -56,10 +59,17 @@ public record LinkRemoval(String path) implements Removable {
         } else if (AccessFiles.limits(path, "") || found != null && AccessFiles.grants(path)) {
             return Verdict.keep(AccessFiles.whyKept(path));
         }
-        return found == null
-                ? Verdict.remove(new Effect.Removed(path, FileState.Type.LINK)
-                        .of(new LinkResource(path, null, false).work(facts, false)))
-                : FileRemoval.restored(path, found, facts);
+        return found == null ? Verdict.remove(removed(facts)) : FileRemoval.restored(path, found, facts);
+    }
+
+    /** What suil refused to read through the link can be read once a folder has taken its place. */
+    private Work removed(Facts facts) {
+        Work work = new LinkResource(path, null, false).work(facts, false);
+        Map<Fact<?, ?>, Object> predicted = new HashMap<>(work.predicted());
+        FilesSource.below(path, facts).stream()
+                .filter(fact -> facts.get(fact).refusal() != null)
+                .forEach(fact -> predicted.put(fact, FileState.UNKNOWN));
+        return new Effect.Removed(path, FileState.Type.LINK).of(new Work(work.changes(), work.operations(), predicted));
     }
 
     @Override
