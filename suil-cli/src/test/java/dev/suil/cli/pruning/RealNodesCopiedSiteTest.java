@@ -86,7 +86,7 @@ final class RealNodesCopiedSiteTest {
 
         for (String operation : new String[] {"write ", "remove /srv/www"}) {
             nodes.shell(HOST, "rm -f /var/lib/suil/undone");
-            killAt("\"summary\":\"" + operation);
+            killAt("\"operation\":\"" + operation);
             RealNodes.await(
                     "the undo",
                     () -> nodes.shell(HOST, "ls /var/lib/suil | grep '^undo' || :")

@@ -105,7 +105,7 @@ forget_original() {
 release_originals() (
   [ -f "$state/originals.list" ] || exit 0
   for path do
-    ! cmp -s "$state/originals$path" "$path" || rm -f "$state/originals$path"
+    [ ! -e "$state/originals$path" ] || ! cmp -s "$state/originals$path" "$path" || rm -f "$state/originals$path"
     [ -e "$state/originals$path" ] || printf '%s\n' "$path"
   done | awk 'FILENAME != ARGV[2] { gone[$0]; next } !($0 in gone)' - "$state/originals.list" | store originals.list
 )
