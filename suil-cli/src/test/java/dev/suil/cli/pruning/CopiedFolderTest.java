@@ -196,6 +196,18 @@ final class CopiedFolderTest extends PruningHost {
     }
 
     @Test
+    void fileIsReadWholeIfALineInItIsPrunedToo() throws IOException {
+        Path file = Files.writeString(host.resolve("conf"), "theirs\n");
+        resources("{line: HOST/conf, text: a}", "{file: HOST/conf, content: x, force: no, mode: '0600'}");
+        apply();
+        resources();
+
+        prune();
+
+        assertThat(file).hasContent("theirs");
+    }
+
+    @Test
     void releaseIsOneRow() throws IOException {
         resources(PURGED);
         build(1, 600);

@@ -61,6 +61,7 @@ public final class Leftovers {
     private final FoundAccess found;
     private final SparedFolders spared;
     private final SyncedFolders synced;
+    private final SharedFiles shared;
     private @Nullable RemovalOrder order;
 
     public Leftovers(Ledger ledger, List<Desired> desired, Circumstances run) {
@@ -68,6 +69,7 @@ public final class Leftovers {
         this.claims = new Claims(desired);
         this.run = run;
         this.desired = desired;
+        this.shared = new SharedFiles(ledger, desired);
         this.found = new FoundAccess(run, new PruneGuards(run, modules), desired);
         for (Desired module : desired) {
             modules.add(module.module());
@@ -100,7 +102,7 @@ public final class Leftovers {
                 || entry.holdReason().equals(LedgerEntry.ONCE) && claims.declares(entry.resource())) {
             return;
         }
-        Removable removable = entry.asLeftover(run.host());
+        Removable removable = shared.adapted(entry.asLeftover(run.host()));
         Claims.Cover cover = claims.cover(entry, removable);
         boolean onlyAnId = entry.applied().node().isEmpty();
         if (cover == Claims.Cover.CLEARED || onlyAnId && claims.declares(entry.resource())) {
@@ -198,7 +200,7 @@ public final class Leftovers {
         }
         gone.clear();
         removals.clear();
-        candidates.replaceAll(candidate -> candidate.located(facts, run.host()));
+        candidates.replaceAll(candidate -> candidate.located(facts, run.host(), shared));
         recognise(facts);
         Map<String, ResourceId> needed = new Needed(desired)
                 .objects(

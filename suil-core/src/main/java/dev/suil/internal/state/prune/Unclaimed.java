@@ -35,13 +35,13 @@ record Unclaimed(LedgerEntry entry, Removable removable, Claims.Cover cover, Inq
     }
 
     /** The object with the past of the file to which its path leads, if suil has changed that one before. */
-    Unclaimed located(Facts facts, NodeContext host) {
+    Unclaimed located(Facts facts, NodeContext host, SharedFiles shared) {
         String now = ResolvedPaths.now(entry.removal(), removable, facts);
         if (!entry.resolved().had(now)) {
             return this;
         }
         LedgerEntry switched = ResolvedPaths.switched(entry, now);
-        return new Unclaimed(switched, switched.asLeftover(host), cover, inquiry, revoked);
+        return new Unclaimed(switched, shared.adapted(switched.asLeftover(host)), cover, inquiry, revoked);
     }
 
     /** The path of a folder, which goes after everything in it; null for other objects. */

@@ -48,8 +48,9 @@ import org.jspecify.annotations.Nullable;
  * @param part how much of the file suil decided
  * @param written the start of the digest of the declared content; empty if only the host knows it
  * @param marks the marks of the declared lines, in a file of keys or sudo rules
+ * @param shared whether others read its content in the same run
  */
-public record FileRemoval(String path, Part part, String written, List<String> marks) implements Grant {
+public record FileRemoval(String path, Part part, String written, List<String> marks, boolean shared) implements Grant {
 
     private static final Pattern UNIT_FILE =
             Pattern.compile("/etc/systemd/system/([^/]+\\.(service|timer|socket|path|target))");
@@ -69,6 +70,14 @@ public record FileRemoval(String path, Part part, String written, List<String> m
         PRECIOUS,
         /** A private key that the host made, or its certificate. */
         KEY
+    }
+
+    public FileRemoval(String path, Part part, String written, List<String> marks) {
+        this(path, part, written, marks, false);
+    }
+
+    public FileRemoval readingContent() {
+        return new FileRemoval(path, part, written, marks, true);
     }
 
     /** @param content null if it is not known */
@@ -112,7 +121,7 @@ public record FileRemoval(String path, Part part, String written, List<String> m
 
     /** Whether the lines of the file decide. Of any other, only its digest does, and whether it holds a private key. */
     private boolean judgesLines() {
-        return AccessFiles.concerns(path) || LineAccess.isIn(path) || Precious.mayMount(path);
+        return shared || AccessFiles.concerns(path) || LineAccess.isIn(path) || Precious.mayMount(path);
     }
 
     private Fact<FileKey, FileState> whole() {
