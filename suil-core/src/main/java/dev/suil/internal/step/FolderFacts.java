@@ -1,6 +1,8 @@
 package dev.suil.internal.step;
 
+import dev.suil.plan.StepInfo;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What a report may count in the one row of a copied folder.
@@ -13,4 +15,25 @@ public record FolderFacts(String path, List<String> entries, List<String> leftov
 
     /** Fewer files that come or go are named. */
     public static final int MANY = 8;
+
+    private static final String DIRECTORY = "directory";
+
+    /** The ids of its entries, and of the steps that prune its leftovers. */
+    public Stream<String> steps() {
+        return Stream.concat(entries.stream(), leftovers.stream().map(name -> Step.LEFTOVER + " " + name));
+    }
+
+    public boolean isItself(StepFacts step) {
+        return isFolder(step) && step.name().equals(path);
+    }
+
+    /** Also for the removal of one. */
+    public static boolean isFolder(StepFacts step) {
+        return step.type().equals(DIRECTORY);
+    }
+
+    /** Stands for it if only its entries change. */
+    public StepFacts asStep(String module) {
+        return StepFacts.of(module, DIRECTORY, path, StepInfo.Kind.CHANGE, StepRole.FOLDER);
+    }
 }

@@ -7,7 +7,10 @@ removed=0
 failure=$declined
 trap '[ $? = 0 ] || exit "$failure"' EXIT
 trap 'trap - EXIT; exit 143' HUP INT TERM
+mounts=
+while read -r _ point _; do mounts="$mounts $point "; done </proc/self/mounts
 suil_can_go() {
+  case $mounts in *" ${PWD%/}${2#.} "*) return 1 ;; esac
   case $1 in
     link) [ -L "$2" ] ;;
     # Not even root may write an immutable file.
@@ -24,7 +27,7 @@ suil_remove_all() {
   shift 2
   for name do suil_can_go "$type" "$name" || exit 1; done
   failure=$cut_off
-  if [ "$type" = directory ]; then rmdir -- "$@"; else rm -f -- "$@"; fi || suil_stopped "$@"
+  why=$(if [ "$type" = directory ]; then exec rmdir -- "$@"; else exec rm -f -- "$@"; fi 2>&1) || suil_stopped "$@"
   failure=$declined removed=$((removed + $#))
   suil_finished "$removed"
 }
@@ -35,7 +38,7 @@ suil_stopped() {
     shift
   done
   suil_finished "$removed"
-  for name do suil_is "$name" || exit 1; done
+  for name do suil_is "$name" || suil_fail "$why"; done
   failure=$declined
   exit 1
 }

@@ -2,11 +2,8 @@ package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.step.ChangeFacts.Trait;
 import dev.suil.internal.step.FolderFacts;
-import dev.suil.internal.step.Step;
-import dev.suil.internal.step.StepFacts;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.plan.StepInfo;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -20,8 +17,6 @@ import java.util.stream.Stream;
 
 /** Shows the many steps of a copied folder as one, with counts. A step with a risk or with access keeps its row. */
 final class FolderRows {
-
-    private static final String DIRECTORY = "directory";
 
     /** So many changed files keep their diffs beside the counts. */
     private static final int FEW = 5;
@@ -49,8 +44,7 @@ final class FolderRows {
         Map<String, FolderRows> byStep = new HashMap<>();
         for (FolderFacts folder : folders) {
             FolderRows rows = new FolderRows(folder, shown);
-            folder.entries().forEach(id -> byStep.put(id, rows));
-            folder.leftovers().forEach(name -> byStep.put(Step.LEFTOVER + " " + name, rows));
+            folder.steps().forEach(id -> byStep.put(id, rows));
         }
         List<ReportedStep> own = steps.stream()
                 .filter(step ->
@@ -67,7 +61,7 @@ final class FolderRows {
 
     private void fold(List<ReportedStep> steps) {
         Optional<ReportedStep> itself = steps.stream()
-                .filter(step -> step.facts().subject().equals(DIRECTORY + " " + folder.path()))
+                .filter(step -> folder.isItself(step.facts()))
                 .filter(step -> step.kind() == RowMark.REMOVED ? isPlain(step) : !step.removes() || folder.purged() > 0)
                 .findFirst();
         List<ReportedStep> plain = steps.stream()
@@ -124,7 +118,7 @@ final class FolderRows {
 
     private static int files(List<ReportedStep> steps, RowMark kind) {
         return (int) steps.stream()
-                .filter(step -> step.kind() == kind && !step.type().equals(DIRECTORY))
+                .filter(step -> step.kind() == kind && !FolderFacts.isFolder(step.facts()))
                 .count();
     }
 
@@ -147,9 +141,7 @@ final class FolderRows {
 
     /** The row of a folder that has no step of its own. */
     private ReportedStep unchanged(ReportedStep first) {
-        return ReportedStep.of(
-                        StepFacts.of(first.module(), DIRECTORY, folder.path(), StepInfo.Kind.CHANGE, StepRole.FOLDER),
-                        List.of())
+        return ReportedStep.of(folder.asStep(first.module()), List.of())
                 .withCaveat(first.caveat())
                 .withPlaces(first.places())
                 .withTitle(first.title());

@@ -1,6 +1,7 @@
 package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.step.FolderFacts;
+import dev.suil.internal.step.FolderNames;
 import dev.suil.internal.step.NodeFacts;
 import dev.suil.internal.step.StepFacts;
 import dev.suil.internal.step.StepRole;

@@ -5,6 +5,7 @@ import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.step.Step;
 
 import dev.suil.internal.plan.node.PlannedFolders;
+import dev.suil.internal.step.FolderNames;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.folder.SyncedFolder;
@@ -20,7 +21,6 @@ import dev.suil.ssh.internal.git.WorkspaceCommit;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.node.inspect.Inspection;
-import dev.suil.ssh.internal.report.FolderNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,5 @@
-package dev.suil.ssh.internal.report;
+package dev.suil.internal.step;
 
-import dev.suil.internal.step.FolderFacts;
 import dev.suil.internal.support.text.Messages;
 import java.util.HashMap;
 import java.util.HashSet;
