@@ -1,9 +1,9 @@
 package dev.suil.ssh.internal.released;
 
-import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.declared.BuiltInHandlers;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.module.declare.Handlers;
+import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepChange;
