@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,6 +100,21 @@ public final class OfflineHost extends AbstractMap<String, Object> implements Un
 
     public List<Trace> traces() {
         return traces;
+    }
+
+    /** Returns a copy whose traces have other resources. */
+    public OfflineHost replacing(UnaryOperator<DeclaredResource> change) {
+        OfflineHost copy = new OfflineHost(values, reads);
+        copy.stopped = stopped;
+        copy.copies.addAll(copies);
+        traces.forEach(trace -> copy.traces.add(new Trace(
+                trace.resources().stream().map(change).toList(),
+                trace.handler(),
+                trace.reads(),
+                trace.guard(),
+                trace.fields(),
+                trace.named())));
+        return copy;
     }
 
     public List<Copy> copies() {

@@ -113,9 +113,10 @@ release_originals() (
 # ---- The files that suil put into folders
 
 # Replaces the list of the folder $1 with the lines of the files that follow. A later line for a name wins.
+# $list_end is the end of its name, in a folder that has several.
 store_files_list() (
   state_folder && mkdir -p "$state/folders" || exit 1
-  list=$(files_list "$1") folder=$1
+  list=$(files_list "$1")${list_end:-} folder=$1
   shift
   {
     printf 'of  %s\n' "$folder"

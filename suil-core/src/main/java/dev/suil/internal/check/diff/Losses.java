@@ -3,6 +3,7 @@ package dev.suil.internal.check.diff;
 import dev.suil.diff.Difference;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.plan.StepDescriptions;
+import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.state.prune.AssumedLeftovers;
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.Work;
@@ -61,7 +62,12 @@ final class Losses {
     /** The old declarations of the modules that the node no longer has. */
     private final Set<DeclaredResource> ofDroppedModules = Collections.newSetFromMap(new IdentityHashMap<>());
 
+    /** The folders that archives have shared, also those of several modules. */
+    private final Lazy<SharedFolders> shared;
+
     Losses(List<ModuleComparison.Result> modules, BothRevisions node) {
+        this.shared = new Lazy<>(() -> new SharedFolders(List.of(
+                node.without("", true).map(BothRevisions.Owned::declared).toList())));
         List<Desired> old = new ArrayList<>();
         for (ModuleComparison.Result result : modules) {
             ComparedModule module = result.module();
@@ -71,6 +77,7 @@ final class Losses {
                     .filter(subject -> !module.old(subject).isEmpty()
                             && AssumedLeftovers.losesClaims(module.old(subject), module.now(subject)))
                     .flatMap(subject -> module.old(subject).stream())
+                    .map(this::named)
                     .toList();
             if (!losing.isEmpty()) {
                 old.add(BothRevisions.desired(module.name(), module.before(), losing));
@@ -92,6 +99,10 @@ final class Losses {
         }
     }
 
+    private DeclaredResource named(DeclaredResource old) {
+        return SharedFolders.archive(old).isPresent() ? shared.get().named(old) : old;
+    }
+
     /** A custom source may have no answer for an empty host. Its object then counts as unreadable. */
     private Facts answers(Set<Fact<?, ?>> asked) {
         return host.facts(asked.stream()
@@ -102,6 +113,7 @@ final class Losses {
     /** Empty if the declarations of {@code subject} lose nothing that pruning would look at. */
     Loss of(List<DeclaredResource> old, boolean undeclared) {
         List<AssumedLeftovers.Fate> own = old.stream()
+                .map(this::named)
                 .map(one -> one.resource().id().toString())
                 .distinct()
                 .flatMap(id -> fates.getOrDefault(id, List.of()).stream())

@@ -332,8 +332,11 @@ final class ModuleComparison {
 
     private Outcome compare(String module, @Nullable Input old, @Nullable Input now, SavedFacts facts) {
         Input any = Objects.requireNonNull(now == null ? old : now);
-        Rendered before = old == null ? Rendered.NOTHING : old.render(facts);
-        Rendered after = now == null ? Rendered.NOTHING : now.render(facts);
+        Rendered was = old == null ? Rendered.NOTHING : old.render(facts);
+        Rendered is = now == null ? Rendered.NOTHING : now.render(facts);
+        SharedFolders folders = new SharedFolders(List.of(was.possible(), is.possible()));
+        Rendered before = folders.named(was);
+        Rendered after = folders.named(is);
         uncompared.add((old == null ? any : old).code(), before);
         uncompared.add(any.code(), after);
         LoadedModule loaded = any.code().loaded();

@@ -15,6 +15,8 @@ import dev.suil.internal.types.base.FieldConflict;
 import dev.suil.internal.types.base.Partial;
 import dev.suil.internal.types.base.RunAs;
 import dev.suil.internal.types.prepared.PreparedResource;
+import dev.suil.internal.types.source.ArchivePart;
+import dev.suil.internal.types.source.ArchiveResource;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Claim;
@@ -36,6 +38,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -112,16 +115,62 @@ final class Combination {
     Combination(List<Desired> modules) {
         this.modules = modules;
         modules.forEach(module -> module.resources().forEach(item -> entries.add(new Entry(module.module(), item))));
+        Map<Entry, ArchivePart> parts = archiveParts();
         Map<Object, List<Entry>> byObject = new LinkedHashMap<>();
         for (Entry entry : entries) {
-            Stream.<Object>concat(Stream.of(entry.id), claims(entry.original).map(Claim::toString))
+            ArchivePart part = parts.get(entry);
+            Stream.<Object>concat(
+                            Stream.of(part == null ? entry.id : part.id()),
+                            claims(entry.original).map(Claim::toString))
                     .distinct()
                     .forEach(object -> byObject.computeIfAbsent(object, first -> new ArrayList<>())
                             .add(entry));
         }
         byObject.forEach((object, same) -> combine(same, object instanceof ResourceId));
         joinMembers();
+        shareFolders(parts);
         findRemovedNeeds();
+    }
+
+    /** A declaration without {@code include} only adds fields to another one of the same archive. */
+    private Map<Entry, ArchivePart> archiveParts() {
+        Map<Entry, ArchiveResource> archives = new LinkedHashMap<>();
+        for (Entry entry : entries) {
+            if (entry.original instanceof ArchiveResource archive) {
+                archives.put(entry, archive);
+            }
+        }
+        Map<Entry, ArchivePart> parts = new LinkedHashMap<>();
+        archives.forEach((entry, archive) -> parts.put(
+                entry,
+                archives.values().stream()
+                        .filter(archive::isNarrowedBy)
+                        .findFirst()
+                        .orElse(archive)
+                        .part()));
+        return parts;
+    }
+
+    /** Archives in one folder hold together if they include different files. */
+    private void shareFolders(Map<Entry, ArchivePart> parts) {
+        Map<String, Map<ArchivePart, Entry>> folders = new HashMap<>();
+        parts.forEach((entry, part) -> {
+            Map<ArchivePart, Entry> earlier = folders.computeIfAbsent(part.path(), any -> new LinkedHashMap<>());
+            if (!earlier.containsKey(part)) {
+                earlier.forEach((other, first) -> part.overlap(other)
+                        .ifPresent(name -> reportDuplicate(
+                                entry, first, Optional.of(Messages.text("Combination.bothInclude", name)))));
+                earlier.put(part, entry);
+            }
+        });
+        parts.forEach((entry, part) -> {
+            Set<ArchivePart> all = folders.getOrDefault(part.path(), Map.of()).keySet();
+            if (all.size() > 1) {
+                UnaryOperator<Resource> sharing = archive -> ((ArchiveResource) archive).sharing(part, all);
+                entry.shown = BuiltInResource.adapting(entry.shown, sharing);
+                entry.applied = BuiltInResource.adapting(entry.applied, sharing);
+            }
+        });
     }
 
     /** A list of members and the groups of a user hold together, although they need not share a claim. */
@@ -205,11 +254,12 @@ final class Combination {
     }
 
     private static Desired.Item item(Entry entry, Map<ResourceId, Resource> taken) {
-        ResourceId id = entry.id;
+        ResourceId own = entry.original instanceof ArchiveResource ? entry.shown.id() : entry.id;
+        ResourceId id = own;
         for (int n = 1; !Objects.equals(taken.computeIfAbsent(id, free -> entry.shown), entry.shown); n++) {
-            id = new ResourceId(id.type(), entry.id.name() + " (" + entry.module + (n == 1 ? "" : " " + n) + ")");
+            id = new ResourceId(id.type(), own.name() + " (" + entry.module + (n == 1 ? "" : " " + n) + ")");
         }
-        boolean first = id.equals(entry.id);
+        boolean first = id.equals(own);
         DeclaredResource declared = entry.declared;
         return new Desired.Item(
                 declared.with(first ? entry.shown : new Addition(entry.shown, id)),
@@ -246,7 +296,8 @@ final class Combination {
         why.map(reason -> sameId
                         ? Messages.text("Combination.twoDeclarations", later.id, reason)
                         : Messages.text("Combination.contradict", later.id, earlier.id, reason))
-                .ifPresent(message -> report(later, earlier, message, Messages.text("Combination.contradictHint")));
+                .ifPresent(message ->
+                        report(later, earlier, message, hint(later, Messages.text("Combination.contradictHint"))));
         return false;
     }
 
@@ -267,7 +318,11 @@ final class Combination {
                         .orElseGet(() -> Messages.text("DeclarationChecks.twoDifferentDeclarations", later.id)),
                 later.id.type().equals("command")
                         ? Messages.text("DeclarationChecks.ownNameHint")
-                        : Messages.text("DeclarationChecks.duplicateHint"));
+                        : hint(later, Messages.text("DeclarationChecks.duplicateHint")));
+    }
+
+    private static String hint(Entry entry, String usual) {
+        return entry.original instanceof ArchiveResource ? Messages.text("Combination.ownInclude", usual) : usual;
     }
 
     /** The user of {@code as} does not count: a last command can run as a user who is then removed. */

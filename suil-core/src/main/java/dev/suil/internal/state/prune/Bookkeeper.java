@@ -10,6 +10,7 @@ import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.packages.PackageRemoval;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.ScriptedObject;
+import dev.suil.internal.types.source.ArchiveRemoval;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactException;
 import dev.suil.resource.Facts;
@@ -106,9 +107,10 @@ public final class Bookkeeper {
         skipped.forEach(kept -> outcome.put(kept.key(), Optional.of(kept.undeclared(run))));
         List<String> replaced = declared.values().stream()
                 .filter(claim -> seen.containsKey(claim.key()))
-                .map(claim -> claim.item().id())
-                .filter(id -> Replaced.TYPES.contains(id.type()))
-                .map(id -> id.name() + "/")
+                .filter(claim -> Replaced.TYPES.contains(claim.item().id().type()))
+                .map(claim -> (isOfArchive(claim)
+                                ? claim.removal().arguments().get(0)
+                                : claim.item().id().name()) + "/")
                 .toList();
         Map<String, LedgerEntry> entries = new LinkedHashMap<>();
         for (Claims.Tracked claim : declared.values()) {
@@ -137,6 +139,11 @@ public final class Bookkeeper {
         return applied(ledger(
                         shared ? before.keySet().stream().map(entries::get).toList() : entries.values(), desired)
                 .withAccess(new EndedAccess(stored, desired, claims, run).recorded(leftovers.stillOpen(), true)));
+    }
+
+    /** Whether it is an archive's part of a shared folder. The host lists its files, also from the time when it was alone. */
+    private static boolean isOfArchive(Claims.Tracked claim) {
+        return claim.removal().kind().equals(ArchiveRemoval.KIND);
     }
 
     /** A file that suil created can outlast the new content of its folder. */
@@ -240,7 +247,9 @@ public final class Bookkeeper {
             others.add(old.applied().workspace());
             others.removeAll(List.of("", run.workspace()));
         }
-        LedgerEntry.Provenance provenance = old != null ? old.provenance() : provenanceOfPart(resource);
+        LedgerEntry.Provenance provenance = old != null
+                ? old.provenance()
+                : isOfArchive(claim) ? LedgerEntry.Provenance.CREATED : provenanceOfPart(resource);
         boolean isDownload = Downloads.digestOf(claim.item().applied()).isPresent();
         boolean stays =
                 isDownload && download == null && old != null && old.resource().equals(resource);

@@ -12,6 +12,8 @@ import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.file.Downloads;
 import dev.suil.internal.types.file.PathNote;
+import dev.suil.internal.types.source.ArchiveRemoval;
+import dev.suil.internal.types.source.ArchiveResource;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Fact;
@@ -40,6 +42,9 @@ public final class RecordedFields {
     private final List<Edit> edits = new ArrayList<>();
     /** The files that have another address, and no checksum. */
     private final Map<ResourceId, Moved> moved = new HashMap<>();
+
+    /** The archives without a record under their id. Another archive's step can replace the record of their folder. */
+    private final List<ResourceId> unrecorded = new ArrayList<>();
 
     /** @param digest the fact about the file on the host */
     private record Moved(LedgerEntry entry, Fact<FileKey, FileState> digest) {
@@ -71,7 +76,8 @@ public final class RecordedFields {
         Map<String, List<Map<String, String>>> recorded = new HashMap<>();
         for (LedgerEntry entry : ledger.entries()) {
             Map<String, String> fields = entry.fields();
-            if (fields != null) {
+            // An archive that is alone again has a newer record.
+            if (fields != null && !(entry.leftover() && entry.removal().kind().equals(ArchiveRemoval.KIND))) {
                 recorded.computeIfAbsent(entry.resource(), any -> new ArrayList<>())
                         .add(fields);
                 if (!declared.contains(entry.resource()) && fields.containsKey(SUBJECT)) {
@@ -127,6 +133,12 @@ public final class RecordedFields {
         if (all == null && item.id().type().equals("command")) {
             all = recorded.get(renamed(module.module(), of(item)));
         }
+        // The record of a folder can be that of another archive, so it causes no remark.
+        boolean own = all != null || !item.id().type().equals("archive");
+        if (!own && BuiltInResource.innermost(item.declared().resource()) instanceof ArchiveResource archive) {
+            all = recorded.get(archive.otherId().toString());
+            unrecorded.add(archive.id());
+        }
         Stream.ofNullable(all)
                 .flatMap(List::stream)
                 .map(old -> new Edit(
@@ -138,7 +150,7 @@ public final class RecordedFields {
                                                 old.get(field), now.values().get(field)))
                                 .filter(field -> !field.equals(SUBJECT))
                                 .toList(),
-                        matches(old.get(SUBJECT), now.subject().isEmpty() ? null : now.subject())))
+                        own && matches(old.get(SUBJECT), now.subject().isEmpty() ? null : now.subject())))
                 .min(Comparator.comparingInt(edit -> edit.fields().size()))
                 .filter(edit -> !edit.fields().isEmpty())
                 .ifPresent(edits::add);
@@ -195,6 +207,7 @@ public final class RecordedFields {
     /** @param first the facts of the first plan. What it has decided about a download holds for the whole apply */
     public Facts into(Facts facts, Facts first) {
         Map<Fact<?, ?>, Object> edited = new HashMap<>();
+        unrecorded.stream().map(EditedFields::of).filter(first::has).forEach(fact -> edited.put(fact, first.get(fact)));
         for (Edit edit : edits) {
             ResourceId id = BuiltInResource.innermost(edit.item().applied()).id();
             Moved file = moved.get(edit.item().id());

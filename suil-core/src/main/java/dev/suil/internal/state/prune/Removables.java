@@ -35,6 +35,7 @@ import dev.suil.internal.types.removal.Untouchable;
 import dev.suil.internal.types.selinux.SelinuxRemoval;
 import dev.suil.internal.types.service.AnsibleEntry;
 import dev.suil.internal.types.service.UnitRemoval;
+import dev.suil.internal.types.source.ArchiveRemoval;
 import dev.suil.internal.types.source.TreeRemoval;
 import dev.suil.internal.types.system.MountRemoval;
 import dev.suil.internal.types.system.SettingRemoval;
@@ -75,6 +76,7 @@ public final class Removables {
                         : new DirectoryRemoval(Check.pathBelowRoot(arguments.get(0)));
             case "line", "section line", "block", "replace" -> EditRemoval.of(kind, arguments);
             case "tree" -> new TreeRemoval(Check.pathBelowRoot(arguments.get(0)), arguments.get(1));
+            case ArchiveRemoval.KIND -> ArchiveRemoval.of(arguments);
             case "crontab" -> new AnsibleEntry(arguments.get(0), arguments.get(1));
             case "sysctl" -> SysctlRemoval.of(arguments);
             case "mount" -> new MountRemoval(arguments.get(0), arguments.get(1));

@@ -151,7 +151,8 @@ public final class Needs {
 
     /** True if {@code changed} adds files that are not known individually, from a Git tree or an archive. */
     public static boolean bringsFiles(Fact<?, ?> changed) {
-        return changed.key() instanceof Trees.Filled || isFile(changed, "/" + Trees.STAMP);
+        return changed.key() instanceof Trees.Filled
+                || changed.key() instanceof FileKey file && file.path().contains("/" + Trees.STAMP);
     }
 
     /** Accepts files under one of {@code folders}, and changes that may add such files. */

@@ -10,7 +10,6 @@ import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.EditedFields;
 import dev.suil.internal.types.base.Fetched;
-import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FileState.Type;
 import dev.suil.internal.types.base.FilesSource;
@@ -37,6 +36,8 @@ import dev.suil.resource.ResourceId;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -45,11 +46,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An unpacked archive. The file {@code .suil-archive} in the directory records which archive was unpacked there last.
- * It has the same owner, group and mode as the other files.
+ * It has the same owner, group and mode as the other files. For several archives in one directory, see {@link ArchivePart}.
  *
  * @param path the directory to unpack into
  * @param url the URL from which the node downloads the archive; null if {@code source} contains it
@@ -60,6 +62,7 @@ import org.jspecify.annotations.Nullable;
  * @param removeOld whether the unchanged files of earlier archives are removed; null for no
  * @param spared the paths in the directory that other resources claim; null until it is planned
  * @param hidden the files in the directory that other resources hide from some users; null for none
+ * @param parts its own part of the directory, and then those of the other archives there; null if it is alone
  */
 public record ArchiveResource(
         String path,
@@ -70,7 +73,8 @@ public record ArchiveResource(
         Unpacking unpacking,
         @DigestedIfSet @Nullable Boolean removeOld,
         @DigestedIfSet @Nullable Set<String> spared,
-        @DigestedIfSet @Nullable List<PathAttributes> hidden)
+        @DigestedIfSet @Nullable List<PathAttributes> hidden,
+        @DigestedIfSet @Nullable List<ArchivePart> parts)
         implements BuiltInResource {
 
     /** The file that records which archive was unpacked last. */
@@ -86,7 +90,7 @@ public record ArchiveResource(
             Unpacking unpacking,
             @Nullable Boolean removeOld,
             @Nullable Set<String> spared) {
-        this(path, url, source, checksum, attributes, unpacking, removeOld, spared, null);
+        this(path, url, source, checksum, attributes, unpacking, removeOld, spared, null, null);
     }
 
     /** An archive that keeps the files of earlier ones. */
@@ -102,12 +106,43 @@ public record ArchiveResource(
 
     @Override
     public ResourceId id() {
-        return new ResourceId("archive", path);
+        return parts == null ? new ResourceId("archive", path) : part().id();
+    }
+
+    public ArchivePart part() {
+        return parts == null ? new ArchivePart(path, unpacking.include()) : parts.get(0);
+    }
+
+    /** Whether {@code other} is the same archive in the same directory, and only it has an {@code include}. */
+    public boolean isNarrowedBy(ArchiveResource other) {
+        return unpacking.include().isEmpty()
+                && !other.unpacking.include().isEmpty()
+                && path.equals(other.path)
+                && Objects.equals(url, other.url)
+                && Objects.equals(source, other.source);
+    }
+
+    /** Returns this archive as the part {@code own} of a directory that has {@code all} these parts. */
+    public ArchiveResource sharing(ArchivePart own, Collection<ArchivePart> all) {
+        List<ArchivePart> shared = Stream.concat(
+                        Stream.of(own), all.stream().sorted(Comparator.comparing(ArchivePart::stamp)))
+                .distinct()
+                .toList();
+        return new ArchiveResource(
+                path, url, source, checksum, attributes, unpacking, removeOld, spared, hidden, shared);
+    }
+
+    /** The id that it has had if it has just started or ceased to share its directory. */
+    public ResourceId otherId() {
+        return parts == null ? part().id() : new ResourceId("archive", path);
     }
 
     @Override
     public Set<Fact<?, ?>> reads() {
-        Set<Fact<?, ?>> reads = new HashSet<>(Set.of(stamp(), old(), FilesSource.attributes(path)));
+        Set<Fact<?, ?>> reads = new HashSet<>(Set.of(FilesSource.attributes(path)));
+        for (String stamp : List.of(STAMP, part().stamp())) {
+            reads.addAll(List.of(part().content(stamp), old(stamp)));
+        }
         String compared = compared();
         if (compared != null) {
             reads.add(FilesSource.digest(compared));
@@ -117,9 +152,12 @@ public record ArchiveResource(
 
     @Override
     public Footprint footprint() {
+        // Alone, it only keeps its part from becoming a leftover.
+        Removal ofPart = parts == null ? Removal.NONE : new ArchiveRemoval(part()).stored();
         return Footprint.of(
                         Claim.entriesOf(path).partly().removed(Removal.of("tree", path, STAMP)),
-                        Claim.uses(stampPath()))
+                        Claim.uses(stampPath(STAMP)),
+                        Claim.thing("archive", part().id().name(), ofPart))
                 .and(Fetched.origin(url));
     }
 
@@ -136,17 +174,26 @@ public record ArchiveResource(
     @Override
     public Resource among(Set<Fact<?, ?>> asked) {
         return new ArchiveResource(
-                path, url, source, checksum, attributes.in(stampPath(), asked), unpacking, removeOld, spared, hidden);
+                path,
+                url,
+                source,
+                checksum,
+                attributes.in(stampPath(STAMP), asked),
+                unpacking,
+                removeOld,
+                spared,
+                hidden,
+                parts);
     }
 
     @Override
     public Resource sparing(Set<String> paths) {
-        return new ArchiveResource(path, url, source, checksum, attributes, unpacking, removeOld, paths, hidden);
+        return new ArchiveResource(path, url, source, checksum, attributes, unpacking, removeOld, paths, hidden, parts);
     }
 
     @Override
     public Resource skipping(List<PathAttributes> below) {
-        return new ArchiveResource(path, url, source, checksum, attributes, unpacking, removeOld, spared, below);
+        return new ArchiveResource(path, url, source, checksum, attributes, unpacking, removeOld, spared, below, parts);
     }
 
     public boolean removesOld() {
@@ -155,15 +202,17 @@ public record ArchiveResource(
 
     /** The unchanged files of earlier archives that no resource claims. */
     public List<String> oldFiles(Facts facts) {
-        return facts.has(old()) ? facts.get(old()).without(declared()) : List.of();
+        return facts.has(old(STAMP)) && facts.has(part().content(STAMP))
+                ? facts.get(old(stamp(facts))).without(declared())
+                : List.of();
     }
 
     private Set<String> declared() {
         return spared == null ? Set.of() : spared;
     }
 
-    private Fact<OldFiles.Key, OldFiles.Found> old() {
-        return new Fact<>(OldFiles.INSTANCE, new OldFiles.Key(path, removesOld()));
+    private Fact<OldFiles.Key, OldFiles.Found> old(String stamp) {
+        return new Fact<>(OldFiles.INSTANCE, new OldFiles.Key(path, stamp, removesOld(), false));
     }
 
     @Override
@@ -189,7 +238,8 @@ public record ArchiveResource(
             case FILE, LINK, SPECIAL -> throw new PlanException(Messages.text("ArchiveResource.notDirectory", path));
             default -> {}
         }
-        FileState there = folder.exists() ? facts.get(stamp()) : FileState.ABSENT;
+        String stamp = folder.exists() ? stamp(facts) : newStamp();
+        FileState there = folder.exists() ? facts.get(part().content(stamp)) : FileState.ABSENT;
         FileState is = there.type() == Type.FILE ? there : FileState.ABSENT;
         CharSequence wanted = version(facts);
         Bytes text = Bytes.of(wanted + "\n" + unpacking.choices());
@@ -200,22 +250,22 @@ public record ArchiveResource(
             changes.add(StepChange.of(OnceFields.URL, "another", url));
         }
         changes.addAll(ofFiles().changes(is));
-        if (removesOld() && is.exists() && (!facts.get(old()).known() || !changes.isEmpty())) {
+        if (removesOld() && is.exists() && (!facts.get(old(stamp)).known() || !changes.isEmpty())) {
             // Only unpacking shows which files the archive has.
             changes.add(oldFilesGo(Message.of("Change.unknown")));
         }
         if (changes.isEmpty() && !force) {
-            return removesOld() ? withoutOldFiles(facts) : Work.nothing();
+            return removesOld() ? withoutOldFiles(stamp, facts) : Work.nothing();
         }
         Operation operation = Operation.of(
                 Messages.text(
                         "ArchiveResource.unpack", url == null ? Messages.text("ArchiveResource.unnamed") : url, path),
-                script());
+                script(stamp, otherStamps(facts)));
         List<Operation> operations = new ArrayList<>(List.of(source == null ? operation : operation.withInput(source)));
         if (removesOld() && is.exists()) {
-            operations.add(OldFiles.removal(path, declared()));
+            operations.add(OldFiles.removal(path, stamp, declared()));
         }
-        return new Work(changes, operations, predict(folder, text, facts));
+        return new Work(changes, operations, predict(folder, stamp, text, facts));
     }
 
     @Override
@@ -234,16 +284,16 @@ public record ArchiveResource(
                 .exceptFolders("mode", attributes.mode()));
     }
 
-    private Work withoutOldFiles(Facts facts) {
+    private Work withoutOldFiles(String stamp, Facts facts) {
         List<String> old = oldFiles(facts);
         if (old.isEmpty()) {
             return Work.nothing();
         }
         Map<Fact<?, ?>, Object> predicted = new HashMap<>(Trees.unsettled(path, facts));
-        predicted.put(old(), OldFiles.Found.NONE);
+        predicted.put(old(stamp), OldFiles.Found.NONE);
         return new Work(
                 List.of(oldFilesGo(DirectoryPurge.listed(path, old))),
-                List.of(OldFiles.removal(path, declared())),
+                List.of(OldFiles.removal(path, stamp, declared())),
                 predicted);
     }
 
@@ -266,17 +316,18 @@ public record ArchiveResource(
         return archive.sha256() == null ? Message.of("Change.unknown") : "sha256:" + archive.sha256();
     }
 
-    private Map<Fact<?, ?>, Object> predict(FileState folder, Bytes text, Facts facts) {
+    private Map<Fact<?, ?>, Object> predict(FileState folder, String stamp, Bytes text, Facts facts) {
         Map<Fact<?, ?>, Object> predicted = new HashMap<>(Trees.unsettled(path, facts));
         if (!folder.exists()) {
             predicted.putAll(DirectoryResource.above(path, facts));
             predicted.putAll(
                     FilesSource.known(path, facts, state -> ofFolders().predict(Type.DIRECTORY, state, "0755")));
         }
-        FileState stamp = ofFiles().predict(Type.FILE, FileState.ABSENT, "0644").withContent(text);
-        predicted.putAll(FilesSource.predict(stampPath(), stamp));
+        FileState written =
+                ofFiles().predict(Type.FILE, FileState.ABSENT, "0644").withContent(text);
+        predicted.putAll(FilesSource.predict(stampPath(stamp), written));
         if (removesOld()) {
-            predicted.put(old(), OldFiles.Found.NONE);
+            predicted.put(old(stamp), OldFiles.Found.NONE);
         }
         return predicted;
     }
@@ -291,12 +342,24 @@ public record ArchiveResource(
                         .orElse(null);
     }
 
-    private String stampPath() {
-        return path + "/" + STAMP;
+    private String stampPath(String stamp) {
+        return path + "/" + stamp;
     }
 
-    private Fact<FileKey, FileState> stamp() {
-        return FilesSource.content(stampPath(), null);
+    /** The name of its stamp. */
+    private String stamp(Facts facts) {
+        return part().stampIn(facts).orElseGet(this::newStamp);
+    }
+
+    private String newStamp() {
+        return parts == null ? STAMP : part().stamp();
+    }
+
+    /** The stamps of the other archives that are declared for the directory. */
+    private List<String> otherStamps(Facts facts) {
+        return (parts == null ? Stream.<ArchivePart>empty() : parts.stream().skip(1))
+                .map(other -> other.stampIn(facts).orElseGet(other::stamp))
+                .toList();
     }
 
     /** The attributes of files that are not programs. */
@@ -319,8 +382,10 @@ public record ArchiveResource(
                         FileState.modeText(change.applyAsInt(Integer.parseInt(mode, 8))));
     }
 
-    private String script() {
+    private String script(String stamp, List<String> others) {
         return "path=" + Sh.quote(path) + "\n"
+                + OldFiles.naming(stamp)
+                + (others.isEmpty() ? "" : "suil_others=" + Sh.quote(String.join(" ", others)) + "\n")
                 + FolderScripts.MAKE
                 + TreeMerge.FUNCTIONS + OwnFiles.FUNCTIONS
                 + TreeMerge.START + """
@@ -336,7 +401,7 @@ public record ArchiveResource(
                 + fetch()
                 + unpacking.script(source != null && source.length() > NewContent.Sent.LARGE)
                 + "{ printf '%s\\n' \"$version\"; printf %s " + Sh.quote(unpacking.choices())
-                + "; } > stamp\nchmod 644 stamp\nmv -f stamp new/" + STAMP + "\n"
+                + "; } > stamp\nchmod 644 stamp\nmv -f stamp new/" + stamp + "\n"
                 + attributesScript()
                 + hiddenScript()
                 + Bundled.script(ArchiveResource.class, "archive-move.sh");

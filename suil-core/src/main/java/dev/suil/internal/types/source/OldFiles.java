@@ -7,6 +7,7 @@ import dev.suil.internal.types.base.AnswerReader;
 import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.internal.types.base.Effect;
 import dev.suil.internal.types.base.OtherUsers;
+import dev.suil.internal.types.base.Trees;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Sh;
@@ -19,7 +20,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The unchanged files of earlier archives that the last archive of a folder lacks. */
+/** The unchanged files of earlier archives that the last one with the same stamp lacks, and no other archive has. */
 final class OldFiles extends BuiltInSource<OldFiles.Key, OldFiles.Found> {
 
     static final OldFiles INSTANCE = new OldFiles();
@@ -28,11 +29,19 @@ final class OldFiles extends BuiltInSource<OldFiles.Key, OldFiles.Found> {
         super("old files");
     }
 
-    /** @param exact whether to read every old file, as its removal does */
-    record Key(String path, boolean exact) {
+    /**
+     * @param stamp the name of the stamp: see {@link ArchivePart}
+     * @param exact whether to read every old file, as its removal does
+     * @param all whether the files of the last archive count too. Unless it is exact, changed ones then count as well
+     */
+    record Key(String path, String stamp, boolean exact, boolean all) {
         @Override
         public boolean equals(@Nullable Object other) {
-            return other instanceof Key that && path.equals(that.path) && exact == that.exact;
+            return other instanceof Key that
+                    && path.equals(that.path)
+                    && stamp.equals(that.stamp)
+                    && exact == that.exact
+                    && all == that.all;
         }
 
         @Override
@@ -42,11 +51,11 @@ final class OldFiles extends BuiltInSource<OldFiles.Key, OldFiles.Found> {
 
         @Override
         public String toString() {
-            return path;
+            return stamp.equals(Trees.STAMP) ? path : path + "/" + stamp;
         }
     }
 
-    /** @param known false if the host's list does not tell the archives apart, as that of an older suil */
+    /** @param known false if the host's list does not tell the archives apart, as that of an older suil. For all files, false if there is no list */
     record Found(boolean known, List<String> paths) {
         static final Found NONE = new Found(true, List.of());
 
@@ -56,23 +65,37 @@ final class OldFiles extends BuiltInSource<OldFiles.Key, OldFiles.Found> {
     }
 
     /** Removes them from {@code folder}, except the {@code declared} paths. */
-    static Operation removal(String folder, Set<String> declared) {
-        String script = OtherUsers.ENTER + OwnFiles.FUNCTIONS + "path=" + Sh.quote(folder) + "\n"
+    static Operation removal(String folder, String stamp, Set<String> declared) {
+        return removal(Messages.text("OldFiles.remove", folder), folder, naming(stamp), declared);
+    }
+
+    /** Like {@link #removal}, with the files of the last archive. */
+    static Operation removalOfAll(String folder, String stamp, Set<String> declared) {
+        return removal(Messages.text("OldFiles.removeAll", folder), folder, naming(stamp) + "suil_all=yes\n", declared);
+    }
+
+    /** The script line that names a stamp; none for the plain one. */
+    static String naming(String stamp) {
+        return stamp.equals(Trees.STAMP) ? "" : "suil_stamp=" + Sh.quote(stamp) + "\n";
+    }
+
+    private static Operation removal(String summary, String folder, String variables, Set<String> declared) {
+        String script = OtherUsers.ENTER + OwnFiles.FUNCTIONS + "path=" + Sh.quote(folder) + "\n" + variables
                 + Bundled.script(OldFiles.class, "old-files-remove.sh");
         String spared = declared.stream()
                 .sorted()
                 .map(path -> "." + path.substring(folder.length()) + "\n")
                 .collect(Collectors.joining());
         return new Effect.AsRoot()
-                .of(Operation.of(Messages.text("OldFiles.remove", folder), StateFolder.reading(script))
-                        .withInput(Bytes.of(spared)));
+                .of(Operation.of(summary, StateFolder.reading(script)).withInput(Bytes.of(spared)));
     }
 
     @Override
     public String script(List<Key> keys) {
         StringBuilder script = new StringBuilder(OtherUsers.ENTER + OwnFiles.FUNCTIONS);
         for (Key key : keys) {
-            script.append("if suil_old_files " + Sh.quote(key.path()) + " " + key.exact()
+            script.append((key.all() ? "if suil_all_files " : "if suil_old_files ")
+                    + Sh.words(List.of(key.path(), key.stamp())) + " " + key.exact()
                     + "; then echo end; else echo unknown; fi\n");
         }
         return StateFolder.reading(script.toString());

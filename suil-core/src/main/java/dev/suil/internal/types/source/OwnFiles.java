@@ -7,7 +7,8 @@ import dev.suil.internal.support.text.Bundled;
  *
  * <p>Each line has a kind, two spaces, and a name such as {@code ./lib/a}. The kind of a regular file is its digest. Git
  * rewrites its own files, so they have the kind {@code git}, except for references. A name with a line break is never
- * suil's. An operation that fills a folder prints its list on descriptor 7 if {@code $suil_lists} is set.
+ * suil's. An operation that fills a folder prints its list on descriptor 7 if {@code $suil_lists} is set. A folder
+ * that archives share has a list for each stamp: see {@link ArchivePart}.
  */
 public final class OwnFiles {
     public static final String FUNCTIONS =

@@ -33,6 +33,7 @@ folder_ended() {
   read_path
   # The removal of an archive's old files follows the unpacking, whose notes cover it.
   if [ -e "$item.marked" ] && [ ! -s "${item%.*}.wrote" ]; then return 0; fi
+  note_stamp
   list_written sure >"$item.written" || rm -f "$item.written"
   suil_flush_files "$item.written"
   [ "$1" = 0 ] && [ -e "$item.list" ] || return 0
@@ -45,12 +46,32 @@ folder_ended() {
   fi
   # The operation that only removes old files writes nothing.
   [ -s "${item%.*}.wrote" ] || return 0
+  read_stamp
   (suil_enter "$path"; suil_mark_old "$item.list" "${item%.*}.wrote" "$item.marks") >"$item.marked" &&
     store_files_list "$path" "$item.marked"
   # In a folder that an older suil filled, every file would look like someone else's.
-  if suil_is_folder "$item.was" && { [ -s "$item.list" ] || [ ! -e "$item.was/.suil-archive" ]; }; then
+  if suil_is_folder "$item.was" && { [ -s "$item.list" ] || [ ! -e "$item.was/$suil_stamp" ]; }; then
     keep_replaced 'the archive'
   fi
+}
+
+# If an archive has written another stamp than the plain one, the item gets the list of that stamp. See ArchivePart.
+note_stamp() {
+  read -r how <"$item.tree"
+  [ "$how" = unpacked ] && [ ! -e "$item.stamp" ] || return 0
+  stamp=$(sed -n '/^gone /!s|^[^ ]*  \./\(\.suil-archive-[0-9a-f]\{12\}\)$|\1|p' "${item%.*}.wrote")
+  [ -n "$stamp" ] || return 0
+  suil_choose_list "$path" "$stamp"
+  { [ -e "$item.new" ] || cat "$list"; } >"$item.list"
+  echo "$stamp" >"$item.stamp"
+  suil_flush_files "$item.list" "$item.stamp"
+}
+read_stamp() {
+  stamp=.suil-archive
+  [ ! -s "$item.stamp" ] || read -r stamp <"$item.stamp"
+  suil_choose_list "$path" "$stamp"
+  # shellcheck disable=SC2034 # store_files_list reads it
+  list_end=${stamp#.suil-archive}
 }
 
 # Like folder_ended, for all homes that the operation has created. They are listed together.
@@ -84,16 +105,26 @@ keep_replaced() {
       BEGIN { while ((getline line <ENVIRON["list"]) > 0) declared[line] }
       { name = substr($0, length($1) + 3) }
       FILENAME == ARGV[1] { if ($1 != "gone") wrote[name]; next }
-      $1 != "odd" && (name in wrote) && !((ENVIRON["folder"] substr(name, 2)) in declared)' "$item.written" - >"$item.replaced"
+      $1 != "odd" && (name in wrote) && !((ENVIRON["folder"] substr(name, 2)) in declared)' "$item.written" - |
+    (cd "$item.was" && suil_unlisted "$(files_list "$path")") >"$item.replaced"
   read -r _ first <"$item.replaced" || return 0
   aside=$state/aside/${undo##*.}.${item##*/}$path
   (umask 077; mkdir -p "${aside%/*}") && cp -a -- "$item.was" "$aside" && cd -P "$aside" || return 0
   suil_select others "$item.replaced" <"$item.old" | suil_take_back
   printf 'set aside: %s replaced what suil did not write, such as %s; the old versions are in %s\n' "$1" "$path${first#.}" "$aside"
 }
-put_files_list() {
-  if [ -s "$item.list" ]; then store_files_list "$path" "$item.list"; else rm -f "$(files_list "$path")"; fi
+# Whether an archive that shares the folder has its stamp there.
+has_archive() {
+  set -- "$path"/.suil-archive-????????????
+  [ -f "$1" ]
 }
+put_files_list() (
+  # Without unpacking, no list has changed. Another archive may have written this one since.
+  read -r how <"$item.tree"
+  [ "$how" != unpacked ] || [ -s "${item%.*}.wrote" ] || [ -e "$item.marked" ] || [ -s "$item.stamp" ] || exit 0
+  read_stamp
+  if [ -s "$item.list" ]; then store_files_list "$path" "$item.list"; else rm -f "$list"; fi
+)
 
 old_entries() { ! suil_is_folder "$item.was" || (cd "$item.was" && suil_entries | suil_digested "$@"); }
 new_entries() { ! suil_is_folder "$path" || (suil_enter "$path"; suil_entries | suil_digested "$@"); }
@@ -109,6 +140,9 @@ list_written() {
   esac
   # An archive can remove the files of earlier ones. Only those that are missing come back.
   [ "$how" != unpacked ] || suil_dropped "$item.list" "${item%.*}.wrote" 'gone  .'
+  if [ "$how" = unpacked ] && [ ! -s "${item%.*}.wrote" ]; then
+    for list in "$(files_list "$path")"-????????????; do [ ! -f "$list" ] || suil_dropped "$list" /dev/null 'gone  .'; done
+  fi
   [ "$how" != unpacked ] && { [ -e "$item.new" ] || suil_is "$item.was"; } || return 0
   only=/dev/null
   [ "$how" != compared ] || only=

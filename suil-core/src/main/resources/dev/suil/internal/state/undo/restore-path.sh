@@ -61,7 +61,7 @@ put_nothing() {
       if [ -z "$(ls -A "./$name")" ]; then
         rmdir -- "./$name"
       else
-        note_data
+        has_archive || note_data
         [ -e "$item.list" ] || exit 4
       fi
     else

@@ -34,6 +34,19 @@ suil_select() {
     }' "$2" -
 }
 
+# Prints the lines of a list that are "others" by all lists of a folder. $1 is its plain list, and $2 is the $3 of
+# suil_select. Without that, the files that a list names get their digests.
+suil_unlisted() { suil_unlisted_in "${2:-}" "$1" "$1"-????????????; }
+suil_unlisted_in() {
+  suil_by=$1 suil_in=${2:-}
+  [ -n "$suil_in" ] || { cat; return; }
+  shift 2
+  if [ ! -f "$suil_in" ]; then suil_unlisted_in "$suil_by" "$@"
+  elif [ -n "$suil_by" ]; then suil_select others "$suil_in" by_name | suil_unlisted_in by_name "$@"
+  else suil_digested "$suil_in" | suil_select others "$suil_in" | suil_unlisted_in '' "$@"
+  fi
+}
+
 # Removes the files of a list, and those of its folders that are then empty. The longest paths go first.
 suil_take_back() {
   awk '{

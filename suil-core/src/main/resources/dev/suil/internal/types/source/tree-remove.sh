@@ -4,7 +4,9 @@
 list=$(files_list "$path")
 (
   suil_down "$name"
-  suil_entries | suil_digested "$list" | suil_select own "$list" | suil_take_back
+  for list in "$list" "$list"-????????????; do
+    [ ! -f "$list" ] || suil_entries | suil_digested "$list" | suil_select own "$list" | suil_take_back
+  done
   suil_entries | grep '^folder ' | suil_take_back
 )
 [ "$whole" != true ] || [ -n "$(ls -A "./$name")" ] || rmdir "./$name"

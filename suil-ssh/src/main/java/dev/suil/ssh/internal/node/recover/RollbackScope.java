@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.node.recover;
 import dev.suil.internal.state.undo.Undo;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.file.LinkResource;
+import dev.suil.internal.types.source.ArchiveRemoval;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
@@ -33,6 +34,9 @@ final class RollbackScope {
     private final Set<Integer> selected = new HashSet<>();
     private final Set<String> paths = new HashSet<>();
     private final Set<String> folders = new HashSet<>();
+
+    /** The folders in which an archive rolls back. The other archives there can stay. */
+    private final Set<String> shared = new HashSet<>();
 
     /** The paths that this apply has created, and that go away again. */
     private final Set<String> removed = new HashSet<>();
@@ -77,7 +81,7 @@ final class RollbackScope {
         filesBesideScript(entry).map(Claim::name).forEach(paths::add);
         for (Claim claim : Undo.files(entry.footprint())) {
             String path = claim.name();
-            paths.add(path);
+            (sharesFolder(entry) ? shared : paths).add(path);
             if (claim.backup() == Backup.Copy.TREE || entry.removal().isPresent()) {
                 folders.add(path + "/");
             }
@@ -100,8 +104,17 @@ final class RollbackScope {
                         .anyMatch(claim -> claim.share() == Claim.Share.PART && paths.contains(claim.name()))
                 || Blame.paths(entry).stream()
                         .anyMatch(path -> paths.contains(path)
+                                || shared.contains(path) && !sharesFolder(entry)
                                 || folders.stream().anyMatch(path::startsWith)
                                 || isOrphanedJob(entry, path));
+    }
+
+    private static boolean sharesFolder(JournalEntry entry) {
+        return entry.removal()
+                        .filter(removal -> removal.removable() instanceof ArchiveRemoval)
+                        .isPresent()
+                || entry.footprint().claims().stream()
+                        .anyMatch(claim -> claim.removal().kind().equals(ArchiveRemoval.KIND));
     }
 
     /** The saved files of a change whose other part a script restores, such as a kernel setting. */
