@@ -1,11 +1,7 @@
 package dev.suil.cli.apply;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.suil.cli.git.Repository;
-import dev.suil.cli.testing.PruningHost;
 import dev.suil.internal.workspace.FileTrees;
-
 import dev.suil.testing.Needs;
 import dev.suil.testing.SampleSource;
 import dev.suil.testing.Subject;

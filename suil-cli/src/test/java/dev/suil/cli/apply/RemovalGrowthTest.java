@@ -33,6 +33,20 @@ final class RemovalGrowthTest extends GrowingHost {
         });
     }
 
+    @Test
+    void syncedFiles() throws Exception {
+        check(100, size -> {
+            resources("{directory: HOST/site, source: site, sync: yes, purge: yes}");
+            build("old", size);
+            measure("first apply", APPLY, "1 changed");
+            measure("nothing to do", APPLY, "nothing to do");
+            FileTrees.delete(workspace().resolve("modules/m/files/site"));
+            build("new", size);
+            measure("dry run", DRY_RUN, "1 would change");
+            measure("release", APPLY, "1 changed");
+        });
+    }
+
     private void build(String name, int size) throws IOException {
         for (int i = 0; i < size; i++) {
             write("modules/m/files/site/" + name + i / 50 + "/" + name + i, name + i);

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,6 +33,7 @@ final class RealNodesCopiedSiteTest {
 
     enum Layout {
         ONE_FOLDER("{directory: /srv/www/current, source: dist, purge: yes, owner: www-data}"),
+        SYNCED("{directory: /srv/www/current, source: dist, sync: yes, purge: yes, owner: www-data}"),
         FOLDER_FOR_EACH_RELEASE(
                 "{directory: /srv/www/RELEASE, source: dist}, {link: /srv/www/current, target: /srv/www/RELEASE}");
 
@@ -84,7 +86,7 @@ final class RealNodesCopiedSiteTest {
         release(layout, 1, SCRIPTS);
         site.file("data/common.yaml", "deployment: {workspace: site, confirm: 5}\n");
 
-        for (String operation : new String[] {"write ", "remove /srv/www"}) {
+        for (String operation : layout == Layout.SYNCED ? List.of("sync ") : List.of("write ", "remove /srv/www")) {
             nodes.shell(HOST, "rm -f /var/lib/suil/undone");
             killAt("\"operation\":\"" + operation);
             RealNodes.await(

@@ -379,7 +379,7 @@ final class SyncedFolderTest extends PruningHost {
         String encrypted =
                 SuilCommand.in(workspace(), folder).run("encrypt", "hunter22").out();
         write("data/nodes/a.yaml", "role: web\nm:\n  password: " + encrypted);
-        resources("{directory: HOST/www}", "{file: HOST/www/config, content: 'key {{ config.password }}'}");
+        resources("{directory: HOST/www}", "{file: HOST/www/config, content: 'key {{ password }}'}");
         apply();
         assertThat(host.resolve("www/config")).hasContent("key hunter22");
         write("data/nodes/a.yaml", "role: web");

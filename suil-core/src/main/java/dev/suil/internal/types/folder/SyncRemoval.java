@@ -91,6 +91,11 @@ public record SyncRemoval(String path) implements Removable {
     }
 
     @Override
+    public boolean goesAfterOthers() {
+        return true;
+    }
+
+    @Override
     public boolean goesAfter(Removable other, Facts facts) {
         return new DirectoryRemoval(path).goesAfter(other, facts);
     }

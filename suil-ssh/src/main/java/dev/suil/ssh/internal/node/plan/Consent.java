@@ -2,10 +2,9 @@ package dev.suil.ssh.internal.node.plan;
 
 import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.plan.node.NodePlanner;
-import dev.suil.internal.step.Step;
-
 import dev.suil.internal.plan.node.PlannedFolders;
 import dev.suil.internal.step.FolderNames;
+import dev.suil.internal.step.Step;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.folder.SyncedFolder;
