@@ -42,6 +42,7 @@ public final class ModuleFolder {
     private final boolean job;
     private final FileTree files;
     private final Map<String, List<String>> names = new ConcurrentHashMap<>();
+    private final Map<String, List<String>> folders = new ConcurrentHashMap<>();
     private volatile @Nullable List<String> code;
     private final MissingSubmodules submodules;
     private final Map<String, Optional<Problem>> gaps = new ConcurrentHashMap<>();
@@ -193,7 +194,12 @@ public final class ModuleFolder {
 
     /** The folders under {@code folder}, relative to it and sorted. */
     List<String> folders(String folder) throws IOException {
-        return list(files.below(folder), path -> true, true);
+        List<String> known = folders.get(folder);
+        if (known == null) {
+            known = list(files.below(folder), path -> true, true);
+            folders.put(folder, known);
+        }
+        return known;
     }
 
     /** The files that are the module's code, sorted: all except data, tests, Markdown and version control. */

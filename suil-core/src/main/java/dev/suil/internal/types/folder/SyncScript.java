@@ -1,5 +1,6 @@
 package dev.suil.internal.types.folder;
 
+import java.util.stream.Stream;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
@@ -99,11 +100,10 @@ final class SyncScript {
                 .toList();
         each(calls, "mkdir -p", "new/", folders);
         remove(calls, early);
-        calls.append("suil_save_old\n");
-        byFolder(delta.replacing)
-                .keySet()
-                .forEach(folder ->
-                        calls.append("suil_keep_in ").append(word(folder)).append('\n'));
+        byFolder(delta.replacing.stream().filter(this::staysFile).toList()).forEach((folder, names) -> {
+            each(calls, "suil_inherit " + word(folder), "./", names);
+            calls.append("suil_keep_in ").append(word(folder)).append('\n');
+        });
         grouped(delta.placed.keySet(), name -> setting(name, delta.placed))
                 .forEach((set, names) -> each(calls, "suil_set " + set, "new/", names));
         boolean links =
@@ -114,6 +114,11 @@ final class SyncScript {
         late.keySet().removeAll(early.keySet());
         remove(calls, late);
         return calls.toString();
+    }
+
+    private boolean staysFile(String name) {
+        Found is = delta.found(name);
+        return is != null && is.type() == Type.FILE && entry(name).type() == Type.FILE;
     }
 
     private void adjust(StringBuilder calls) {
@@ -164,6 +169,10 @@ final class SyncScript {
         }
         delta.removed.forEach((name, folder) -> (folder ? folders : linked).add(name));
         delta.adjusted.keySet().forEach(name -> (entry(name).isFolder() ? folders : copied).add(name));
+        Set<String> holding = new TreeSet<>();
+        Stream.of(delta.replacing, delta.removed.keySet(), delta.adjusted.keySet())
+                .forEach(names -> names.forEach(name -> holding.add(SourceTree.parent(name))));
+        each(calls, "synced_room", "./", List.copyOf(holding));
         byFolder(linked).forEach((folder, names) -> each(calls, "synced_files ln " + word(folder), "./", names));
         byFolder(copied).forEach((folder, names) -> each(calls, "synced_files cp " + word(folder), "./", names));
         folders.forEach(

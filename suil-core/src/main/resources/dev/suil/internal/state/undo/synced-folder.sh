@@ -18,6 +18,9 @@ synced_enter() {
   suil_cd "$1" && [ "$PWD" = "$1" ]
 }
 
+# Creates these folders of the copy with one command.
+synced_room() { [ ! -d "$item.was" ] || (cd "$item.was" && exec mkdir -p -- "$@") || rm -rf "$item.was"; }
+
 # Saves the files of the folder $2 that exist. $1 is "ln" if a second name will do, because the file itself stays as it is.
 synced_files() {
   [ ! -d "$item.was" ] || (

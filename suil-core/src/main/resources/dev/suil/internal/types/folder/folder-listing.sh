@@ -22,10 +22,8 @@ suil_listing() (
   [ -r "$list" ] || list=/dev/null
   awk '/^[^ ]+  \.\/([^\/]|\/$|\/\/[nr])/ { print "listed " $0 }' "$list"
   names=$(printf '%s\n' "$3" | awk '/^[^ ]+  \.\/([^\/]|\/\/[nr])/ { name = substr($0, length($1) + 3); if (!seen[name]++) print name }' - "$list")
-  # The states come first, and end with two slashes. One find digests the files, and follows no link at their place.
-  found=$(printf '%s\n' "$names" | suil_names | xargs -0 sh -c '
-    stat -c "%f:%u:%g:%s-%Y  %n//" "$@"
-    find "$@" -prune -type f -exec sha256sum {} +' sh 2>/dev/null)
+  # Two halves are read at the same time. Each is held back until it is complete, so their lines do not mix.
+  found=$(printf '%s\n' "$(suil_states 0)" | { second=$(suil_states 1); cat; printf '%s\n' "$second"; })
   printf '%s\n' "$found"
   rest=$(printf '%s\n' "$3" = "$found" | awk '
     $0 == "=" { after = 1; next }
@@ -36,7 +34,7 @@ suil_listing() (
       if (/^4/ && (name in wanted) && wanted[name] != "folder") print "blocked " name
       next
     }
-    (name in wanted) && index($1, wanted[name]) != 1 && ++count <= 5 { changed = changed "changed " name "\n" }
+    NF && (name in wanted) && index($1, wanted[name]) != 1 && ++count <= 5 { changed = changed "changed " name "\n" }
     END { if (count <= 5) printf "%s", changed }')
   [ "$2" != true ] || echo . | suil_inside
   [ -n "$rest" ] || exit 0
@@ -49,6 +47,13 @@ suil_listing() (
     (suil_enter "$1/${name%/*}"; suil_open "${name##*/}"; { printf '%s\0' "$name"; head -c 65536 <&9; } | suil_block content) 2>/dev/null || :
   done
 )
+
+# Prints the states of every second one of $names, which end with two slashes, and then the digests of the files.
+suil_states() {
+  printf '%s\n' "$names" | awk -v half="$1" 'NR % 2 == half' | suil_names | xargs -0 -r sh -c '
+    stat -c "%f:%u:%g:%s-%Y  %n//" "$@"
+    find "$@" -prune -type f -exec sha256sum {} +' sh 2>/dev/null
+}
 
 # Lists all that is below the folders on standard input, except the private folders of stage.sh.
 suil_inside() {

@@ -37,19 +37,24 @@ suil_adjust_files() (
   [ -z "$mode" ] || for file do suil_is_file "$file" || suil_fail "${file#./} is no longer a regular file"; done
   suil_set "$owners" "$mode" "$keeps_rights" "$@"
 )
-suil_save_old() {
-  (cd -P .. || exit; suil_save_tree '')
+# A new file gets what the one that it replaces has, such as an ACL.
+suil_inherit() {
+  mkdir -p "old/$1"
+  (
+    suil_to "$1"
+    into=$own/old/$1/
+    shift
+    ln -- "$@" "$into" 2>/dev/null || for file do suil_is "$into$file" || ! suil_is "$file" || cp -a -- "$file" "$into"; done
+  )
   pinned=./old
 }
-# Lists what is about to change (see OwnFiles), and moves it into place. What follows only removes, and is not taken back.
+# Lists what is about to change (see OwnFiles), and moves it into place. The order is safe to stop at any point.
 suil_publish() {
   if [ -n "${suil_lists:-}" ]; then
     { cat list; [ -z "$1" ] || suil_list_links; } >&7
     sync /proc/self/fd/7 2>/dev/null || :
   fi
-  moving=yes
   (cd -P .. || exit; suil_move_tree '')
-  moving=
 }
 suil_list_links() (
   cd new || exit
@@ -60,7 +65,6 @@ suil_list_links() (
 suil_stage
 # BusyBox has cleared the bit by which new paths get the group of the folder.
 [ ! -g . ] || [ -g new ] || chmod g+s new
-mkdir old fresh
 EXTRACT_UNSAFE_SYMLINKS=1 tar -xmof -
 # shellcheck disable=SC1091 # it is in the archive
 . ./calls

@@ -39,30 +39,34 @@ suil_move_tree() {
   suil_move_part "$1" new
   suil_move_part "$1" changed
 }
+# $3 is the folder to enter first. Its subfolders have their turn before its files.
 suil_move_part() (
+  [ -z "${3:-}" ] || suil_down "$3"
   new=$own/new$1 below=$1 part=$2
   set --
-  for folders in yes no; do
-    for name in "$new"/* "$new"/.[!.]* "$new"/..?*; do
-      if [ -d "$name" ] && [ ! -L "$name" ]; then
-        [ "$folders" = yes ] || continue
-        name=${name##*/}
-        if suil_is_folder "./$name"; then
-          (suil_down "$name"; suil_move_part "$below/$name" "$part")
-          continue
-        fi
-        [ "$part" = new ] || rm -f -- "./$name"
-      else
-        if [ "$folders" = yes ] || ! suil_is "$name"; then continue; fi
-        name=${name##*/}
-      fi
-      [ "$part" != new ] || ! suil_is "./$name" || continue
-      set -- "$@" "$new/$name"
-      [ $# -lt 500 ] || { mv -f -- "$@" ./; set --; }
-    done
+  for name in "$new"/*/ "$new"/.[!.]*/ "$new"/..?*/; do
+    name=${name%/}
+    suil_is_folder "$name" || continue
+    if suil_is_folder "./${name##*/}"; then
+      ! suil_has_entries "$name" || suil_move_part "$below/${name##*/}" "$part" "${name##*/}"
+    elif [ "$part" != new ] || ! suil_is "./${name##*/}"; then
+      [ "$part" = new ] || rm -f -- "./${name##*/}"
+      set -- "$@" "$name"
+    fi
+    [ $# -lt 500 ] || { mv -f -- "$@" ./; set --; }
+  done
+  for name in "$new"/* "$new"/.[!.]* "$new"/..?*; do
+    if suil_is_folder "$name" || ! suil_is "$name"; then continue; fi
+    [ "$part" != new ] || ! suil_is "./${name##*/}" || continue
+    set -- "$@" "$name"
+    [ $# -lt 500 ] || { mv -f -- "$@" ./; set --; }
   done
   [ $# = 0 ] || mv -f -- "$@" ./
 )
+suil_has_entries() {
+  for suil_entry in "$1"/* "$1"/.[!.]* "$1"/..?*; do ! suil_is "$suil_entry" || return 0; done
+  return 1
+}
 suil_restore_tree() {
   suil_restore_old "$1"
   suil_remove_fresh "$1"
