@@ -19,6 +19,7 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermission;
 import java.text.Normalizer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -160,13 +161,16 @@ public final class DiskFolder implements FileTree {
         try (InputStream in = Files.newInputStream(file)) {
             int size = in.available();
             if (size <= limit) {
-                byte[] first = in.readNBytes(size + 1);
-                if (first.length <= size) {
-                    return Optional.of(Bytes.of(first));
+                byte[] first = new byte[size];
+                int length = in.readNBytes(first, 0, size);
+                int next = length < size ? -1 : in.read();
+                if (next < 0) {
+                    return Optional.of(Bytes.of(length < size ? Arrays.copyOf(first, length) : first));
                 }
                 // The file has grown in the meantime, or the system does not report its size.
                 ByteArrayOutputStream all = new ByteArrayOutputStream();
                 all.write(first);
+                all.write(next);
                 all.write(in.readNBytes((int) limit));
                 if (all.size() <= limit) {
                     return Optional.of(Bytes.of(all.toByteArray()));

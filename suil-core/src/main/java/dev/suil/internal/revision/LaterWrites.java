@@ -57,16 +57,25 @@ final class LaterWrites {
         }
     }
 
-    /** Notes the names in the first folders under {@code tops}, without folders of more than {@code most} entries. */
+    /**
+     * Notes the names in the first folders under {@code tops}, without folders of more than {@code most} entries. The
+     * folders that modules copy have that limit together.
+     */
     void noteShapes(List<String> tops, int most) {
         Deque<String> next = new ArrayDeque<>(tops);
+        int copied = 0;
         while (!next.isEmpty() && shapes.size() < MOST_FOLDERS) {
             String folder = next.remove();
+            boolean isSource = folder.startsWith("modules/") && folder.contains("/files/");
+            if (isSource && copied > most) {
+                continue;
+            }
             Optional<Shape> shape = disk.hasMore(folder, most) ? Optional.empty() : shape(folder);
             if (shape.isPresent() && !baseline.isBefore(disk.entry(folder))) {
                 shapes.put(folder, shape.get());
                 next.addAll(shape.get().folders().keySet());
                 next.remove(folder);
+                copied += isSource ? shape.get().names().size() : 0;
             }
         }
         if (baseline.hasGitWorkedSince()) {

@@ -39,6 +39,11 @@ public enum Placeholder {
 
     /** Reads only the start of the file. */
     public static Optional<Placeholder> at(FileTree tree, String path) {
+        // Most files are none, which their first byte shows.
+        byte[] head = tree.known(path).map(Bytes::head).orElse(new byte[0]);
+        if (head.length > 0 && head[0] != 0 && head[0] != START.charAt(0)) {
+            return Optional.empty();
+        }
         try (InputStream in = open(tree, path)) {
             Optional<Placeholder> found = of(in.readNBytes(LONGEST + 1));
             found.ifPresent(any -> tree.stamp(path)); // so that a refresh sees the real file

@@ -31,12 +31,8 @@ public final class Names {
         if (path.indexOf('\\') >= 0 || path.indexOf('\0') >= 0) {
             return false;
         }
-        for (String segment : path.split("/", -1)) {
-            if (segment.isEmpty() || segment.equals(".") || segment.equals("..")) {
-                return false;
-            }
-        }
-        return true;
+        String parts = "/" + path + "/";
+        return !parts.contains("//") && !parts.contains("/./") && !parts.contains("/../");
     }
 
     /** Like {@link #isFilePath}, but a name may have a backslash where that separates nothing, as those of a copied folder can. */

@@ -20,11 +20,12 @@ suil_listing() (
   suil_enter "$1"
   list=$(files_list "$1")
   [ -r "$list" ] || list=/dev/null
-  awk '/^[^ ]+  \.\/([^\/]|\/$|\/\/[nr])/ { print "listed " $0 }' "$list"
+  awk '/^[^ ]+  \.\/([^\/]|\/$|\/\/[nr])/ { print "listed " $0 }' "$list" &
   names=$(printf '%s\n' "$3" | awk '/^[^ ]+  \.\/([^\/]|\/\/[nr])/ { name = substr($0, length($1) + 3); if (!seen[name]++) print name }' - "$list")
   # Two halves are read at the same time. Each is held back until it is complete, so their lines do not mix.
   found=$(printf '%s\n' "$(suil_states 0)" | { second=$(suil_states 1); cat; printf '%s\n' "$second"; })
-  printf '%s\n' "$found"
+  wait
+  printf '%s\n' "$found" &
   rest=$(printf '%s\n' "$3" = "$found" | awk '
     $0 == "=" { after = 1; next }
     { name = substr($0, length($1) + 3) }
@@ -36,6 +37,7 @@ suil_listing() (
     }
     NF && (name in wanted) && index($1, wanted[name]) != 1 && ++count <= 5 { changed = changed "changed " name "\n" }
     END { if (count <= 5) printf "%s", changed }')
+  wait
   [ "$2" != true ] || echo . | suil_inside
   [ -n "$rest" ] || exit 0
   printf '%s\n' "$rest" | sed -n 's/^link //p' | suil_names | xargs -0 -r sh -c '
