@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,9 +36,11 @@ public final class Bytes {
     private final @Nullable List<Supplier<byte[]>> parts;
 
     /** The parts of {@link #streaming}, which leaves {@link #bytes} empty too. */
-    private final @Nullable Iterable<Bytes> streamed;
+    private final @Nullable Streamed streamed;
 
     private final long length;
+
+    private record Streamed(LongSupplier length, Iterable<Bytes> parts) {}
 
     /** Computed lazily and cached, because a resource is planned several times, and its content may be large. */
     private @Nullable String sha256;
@@ -50,7 +53,7 @@ public final class Bytes {
         this.file = null;
     }
 
-    private Bytes(long length, @Nullable List<Supplier<byte[]>> parts, @Nullable Iterable<Bytes> streamed) {
+    private Bytes(long length, @Nullable List<Supplier<byte[]>> parts, @Nullable Streamed streamed) {
         this.bytes = new byte[0];
         this.length = length;
         this.parts = parts;
@@ -96,7 +99,7 @@ public final class Bytes {
                 byte[] array = part.isInMemory() ? part.bytes : part.toArray();
                 all.add(() -> array);
             }
-            length += part.length;
+            length += part.length();
         }
         return new Bytes(length, all, null);
     }
@@ -112,7 +115,7 @@ public final class Bytes {
                 length,
                 List.of(() -> {
                     Bytes result = content.get();
-                    if (result.length != length) {
+                    if (result.length() != length) {
                         throw new IllegalStateException("computed " + result + " instead of " + length);
                     }
                     return result.toArray();
@@ -123,11 +126,12 @@ public final class Bytes {
     /**
      * The parts one after the other, of any size. Each is opened only when {@link #open} reaches it.
      *
-     * @param parts must give the same {@code length} bytes each time
+     * @param length is asked only when it is needed, which a dry run avoids
+     * @param parts must give the same bytes of that length each time
      * @since 0.7.0
      */
-    public static Bytes streaming(long length, Iterable<Bytes> parts) {
-        return new Bytes(length, null, parts);
+    public static Bytes streaming(LongSupplier length, Iterable<Bytes> parts) {
+        return new Bytes(0, null, new Streamed(length, parts));
     }
 
     private List<byte[]> arrays() {
@@ -174,7 +178,7 @@ public final class Bytes {
     /** Reads the bytes. If they are in a file that has changed, the stream throws before it returns the last byte. */
     public InputStream open() throws IOException {
         if (streamed != null) {
-            return new JoinedStream(streamed.iterator());
+            return new JoinedStream(streamed.parts().iterator());
         }
         return file == null ? new ByteArrayInputStream(array()) : file.open();
     }
@@ -191,7 +195,7 @@ public final class Bytes {
 
     /** The number of bytes. */
     public long length() {
-        return length;
+        return streamed == null ? length : streamed.length().getAsLong();
     }
 
     /** The SHA-256 as 64 hex digits. */
@@ -216,7 +220,7 @@ public final class Bytes {
     public boolean equals(@Nullable Object other) {
         return this == other
                 || (other instanceof Bytes that
-                        && length == that.length
+                        && length() == that.length()
                         && (isInMemory() && that.isInMemory()
                                 ? areSame(arrays(), that.arrays())
                                 : sha256().equals(that.sha256())));

@@ -5,6 +5,7 @@ import dev.suil.internal.revision.FileTree;
 import dev.suil.internal.revision.MissingSubmodules;
 import dev.suil.internal.revision.Placeholder;
 import dev.suil.internal.revision.Revision;
+import dev.suil.internal.support.threads.Workers;
 import dev.suil.internal.workspace.FileTrees;
 import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.internal.workspace.Names;
@@ -37,6 +38,9 @@ public final class ModuleFolder {
 
     /** How many bytes of the module's {@code files} are kept in memory. */
     private static final long LARGE_FOLDER = 16 << 20;
+
+    /** Fewer files are read no faster by several threads. */
+    private static final int MANY = 5000;
 
     private final ModuleHomes.Home home;
     private final boolean job;
@@ -119,6 +123,20 @@ public final class ModuleFolder {
         return files.isFile(path)
                 ? files.content(path, path.startsWith(FILES + "/") ? limit() : Revision.LARGE)
                 : Optional.empty();
+    }
+
+    /** Reads and digests many files on several threads. Whoever needs one of them later reports its error. */
+    public void readAhead(List<String> paths, Workers workers) throws IOException {
+        if (paths.size() >= MANY) {
+            limit();
+            workers.map(paths, path -> {
+                try {
+                    return content(path).map(Bytes::sha256);
+                } catch (IOException e) {
+                    return Optional.empty();
+                }
+            });
+        }
     }
 
     /** Notes that {@code path} is needed. Returns a problem if it is a {@link Placeholder}, or in an empty submodule. */

@@ -368,6 +368,7 @@ public final class ModuleLoader {
             throws IOException {
         Problems problems = loading.problems();
         int before = problems.list().size();
+        folder.readAhead(code, homes.surroundings().workers());
         String digest = CodeDigest.of(folder, code);
         Optional<ConfigSchema> schema = schema(folder, problems);
         Configuration configuration =

@@ -94,8 +94,10 @@ public final class Undo {
                 calls.add(onPath("synced", claim.name()));
                 change.operations().stream()
                         .flatMap(operation -> Effect.in(operation).stream())
-                        .forEach(effect ->
-                                calls.addAll(effect instanceof Effect.Synced sync ? sync.saving() : List.of()));
+                        .forEach(effect -> calls.addAll(
+                                effect instanceof Effect.Synced sync
+                                        ? sync.saving().get()
+                                        : List.of()));
             } else if (builtIn && claim.backup() == Backup.Copy.TREE) {
                 boolean mayBeFile = resource.id().type().equals("file");
                 calls.add(

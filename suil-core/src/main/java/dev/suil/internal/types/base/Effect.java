@@ -6,6 +6,7 @@ import dev.suil.resource.Command;
 import dev.suil.resource.Operation;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +56,7 @@ public sealed interface Effect {
     record PlacedFolder(String path, boolean isNew, Attributes attributes, boolean whole) implements Placed {}
 
     /** @param saving the calls of the undo that save the paths which the operation of a synced folder changes */
-    record Synced(List<String> saving) implements Effect {}
+    record Synced(Supplier<List<String>> saving) implements Effect {}
 
     /** A file, a link or an empty folder that pruning removes. */
     record Removed(String path, FileState.Type type) implements Effect {

@@ -7,6 +7,7 @@ import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** An archive in the POSIX ustar format. Every {@code tar} can unpack it if its names are short. */
@@ -120,9 +121,9 @@ public final class Tar {
         return Bytes.joining(parts());
     }
 
-    /** The archive, of any size. It is put together while it is read. */
-    public Bytes stream() {
-        return Bytes.streaming(length, parts());
+    /** An archive of any size, which is put together while it is read. {@code tar} must give the same one each time. */
+    public static Bytes stream(Supplier<Tar> tar) {
+        return Bytes.streaming(() -> tar.get().length, () -> tar.get().parts().iterator());
     }
 
     public byte[] bytes() {

@@ -1,6 +1,5 @@
 package dev.suil.internal.types.folder;
 
-import java.util.stream.Stream;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
@@ -25,6 +24,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Turns a {@link FolderDelta} into one operation of {@code sync.sh}, with all files in one stream. */
 final class SyncScript {
@@ -35,6 +36,7 @@ final class SyncScript {
     private final String path;
     private final Map<String, SourceTree.Entry> source;
     private final FolderDelta delta;
+    private @Nullable Tar archive;
 
     SyncScript(SyncedFolder folder, FolderDelta delta) {
         this.path = folder.path();
@@ -42,7 +44,22 @@ final class SyncScript {
         this.delta = delta;
     }
 
+    /** A resource is planned several times, so the archive is put together only when it is sent. */
     Operation operation() {
+        String script = "path=" + Sh.quote(path) + "\n" + PathScript.FUNCTIONS + TreeMerge.FUNCTIONS + TreeMerge.START
+                + Bundled.script(SyncScript.class, "sync.sh");
+        return new Effect.Synced(this::saving)
+                .of(Operation.of(Messages.text("SyncScript.sync", path), script).withInput(Tar.stream(this::archive)));
+    }
+
+    private synchronized Tar archive() {
+        if (archive == null) {
+            archive = packed();
+        }
+        return archive;
+    }
+
+    private Tar packed() {
         Tar tar = new Tar();
         for (String name : delta.placed.keySet()) {
             SourceTree.Entry one = entry(name);
@@ -55,10 +72,7 @@ final class SyncScript {
         // A stream that breaks off lacks the calls, and so changes nothing.
         tar.addFile("list", Bytes.of(list()));
         tar.addFile("calls", Bytes.of(calls()));
-        String script = "path=" + Sh.quote(path) + "\n" + PathScript.FUNCTIONS + TreeMerge.FUNCTIONS + TreeMerge.START
-                + Bundled.script(SyncScript.class, "sync.sh");
-        return new Effect.Synced(saving())
-                .of(Operation.of(Messages.text("SyncScript.sync", path), script).withInput(tar.stream()));
+        return tar;
     }
 
     private SourceTree.Entry entry(String name) {
