@@ -85,6 +85,14 @@ final class RealNodesCookbookTest {
     }
 
     @Test
+    void builtSiteHasOnlyTheFilesOfTheLastBuild() throws IOException {
+        fleet.follow("Release a built site");
+
+        assertThat(nodes.shell(TWO, "ls -A /var/www/site").lines()).containsExactly("app-2.js", "index.html");
+        assertThat(nodes.shell(TWO, "cat /var/www/site/index.html")).contains("app-2.js");
+    }
+
+    @Test
     void hostsFollowTheInventoryUnlessItIsEmpty() throws IOException {
         sh("sed -i /" + SPARE + "/d ~/known_hosts");
 

@@ -60,7 +60,7 @@ final class SharedFolders {
             return module;
         }
         // A trace knows its resources by their identity.
-        Map<DeclaredResource, DeclaredResource> named = new IdentityHashMap<>();
+        IdentityHashMap<DeclaredResource, DeclaredResource> named = new IdentityHashMap<>();
         UnaryOperator<DeclaredResource> once = one -> named.computeIfAbsent(one, this::named);
         OfflineHost host = module.host().replacing(once);
         return new Rendered(

@@ -171,7 +171,8 @@ final class FolderDelta {
             Found is = found(name);
             if (is == null || !policy.wasSynced() || isDeclared(name) || isInOtherFolder(name)) {
                 continue;
-            } else if (isOwn(name, is)) {
+            }
+            if (isOwn(name, is)) {
                 removed.put(name, is.type() == Type.DIRECTORY);
             } else if (!folder.purge() || isInDeclared(name)) {
                 kept.add(name);
@@ -188,7 +189,8 @@ final class FolderDelta {
             String name = entry.getKey();
             if (source.containsKey(name) || removed.containsKey(name) || isDeclared(name) || isInDeclared(name)) {
                 continue;
-            } else if (agreed || policy.isAgreed(name)) {
+            }
+            if (agreed || policy.isAgreed(name)) {
                 removed.put(name, entry.getValue());
                 others.add(name);
             } else {

@@ -1,6 +1,7 @@
 # Prints what FolderListings reads. Needs enter.sh and state-read.sh. Names can have any bytes, so they are passed on
 # with a NUL at their end. RawNames has their form in the lines of a list.
 # shellcheck disable=SC2016 # awk and other shells expand the scripts in single quotes
+# shellcheck disable=SC2030,SC2031 # suil_states runs inside suil_listing, and sees its $names
 # shellcheck shell=sh
 suil_names() { tr '\n' '\0' | sed "s,//n,\\n,g; s,//r,$(printf '\r'),g"; }
 suil_block() { printf '%s ' "$1"; base64 | tr -d '\n'; echo; }
