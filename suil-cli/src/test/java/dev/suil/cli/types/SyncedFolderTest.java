@@ -156,6 +156,87 @@ final class SyncedFolderTest extends PruningHost {
         assertThat(contents()).containsOnlyKeys("index.html", "static/a.js", "static/config.js", "uploads/2026/a.png");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"{directory: HOST/www/upload}", "{file: HOST/www/confg}"})
+    void aPurgeNeedsConsentForWhatWasDeclared(String misspelt) throws IOException {
+        write("data/roles/web.yaml", "modules: [m]\ndeployment: {prune: yes}");
+        String uploads = "{directory: HOST/www/uploads}";
+        String config = "{file: HOST/www/config}";
+        built("index.html");
+        resources(PURGE, uploads, config, "{directory: HOST/www/own}", "{file: HOST/www/own/a, content: x}");
+        apply();
+        onHost("uploads/2026/a.png", "a picture");
+        onHost("config", "a password");
+        boolean ofFolder = misspelt.contains("directory");
+        resources(PURGE, misspelt, ofFolder ? config : uploads);
+
+        for (int run = 0; run < 2; run++) {
+            assertThat(suil(1, "apply --all --confirm"))
+                    .contains("deletes what is no longer declared: " + (ofFolder ? "uploads/2026/a.png" : "config"))
+                    .contains("--prune");
+        }
+        resources(PURGE, uploads, config);
+        apply();
+        assertThat(contents()).containsOnlyKeys("index.html", "config", "uploads/2026/a.png");
+
+        resources(PURGE);
+        prune();
+        assertThat(contents()).containsOnlyKeys("index.html");
+        onHost("config", "stray");
+        assertThat(apply()).contains("these entries of HOST/www are deleted: config");
+    }
+
+    @Test
+    void anOldCloneNeverPurgesWhatALaterCommitDeclares() throws IOException {
+        resources(PURGE);
+        built("index.html");
+        Repository git = Repository.in(workspace()).file(".gitignore", ".runs\nfacts\n.suil\n");
+        git.commit();
+        apply();
+        Path clone = folder.resolve("clone");
+        git.git("clone", "-q", ".", clone.toString());
+        onHost(".env", "a password");
+        resources(PURGE, "{file: HOST/www/.env}");
+        git.commit();
+        apply();
+
+        for (String option : new String[] {"", "", " --prune"}) {
+            assertThat(SuilCommand.in(clone, folder)
+                            .line("suil apply --all --confirm" + option)
+                            .all())
+                    .contains("waits", "lacks");
+            assertThat(contents()).containsKey(".env");
+        }
+    }
+
+    @Test
+    void aFolderThatMovesFromTheSourceToAnItemKeepsItsFiles() throws IOException {
+        built("index.html", "uploads/a.png", "js/1.js");
+        resources(SYNC);
+        apply();
+        for (String name : new String[] {"uploads/a.png", "uploads", "js/1.js"}) {
+            Files.delete(source(name));
+        }
+        built("js/2.js");
+        resources(SYNC, "{directory: HOST/www/uploads}", "{directory: HOST/www/js, mode: '0750'}");
+
+        apply();
+
+        assertThat(contents()).containsOnlyKeys("index.html", "uploads/a.png", "js/2.js");
+        assertThat(apply()).contains("nothing to do");
+    }
+
+    @Test
+    void thePlanNamesEachNewMode() throws IOException {
+        built("same", "other");
+        resources(SYNC);
+        apply();
+        write("modules/m/files/dist/other", "new");
+        resources("{directory: HOST/www, source: dist, sync: yes, file_mode: '0640'}");
+
+        assertThat(apply()).contains("1 changed (other)", "2 with mode 0640 instead of 0644 (other, same)");
+    }
+
     @Test
     void aFirstPurgeLeavesWhatItsPlanDidNotShow() throws IOException {
         built("index.html");
@@ -366,6 +447,7 @@ final class SyncedFolderTest extends PruningHost {
         Files.createSymbolicLink(host.resolve("www/js"), outside);
         Files.move(source("js/a.js"), source("js/b.js"));
 
+        assertThat(suil(0, "apply --all --dry-run")).contains("folders take the place of these links in HOST/www: js");
         apply();
 
         assertThat(outside.toFile().list()).containsExactly("a.js");

@@ -193,6 +193,7 @@ public final class Leftovers {
         purged.forEach(folder -> candidates.removeIf(
                 candidate -> candidate.key().equals(folder.entry().key())));
         cleared.removeAll(spared.keys());
+        cleared.removeAll(synced.waiting());
         judged.clear();
         judged.addAll(purged);
         if (candidates.isEmpty()) {

@@ -159,14 +159,18 @@ final class SparedFolders {
         return Stream.iterate(path, at -> !at.equals(top), Check::parent).anyMatch(claims::hasPath);
     }
 
-    /** The folders, and the links and files whose content the data has decided. */
     private Set<String> written() {
         return ledger.entries().stream()
-                .filter(entry -> Claims.OF_ONE_TYPE.contains(entry.removal().kind()))
-                .map(entry -> Removables.of(entry.removal(), run.host()))
-                .filter(one -> !(one instanceof FileRemoval file) || file.part() == FileRemoval.Part.CONTENT)
-                .flatMap(one -> one.wholePath().stream())
+                .filter(entry -> isWritten(entry, run))
+                .flatMap(entry -> Removables.of(entry.removal(), run.host()).wholePath().stream())
                 .collect(Collectors.toSet());
+    }
+
+    /** Whether it is a folder, or a link or file whose content the data has decided. */
+    static boolean isWritten(LedgerEntry entry, Circumstances run) {
+        return Claims.OF_ONE_TYPE.contains(entry.removal().kind())
+                && (!(Removables.of(entry.removal(), run.host()) instanceof FileRemoval file)
+                        || file.part() == FileRemoval.Part.CONTENT);
     }
 
     /** The keys of the objects in the spared folders, which the purge does not reach either. */

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +60,17 @@ public final class SyncedFolders {
         purged.forEach(folder -> seen.put(folder.path(), folder.entries(facts)));
     }
 
+    /** The keys of the objects that have left the data, and that a purge leaves because that may be a mistake. */
+    Set<String> waiting() {
+        return purged.stream()
+                .map(folder -> policies.computeIfAbsent(folder.path(), Policy::new))
+                .flatMap(policy -> policy.former.get().entrySet().stream()
+                        .filter(named ->
+                                policy.doubt(named.getKey()).or(policy::doubt).isPresent()))
+                .map(named -> named.getValue().key())
+                .collect(Collectors.toSet());
+    }
+
     /** Returns {@code declared} with the policy of this run in each synced folder. */
     List<Desired> into(List<Desired> declared) {
         return declared.stream()
@@ -90,6 +102,11 @@ public final class SyncedFolders {
         private final @Nullable LedgerEntry entry;
         private final Lazy<Optional<String>> doubt = new Lazy<>(this::findDoubt);
 
+        /** What the host remembers in the folder and no item declares any more, by its name in the folder. */
+        private final Lazy<Map<String, LedgerEntry>> former = new Lazy<>(this::findFormer);
+
+        private final Map<String, Optional<String>> doubts = new HashMap<>();
+
         Policy(String path) {
             this.path = path;
             String key = "directory " + path;
@@ -110,6 +127,46 @@ public final class SyncedFolders {
         }
 
         @Override
+        public Optional<String> doubt(String name) {
+            return isOverruled()
+                    ? Optional.empty()
+                    : nearestFormer(name).flatMap(one -> doubts.computeIfAbsent(one.key(), any -> doubtOf(one)));
+        }
+
+        @Override
+        public boolean wasSpared(String name) {
+            return nearestFormer(name)
+                    .filter(one ->
+                            !SparedFolders.isWritten(one, run) || !former.get().containsKey(name))
+                    .isPresent();
+        }
+
+        private Optional<LedgerEntry> nearestFormer(String name) {
+            Map<String, LedgerEntry> all = former.get();
+            String at = all.isEmpty() ? "" : name;
+            while (!at.isEmpty() && !all.containsKey(at)) {
+                at = at.substring(0, Math.max(0, at.lastIndexOf('/')));
+            }
+            return Optional.ofNullable(all.get(at));
+        }
+
+        private Map<String, LedgerEntry> findFormer() {
+            Map<String, LedgerEntry> found = new HashMap<>();
+            for (LedgerEntry one : ledger.entries()) {
+                ResolvedPaths.pathOf(one.removal())
+                        .filter(own ->
+                                own.startsWith(path + "/") && !claims.tracked().containsKey(one.key()))
+                        .ifPresent(own -> found.put(own.substring(path.length() + 1), one));
+            }
+            return found;
+        }
+
+        private Optional<String> doubtOf(LedgerEntry one) {
+            Inquiry nothing = new Inquiry(one.removal(), false, List.of());
+            return guards.of(new Unclaimed(one, new SyncRemoval(path), Claims.Cover.NONE, nothing, false));
+        }
+
+        @Override
         public boolean isOverruled() {
             return run.overrules(name(path));
         }
@@ -120,8 +177,7 @@ public final class SyncedFolders {
             if (last == null) {
                 return Optional.empty();
             }
-            Inquiry nothing = new Inquiry(last.removal(), false, List.of());
-            return guards.of(new Unclaimed(last, new SyncRemoval(path), Claims.Cover.NONE, nothing, false))
+            return doubtOf(last)
                     .or(() -> Optional.ofNullable(ledger.latest().get(run.workspace()))
                             .flatMap(latest -> run.checkout().behind(latest, ledger.knownRevisions()))
                             .map(Message::toString))

@@ -79,7 +79,7 @@ final class FolderDelta {
         }
         findOld();
         boolean whole = !folder.purge() || findOthers();
-        doubt = removed.isEmpty() ? null : policy.doubt().orElse(null);
+        doubt = removed.isEmpty() ? null : findDoubt().orElse(null);
         if (doubt != null) {
             whole &= others.isEmpty();
             relisted.keySet().removeAll(removed.keySet());
@@ -94,6 +94,13 @@ final class FolderDelta {
         if (!mounts.isEmpty()) {
             placed.keySet().forEach(this::requireSameFileSystem);
         }
+    }
+
+    private Optional<String> findDoubt() {
+        return policy.doubt()
+                .or(() -> others.stream()
+                        .flatMap(name -> policy.doubt(name).stream())
+                        .findFirst());
     }
 
     private boolean isListedAsPurged() {
@@ -190,7 +197,7 @@ final class FolderDelta {
             if (source.containsKey(name) || removed.containsKey(name) || isDeclared(name) || isInDeclared(name)) {
                 continue;
             }
-            if (agreed || policy.isAgreed(name)) {
+            if (agreed && !wasSpared(name) || policy.isAgreed(name)) {
                 removed.put(name, entry.getValue());
                 others.add(name);
             } else {
@@ -198,6 +205,11 @@ final class FolderDelta {
             }
         }
         return all;
+    }
+
+    /** Whether it is a file of others that a declaration has kept from the purge so far. */
+    boolean wasSpared(String name) {
+        return !host.entries().getOrDefault(name, false) && policy.wasSpared(name);
     }
 
     /** Whether another item declares the path, or one below it. */
@@ -209,9 +221,10 @@ final class FolderDelta {
         return above(name, spared).isPresent();
     }
 
+    /** Whether it is in a declared folder that the source lacks, or that another item fills. */
     private boolean isInOtherFolder(String name) {
         for (String at = SourceTree.parent(name); !at.isEmpty(); at = SourceTree.parent(at)) {
-            if (spared.contains(at) && policy.isFilledByOther(folder.path() + "/" + at)) {
+            if (spared.contains(at) && (!source.containsKey(at) || policy.isFilledByOther(folder.path() + "/" + at))) {
                 return true;
             }
         }
@@ -255,6 +268,17 @@ final class FolderDelta {
             Found is = found(name);
             return is != null && is.type() != Type.DIRECTORY && !isOwn(name, is);
         });
+    }
+
+    /** The links of others that give way to a folder. What they lead to is then no longer reached. */
+    List<String> lostLinks() {
+        return replacing.stream()
+                .filter(name -> Objects.requireNonNull(source.get(name)).isFolder())
+                .filter(name -> {
+                    Found is = found(name);
+                    return is != null && is.type() == Type.LINK && !isOwn(name, is);
+                })
+                .toList();
     }
 
     boolean isEmpty() {

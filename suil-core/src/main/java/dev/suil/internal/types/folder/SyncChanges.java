@@ -5,7 +5,10 @@ import dev.suil.internal.step.ChangeFacts.Trait;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepChange.Aspect;
 import dev.suil.internal.support.text.Message;
+import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FileState.Type;
+import dev.suil.internal.types.file.DirectoryPurge;
 import dev.suil.internal.types.folder.FolderListings.Found;
 import dev.suil.resource.Bytes;
 import java.util.ArrayList;
@@ -14,8 +17,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The changes of a synced folder as a plan and a diff show them: lists of paths, and the lines of a few files. */
 public final class SyncChanges {
@@ -43,7 +51,7 @@ public final class SyncChanges {
         String path = folder.path();
         add(changes, path, "new", leaves(fresh, inSource, delta.placed.keySet()), true);
         add(changes, path, "changed", delta.replacing, true);
-        add(changes, path, "with another owner or mode", delta.adjusted.keySet(), true);
+        byNewAttributes(delta, source).forEach((what, names) -> add(changes, path, what, names, true));
         add(changes, path, "removed", leaves(old, onHost, delta.removed.keySet()), false);
         add(changes, path, "of others removed", others(delta), false);
         if (!delta.kept.isEmpty()) {
@@ -63,8 +71,73 @@ public final class SyncChanges {
         return changes;
     }
 
+    static List<Message> risks(String path, FolderDelta delta) {
+        List<Message> risks = new ArrayList<>();
+        List<String> others = others(delta).isEmpty() ? List.copyOf(delta.others) : others(delta);
+        Map<Boolean, List<String>> spared = others.stream()
+                .collect(Collectors.partitioningBy(name -> !name.endsWith("/") && delta.wasSpared(name)));
+        List<String> undeclared = spared.getOrDefault(true, List.of());
+        List<String> stray = spared.getOrDefault(false, List.of());
+        if (!others.isEmpty() && !delta.wasPurged()) {
+            risks.add(Message.of("SyncChanges.firstPurge", path, shown(path, others)));
+        } else {
+            if (!undeclared.isEmpty()) {
+                risks.add(Message.of("SyncChanges.undeclared", path, shown(path, undeclared)));
+            }
+            if (!stray.isEmpty()) {
+                risks.add(Message.of("DirectoryPurge.deleted", path, shown(path, stray)));
+            }
+        }
+        List<String> links = delta.lostLinks();
+        if (!links.isEmpty()) {
+            risks.add(Message.of("SyncChanges.links", path, shown(path, links)));
+        }
+        return risks;
+    }
+
+    /** Whether an apply with this risk needs {@code --prune} or a saved plan. */
+    public static boolean needsConsent(Message risk) {
+        return risk.is("SyncChanges.firstPurge") || risk.is("SyncChanges.undeclared");
+    }
+
+    private static CharSequence shown(String path, List<String> names) {
+        return DirectoryPurge.shown(
+                path,
+                names.stream().map(name -> path + "/" + RawNames.shown(name)).toList());
+    }
+
+    /** The paths that keep their type and get another owner, group or mode, by the words for that. */
+    private static Map<String, Set<String>> byNewAttributes(FolderDelta delta, Map<String, SourceTree.Entry> source) {
+        Map<String, Set<String>> groups = new TreeMap<>();
+        for (String name : Stream.concat(delta.replacing.stream(), delta.adjusted.keySet().stream())
+                .toList()) {
+            Found is = Objects.requireNonNull(delta.found(name));
+            Attributes set = delta.adjusted.get(name);
+            if (set == null
+                    && is.type() == Type.FILE
+                    && Objects.requireNonNull(source.get(name)).type() == Type.FILE) {
+                set = delta.placed.get(name);
+            }
+            if (set == null) {
+                continue;
+            }
+            List<String> words = new ArrayList<>();
+            Optional.ofNullable(set.owner()).ifPresent(owner -> words.add("owner " + owner));
+            Optional.ofNullable(set.group()).ifPresent(group -> words.add("group " + group));
+            String before = FileState.modeText(is.mode());
+            Optional.ofNullable(set.mode())
+                    .filter(mode -> !mode.equals(before))
+                    .ifPresent(mode -> words.add("mode " + mode + " instead of " + before));
+            if (!words.isEmpty()) {
+                groups.computeIfAbsent("with " + String.join(" and ", words), any -> new TreeSet<>())
+                        .add(name);
+            }
+        }
+        return groups;
+    }
+
     /** The entries of others that go. An empty folder ends with a slash. */
-    static List<String> others(FolderDelta delta) {
+    private static List<String> others(FolderDelta delta) {
         return leaves(delta.others, name -> delta.removed.getOrDefault(name, false), delta.removed.keySet());
     }
 

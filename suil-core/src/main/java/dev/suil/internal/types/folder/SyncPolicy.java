@@ -17,12 +17,22 @@ public interface SyncPolicy {
         return Optional.empty();
     }
 
+    /** Why a mistake may be the reason that no item declares the entry {@code name} any more. */
+    default Optional<String> doubt(String name) {
+        return Optional.empty();
+    }
+
+    /** Whether an item that has left the data kept the entry {@code name} from the purge, and did not write it. */
+    default boolean wasSpared(String name) {
+        return false;
+    }
+
     /** Whether the run asks to remove them in spite of any doubt. */
     default boolean isOverruled() {
         return false;
     }
 
-    /** Whether the first purge may delete the entry {@code name}, because the user's consent covers it. */
+    /** Whether the user's consent covers the entry {@code name}. A first purge needs it, and so does what was spared. */
     default boolean isAgreed(String name) {
         return true;
     }

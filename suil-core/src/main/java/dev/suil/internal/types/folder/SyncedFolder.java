@@ -18,7 +18,6 @@ import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.Partial;
 import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.internal.types.base.Trees;
-import dev.suil.internal.types.file.DirectoryPurge;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.file.FilledFolder;
 import dev.suil.internal.types.folder.FolderListings.Listing;
@@ -58,9 +57,6 @@ public record SyncedFolder(
         boolean purge,
         Around around)
         implements BuiltInResource, FilledFolder, Partial {
-
-    /** The key of the risk that needs the user's consent. */
-    public static final String FIRST_PURGE = "SyncedFolder.firstPurge";
 
     /**
      * @param inherited the owner and group of a directory with {@code recurse} above it
@@ -210,23 +206,10 @@ public record SyncedFolder(
         List<Operation> operations = new ArrayList<>(top.operations());
         operations.add(new SyncScript(this, delta).operation());
         List<Message> risks = new ArrayList<>(top.risks());
-        if (!delta.others.isEmpty()) {
-            List<String> others = SyncChanges.others(delta).stream()
-                    .map(name -> path() + "/" + RawNames.shown(name))
-                    .toList();
-            CharSequence shown = DirectoryPurge.shown(path(), others.isEmpty() ? absolute(delta.others) : others);
-            risks.add(
-                    delta.wasPurged()
-                            ? Message.of("DirectoryPurge.deleted", path(), shown)
-                            : Message.of("SyncedFolder.firstPurge", path(), shown));
-        }
+        risks.addAll(SyncChanges.risks(path(), delta));
         Map<Fact<?, ?>, Object> predicted = new HashMap<>(top.predicted());
         predict(delta, facts, predicted);
         return new Work(changes, operations, predicted, false, risks);
-    }
-
-    private List<String> absolute(Set<String> names) {
-        return names.stream().map(name -> path() + "/" + RawNames.shown(name)).toList();
     }
 
     /** What other resources ask about the paths that change is read again. */

@@ -111,8 +111,15 @@ public record ArchiveRemoval(ArchivePart part) implements Removable {
         going.forEach(file -> predicted.putAll(FilesSource.known(file, facts, any -> FileState.ABSENT)));
         predicted.put(files(stamp, true), Found.NONE);
         predicted.put(files(stamp, false), rest);
-        StepChange change =
-                StepChange.of(StepChange.Aspect.REMOVAL, "files", DirectoryPurge.shown(path, going), "absent");
+        // An archive that this run unpacks may take some of them over, and only the host learns which.
+        List<String> named = going.stream()
+                .filter(file -> going.size() == 1 || !file.equals(path + "/" + stamp))
+                .toList();
+        StepChange change = StepChange.of(
+                StepChange.Aspect.REMOVAL,
+                "files, unless another archive has them",
+                DirectoryPurge.shown(path, named),
+                "absent");
         return new Verdict(
                 new Work(List.of(change), List.of(OldFiles.removalOfAll(path, stamp, declared)), predicted), stays);
     }

@@ -10,8 +10,9 @@ suil_reach() { suil_cd "$top/$1" && [ "$PWD" = "$top${1#.}" ]; }
 suil_to() { suil_reach "$1" || suil_fail "$path${1#.} is no longer a directory"; }
 suil_delete() (
   suil_reach "$1" || exit 0
+  folder=$path${1#.}
   shift
-  rm -f -- "$@"
+  rm -f -- "$@" || suil_fail "cannot remove the old files from $folder"
 )
 # A folder stays if others have put something into it.
 suil_delete_folders() (

@@ -7,7 +7,7 @@ import dev.suil.internal.step.FolderNames;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.folder.SyncedFolder;
+import dev.suil.internal.types.folder.SyncChanges;
 import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.plan.NodePlan;
 import dev.suil.ssh.NoticeCode;
@@ -95,7 +95,7 @@ public record Consent(NodeSession session, Inspection found, NodePlanner.Result 
         }
         List<String> purges = planned.plan().resources().stream()
                 .flatMap(step -> Step.of(step).risks().stream())
-                .filter(risk -> risk.is(SyncedFolder.FIRST_PURGE))
+                .filter(SyncChanges::needsConsent)
                 .map(Message::toString)
                 .toList();
         if (!purges.isEmpty() && !settings.prune()) {
