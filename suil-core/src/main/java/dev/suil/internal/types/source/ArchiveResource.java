@@ -322,6 +322,9 @@ public record ArchiveResource(
             predicted.putAll(DirectoryResource.above(path, facts));
             predicted.putAll(
                     FilesSource.known(path, facts, state -> ofFolders().predict(Type.DIRECTORY, state, "0755")));
+            for (String name : List.of(STAMP, part().stamp())) {
+                predicted.putAll(FilesSource.predict(stampPath(name), FileState.ABSENT));
+            }
         }
         FileState written =
                 ofFiles().predict(Type.FILE, FileState.ABSENT, "0644").withContent(text);
