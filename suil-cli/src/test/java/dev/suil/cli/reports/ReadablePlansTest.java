@@ -86,7 +86,11 @@ final class ReadablePlansTest extends PruningHost {
             write("modules/m/files/tree/f" + i, "%5d\n".formatted(i).repeat(40));
         }
         resources("{directory: HOST/tree, source: tree}");
+        assertThat(screen(DRY_RUN).lines()).hasSizeLessThanOrEqualTo(15).anyMatch(line -> line.contains("120 new"));
 
+        resources(IntStream.range(0, 120)
+                .mapToObj(i -> "{file: HOST/f%d, source: tree/f%d}".formatted(i, i))
+                .toArray(String[]::new));
         assertThat(screen(DRY_RUN).lines())
                 .hasSizeLessThanOrEqualTo(60)
                 .anyMatch(line -> line.contains("and 119 files"));
