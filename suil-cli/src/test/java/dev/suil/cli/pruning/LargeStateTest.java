@@ -44,7 +44,7 @@ final class LargeStateTest extends PruningHost {
         addToLedger(500, 90_000);
         resources(LEAVER, "{file: HOST/new, content: a}");
 
-        assertThat(suil(1, "apply --all --confirm")).contains("502 resources", "the limit is 128 MiB", "'archive'");
+        assertThat(suil(1, "apply --all --confirm")).contains("502 resources", "the limit is 128 MiB", "'sync: yes'");
         assertThat(host.resolve("new")).doesNotExist();
 
         resources();
