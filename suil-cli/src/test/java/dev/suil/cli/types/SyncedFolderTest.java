@@ -210,6 +210,36 @@ final class SyncedFolderTest extends PruningHost {
     }
 
     @Test
+    void aPurgeThatWaitsForOneItemStillAsksForAnother() throws IOException {
+        String uploads = "{directory: HOST/www/uploads}";
+        String env = "{file: HOST/www/.env}";
+        resources(PURGE, uploads);
+        built("index.html");
+        Repository git = Repository.in(workspace()).file(".gitignore", ".runs\nfacts\n.suil\n");
+        git.commit();
+        apply();
+        Path clone = folder.resolve("clone");
+        git.git("clone", "-q", ".", clone.toString());
+        onHost("uploads/a.png", "a picture");
+        onHost(".env", "a password");
+        resources(PURGE, uploads, env);
+        git.commit();
+        apply();
+        SuilCommand old = SuilCommand.in(clone, folder);
+        old.line("suil apply --all --confirm");
+        Path module = clone.resolve("modules/m/module.yaml");
+        Files.writeString(module, Files.readString(module).replace("uploads", "upload"));
+        assertThat(old.line("suil apply --all --confirm").all()).contains("waits");
+
+        resources(PURGE, env);
+        SuilCommand.in(workspace(), folder).line("suil apply --all --confirm");
+
+        assertThat(contents()).containsKeys("uploads/a.png", ".env");
+        resources(PURGE, env, "{directory: HOST/www/upload}");
+        assertThat(suil(1, "apply --all --confirm")).contains("no longer declared: uploads/a.png");
+    }
+
+    @Test
     void aFolderThatMovesFromTheSourceToAnItemKeepsItsFiles() throws IOException {
         built("index.html", "uploads/a.png", "js/1.js");
         resources(SYNC);

@@ -64,10 +64,11 @@ public final class SyncedFolders {
     Set<String> waiting() {
         return purged.stream()
                 .map(folder -> policies.computeIfAbsent(folder.path(), Policy::new))
-                .flatMap(policy -> policy.former.get().entrySet().stream()
-                        .filter(named ->
-                                policy.doubt(named.getKey()).or(policy::doubt).isPresent()))
-                .map(named -> named.getValue().key())
+                // One doubt holds back all removals in the folder.
+                .filter(policy -> policy.former.get().keySet().stream()
+                        .anyMatch(name -> policy.doubt(name).or(policy::doubt).isPresent()))
+                .flatMap(policy -> policy.former.get().values().stream())
+                .map(LedgerEntry::key)
                 .collect(Collectors.toSet());
     }
 
