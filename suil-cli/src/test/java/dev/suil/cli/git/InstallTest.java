@@ -226,7 +226,8 @@ class InstallTest {
         modules("git: '" + repository.url() + "', version: v1, path: none");
         assertThat(suil.run("install").err()).contains("has no folder 'none'");
         modules("git: '" + repository.url() + "', version: v1");
-        assertThat(suil.run("install").err()).contains("out", "must point to a path inside the module");
+        assertThat(suil.run("install").err())
+                .contains("out", "must point to a path inside the module", "a 'link' item");
     }
 
     @Test

@@ -125,6 +125,24 @@ final class RealNodesCopiedSiteTest {
         assertThat(pruning).isLessThanOrEqualTo(2 * writing);
     }
 
+    @Test
+    void syncNamesANewOwnerAndLeavesAMountAlone() {
+        String item = "resources: [{directory: /srv/www, source: dist, sync: yes, purge: yes%s}]\n";
+        site.file("modules/site/module.yaml", item.formatted("")).file("modules/site/files/dist/index.html", "a");
+        site.apply("--all");
+        nodes.shell(HOST, "mkdir /srv/www/cache && mount -t tmpfs tmpfs /srv/www/cache && touch /srv/www/cache/x");
+        site.file("modules/site/module.yaml", item.formatted(", owner: www-data, group: www-data"));
+
+        assertThat(site.apply("--all").all()).contains("1 with owner www-data and group www-data (index.html)");
+        assertThat(nodes.shell(HOST, "cd /srv/www && stat -c %U:%G index.html cache/x | xargs"))
+                .isEqualTo("www-data:www-data root:root");
+
+        site.file("modules/site/files/dist/cache/x", "new");
+        assertThat(site.suil().run(ExampleSite.applyArguments("--all")).all().replaceAll("\\s+", " "))
+                .contains("/srv/www/cache is another file system", "take that folder out of the source");
+        assertThat(nodes.shell(HOST, "wc -c </srv/www/cache/x")).isEqualTo("0");
+    }
+
     private void release(Layout layout, int number, int scripts) throws IOException {
         site.file("modules/site/module.yaml", "resources: [" + layout.items.replace("RELEASE", "r" + number) + "]\n");
         BuiltSite.build(site.folder().resolve("modules/site/files/dist"), number, scripts);
