@@ -13,7 +13,6 @@ host_edits: |
     ask: getent group NAME | cut -d : -f 4
   group: NAME, system: (no|!yes)
   group: NAME, absent: (no|yes)
-before_example: useradd ann
 steps:
   - resources:
       - group: printers

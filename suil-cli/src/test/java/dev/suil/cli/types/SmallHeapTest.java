@@ -54,7 +54,7 @@ final class SmallHeapTest {
         }
         declare("{directory: %s/many, source: many}");
 
-        assertThat(suil("apply", "--all", "--dry-run")).contains("and 55 files", "1 would change");
+        assertThat(suil("apply", "--all", "--dry-run")).contains("56 new", "1 would change");
     }
 
     @Test
