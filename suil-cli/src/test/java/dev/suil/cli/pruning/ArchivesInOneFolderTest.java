@@ -203,6 +203,21 @@ final class ArchivesInOneFolderTest extends PruningHost {
     }
 
     @Test
+    void aMisspeltIncludeFailsBeforeTheOldFilesArePruned() throws Exception {
+        resources(archive("a1", ""), archive("b1", ""));
+        apply();
+        resources(archive("a1", ""), archive("b1", "").replace("b*", "c*"));
+
+        assertThat(suil(0, "apply --all --dry-run --prune --diff full"))
+                .contains("files, unless another archive has them");
+        assertThat(suil(1, "apply --all --confirm --prune")).contains("the archive has no c*");
+
+        assertThat(files()).isEqualTo("a=a1 a.1=a1 b=b1 b.1=b1");
+        resources(archive("a1", ""), archive("b1", ""));
+        assertThat(prune()).contains("nothing to do");
+    }
+
+    @Test
     void aLoneArchiveWithAnotherIncludeIsStillTheSameOne() throws Exception {
         resources(archive("a1", ""));
         apply();
