@@ -9,7 +9,7 @@ import dev.suil.internal.plan.NodeGroups;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.revision.Revision;
-import dev.suil.internal.step.NodeFacts;
+import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.problem.KeptCauses;
 import dev.suil.internal.support.problem.StoredFormat;
@@ -48,7 +48,7 @@ public final class PlanRecorder implements RunListener {
     private final RunListener inner;
     private final Map<String, List<RunEvent>> events = new HashMap<>();
     private final Map<String, PlannedNode> nodes = new LinkedHashMap<>();
-    private final Map<String, NodeFacts> steps = new HashMap<>();
+    private final Map<String, PlanSummary> steps = new HashMap<>();
     private final Map<String, String> messages = new HashMap<>();
     private final Set<String> warnings = new LinkedHashSet<>();
     private @Nullable Directory directory;
@@ -85,7 +85,7 @@ public final class PlanRecorder implements RunListener {
             keep(e.node(), e);
         } else if (event instanceof RunEvent.NodePlanned e) {
             keep(e.node(), e);
-        } else if (event instanceof RunEvent.StepsPlanned e && e.plan() instanceof NodeFacts plan) {
+        } else if (event instanceof RunEvent.StepsPlanned e && e.plan() instanceof PlanSummary plan) {
             steps.put(e.node(), plan);
             messages.putAll(Objects.requireNonNullElse(plan.messages(), Map.of()));
         } else if (event instanceof RunEvent.NodeEnded e) {
@@ -159,7 +159,7 @@ public final class PlanRecorder implements RunListener {
                         whole.nodes().stream()
                                 .flatMap(node -> Optional.ofNullable(nodes.get(node.name())).stream())
                                 .toList(),
-                        facts(whole)),
+                        summaries(whole)),
                 whole.phases().stream()
                         .filter(phase -> !phase.nodes().isEmpty())
                         .map(phase -> planned(phase, whole.run().phases()))
@@ -172,14 +172,14 @@ public final class PlanRecorder implements RunListener {
                 messages);
     }
 
-    private Map<String, NodeFacts> facts(Directory whole) {
-        Map<String, NodeFacts> facts = new LinkedHashMap<>();
+    private Map<String, PlanSummary> summaries(Directory whole) {
+        Map<String, PlanSummary> summary = new LinkedHashMap<>();
         whole.nodes().stream()
                 .filter(node -> nodes.containsKey(node.name()))
-                .forEach(node -> facts.put(
+                .forEach(node -> summary.put(
                         node.name(),
-                        steps.getOrDefault(node.name(), NodeFacts.NONE).stored(NodeGroups.of(whole, node))));
-        return facts;
+                        steps.getOrDefault(node.name(), PlanSummary.NONE).stored(NodeGroups.of(whole, node))));
+        return summary;
     }
 
     /** A dry run may read many hosts at once, which is no reason to change that many at once. */

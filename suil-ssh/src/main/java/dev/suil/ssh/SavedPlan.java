@@ -9,7 +9,7 @@ import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.json.JsonTrees;
 import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.json.RunJson;
-import dev.suil.internal.step.NodeFacts;
+import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.support.problem.KeptCauses;
 import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.internal.support.text.Messages;
@@ -208,7 +208,7 @@ public record SavedPlan(
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     Map<String, @Nullable Object> stepsAsJson() {
         return JsonTrees.object(json -> {
-            for (Map.Entry<String, NodeFacts> node : PlannedNodes.steps(this).entrySet()) {
+            for (Map.Entry<String, PlanSummary> node : PlannedNodes.steps(this).entrySet()) {
                 json.writeFieldName(node.getKey());
                 RecordJson.write(node.getValue(), json);
             }

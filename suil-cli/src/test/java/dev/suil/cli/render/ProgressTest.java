@@ -7,9 +7,9 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.suil.Run;
 import dev.suil.data.Origin;
 import dev.suil.internal.resolve.ResolvedRun;
-import dev.suil.internal.step.NodeFacts;
-import dev.suil.internal.step.StepFacts;
+import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.step.StepRole;
+import dev.suil.internal.step.StepSummary;
 import dev.suil.plan.StepInfo;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.NoticeCode;
@@ -293,10 +293,10 @@ final class ProgressTest {
                 operation("a", "write /etc/motd", 1, "writing\nfull\n", TOOK),
                 new RunEvent.StepsEnded(
                         "a",
-                        NodeFacts.NONE.ended(
-                                List.of(StepFacts.of("nginx", "file", "/x", StepInfo.Kind.CHANGE, StepRole.FILE)
+                        PlanSummary.NONE.ended(
+                                List.of(StepSummary.of("nginx", "file", "/x", StepInfo.Kind.CHANGE, StepRole.FILE)
                                         .with(StepInfo.Outcome.NOT_REACHED)),
-                                new NodeFacts.Failed(
+                                new PlanSummary.Failed(
                                         "'write /etc/motd' failed with status 1: full",
                                         "file /etc/motd (modules/nginx/module.yaml:3:5)"))),
                 new RunEvent.NodeEnded(

@@ -13,10 +13,13 @@ import dev.suil.internal.template.RecordedReads;
 import dev.suil.problem.Problem;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.NodeContext;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,6 +70,22 @@ public record Rendered(@Nullable Declarations declarations, OfflineHost host, Li
         return new Rendered(null, host, module.check(configuration));
     }
 
+    /** Returns a copy with other resources. {@code change} gives null to leave one out. */
+    public Rendered replacing(Function<DeclaredResource, @Nullable DeclaredResource> change) {
+        if (declarations == null) {
+            return this;
+        }
+        // A trace knows its resources by their identity.
+        IdentityHashMap<DeclaredResource, DeclaredResource> changed = new IdentityHashMap<>();
+        UnaryOperator<List<DeclaredResource>> each = all -> all.stream()
+                .flatMap(one -> Stream.ofNullable(changed.computeIfAbsent(one, change)))
+                .toList();
+        return new Rendered(
+                new Declarations(each.apply(declarations.resources()), declarations.handlers()),
+                host.replacing(each),
+                problems);
+    }
+
     public RecordedReads reads() {
         return host.reads();
     }
@@ -92,7 +111,7 @@ public record Rendered(@Nullable Declarations declarations, OfflineHost host, Li
     }
 
     /** Those of {@link #certain} that can be checked against each other: at most their content is unknown. */
-    List<DeclaredResource> built() {
+    public List<DeclaredResource> built() {
         return declarations == null ? List.of() : host.built(declarations.resources());
     }
 

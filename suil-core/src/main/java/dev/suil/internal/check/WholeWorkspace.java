@@ -19,7 +19,6 @@ import dev.suil.internal.support.problem.ProblemCollector;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.DeploymentReader;
-import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,18 +49,15 @@ public final class WholeWorkspace {
     }
 
     /**
-     * The warnings of {@link #check}. Only the modules of these nodes are declared.
+     * Like {@link #check(LayeredWorkspace)}, but only the modules of these nodes are declared.
      *
      * @param loaded the correct modules that the caller has already
      */
-    public static List<Problem> warnings(
-            LayeredWorkspace workspace, Set<String> nodes, Map<String, LoadedModule> loaded) {
+    public static Checked check(LayeredWorkspace workspace, Set<String> nodes, Map<String, LoadedModule> loaded) {
         try {
-            return new WholeWorkspace(workspace)
-                    .check(node -> nodes.contains(node.name()), loaded)
-                    .warnings();
+            return new WholeWorkspace(workspace).check(node -> nodes.contains(node.name()), loaded);
         } catch (SuilException e) {
-            return List.of(); // the comparison reports it
+            return new Checked(0, 0, List.of(), List.of(), List.of()); // the comparison reports it
         }
     }
 

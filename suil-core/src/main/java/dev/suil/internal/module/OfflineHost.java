@@ -103,12 +103,12 @@ public final class OfflineHost extends AbstractMap<String, Object> implements Un
     }
 
     /** Returns a copy whose traces have other resources. */
-    public OfflineHost replacing(UnaryOperator<DeclaredResource> change) {
+    public OfflineHost replacing(UnaryOperator<List<DeclaredResource>> change) {
         OfflineHost copy = new OfflineHost(values, reads);
         copy.stopped = stopped;
         copy.copies.addAll(copies);
         traces.forEach(trace -> copy.traces.add(new Trace(
-                trace.resources().stream().map(change).toList(),
+                change.apply(trace.resources()),
                 trace.handler(),
                 trace.reads(),
                 trace.guard(),

@@ -2,6 +2,8 @@ package dev.suil.internal.plan;
 
 import dev.suil.internal.json.JsonTrees;
 import dev.suil.internal.json.ProblemsJson;
+import dev.suil.internal.step.Disclosure;
+import dev.suil.internal.step.Step;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
@@ -47,7 +49,11 @@ public final class PlanJson {
 
     public static Map<String, @Nullable Object> of(PlannedResource resource) {
         Map<String, @Nullable Object> json = of(resource.declared());
-        json.put("changes", resource.changes().stream().map(PlanJson::of).toList());
+        json.put(
+                "changes",
+                Step.of(resource).changes().stream()
+                        .map(change -> of(new PlannedChange(change.view(), change.secret()), change.disclosure()))
+                        .toList());
         json.put(
                 "operations",
                 resource.operations().stream().map(Operation::summary).toList());
@@ -79,12 +85,20 @@ public final class PlanJson {
     }
 
     public static Map<String, @Nullable Object> of(PlannedChange planned) {
+        return of(planned, Disclosure.PUBLIC);
+    }
+
+    private static Map<String, @Nullable Object> of(PlannedChange planned, Disclosure disclosure) {
         Change shown = planned.secret() ? null : planned.change();
         Map<String, @Nullable Object> json = new LinkedHashMap<>();
         json.put("what", planned.change().what());
         json.put("from", shown instanceof Change.Attribute attribute ? attribute.from() : null);
         json.put("to", shown instanceof Change.Attribute attribute ? attribute.to() : null);
-        json.put("diff", shown instanceof Change.Content content ? ContentDiff.whole(content) : null);
+        json.put(
+                "diff",
+                shown instanceof Change.Content content
+                        ? PrivateDiff.of(ContentDiff.whole(content), disclosure)
+                        : null);
         json.put("secret", planned.secret());
         return json;
     }

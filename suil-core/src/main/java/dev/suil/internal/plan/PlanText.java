@@ -1,5 +1,7 @@
 package dev.suil.internal.plan;
 
+import dev.suil.internal.step.Disclosure;
+import dev.suil.internal.step.Step;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
@@ -25,7 +27,10 @@ public final class PlanText {
                         resource.id(), marked ? resource.declared().title() : null);
                 text.append(marked && resource.undecided() ? Messages.text("PlanText.undecided", name) : name)
                         .append('\n');
-                resource.changes().forEach(change -> add(text, change));
+                Step.of(resource)
+                        .changes()
+                        .forEach(change ->
+                                add(text, new PlannedChange(change.view(), change.secret()), change.disclosure()));
                 resource.operations().forEach(operation -> add(text, operation));
             }
             for (PlannedHandler handler : module.handlers()) {
@@ -55,12 +60,12 @@ public final class PlanText {
         text.append("    > ").append(operation.summary()).append('\n');
     }
 
-    private static void add(StringBuilder text, PlannedChange planned) {
+    private static void add(StringBuilder text, PlannedChange planned, Disclosure disclosure) {
         if (planned.secret()) {
             text.append("    ").append(planned).append('\n');
         } else if (planned.change() instanceof Change.Content content) {
             text.append("    ").append(content.what()).append(":\n");
-            ContentDiff.cut(ContentDiff.whole(content))
+            ContentDiff.cut(PrivateDiff.of(ContentDiff.whole(content), disclosure))
                     .lines()
                     .forEach(
                             line -> text.append(("    " + line).stripTrailing()).append('\n'));

@@ -13,15 +13,15 @@ public final class FolderNames {
     private FolderNames() {}
 
     /** The short name of each of {@code leftovers} that has one. */
-    public static Map<String, String> of(List<String> leftovers, List<FolderFacts> folders) {
+    public static Map<String, String> of(List<String> leftovers, List<FolderSummary> folders) {
         Set<String> listed = new HashSet<>(leftovers);
         Map<String, String> names = new HashMap<>();
-        for (FolderFacts folder : folders) {
+        for (FolderSummary folder : folders) {
             List<String> own =
                     folder.leftovers().stream().filter(listed::contains).toList();
             long files =
                     own.stream().filter(name -> !name.startsWith("directory ")).count();
-            if (files >= FolderFacts.MANY) {
+            if (files >= FolderSummary.MANY) {
                 String name = Messages.text("FolderNames.files", files, folder.path());
                 own.forEach(one -> names.put(one, name));
             }

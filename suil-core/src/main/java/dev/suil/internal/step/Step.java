@@ -103,6 +103,11 @@ public record Step(
                 declared, changes, others, first, notifies, undecided, unsettles, risks, access, recheckedAfter);
     }
 
+    public Step withChanges(List<StepChange> others) {
+        return new Step(
+                declared, others, operations, with, notifies, undecided, unsettles, risks, access, recheckedAfter);
+    }
+
     public Step withRisks(List<Message> more) {
         List<Message> all = Stream.concat(risks.stream(), more.stream()).toList();
         return new Step(

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param content both versions of a file's content; null for a change of a single value
  * @param items null unless the values are lists
  * @param secret whether its values must not be shown
+ * @param disclosure which lines of {@code content} may be shown
  */
 public record StepChange(
         Aspect aspect,
@@ -23,7 +24,8 @@ public record StepChange(
         @Nullable Message to,
         @Nullable ContentChange content,
         @Nullable ListChange items,
-        boolean secret) {
+        boolean secret,
+        Disclosure disclosure) {
     public enum Aspect {
         /** The resource's object is new. */
         CREATION,
@@ -51,7 +53,8 @@ public record StepChange(
                 to == null ? null : Message.from(to),
                 null,
                 null,
-                false);
+                false,
+                Disclosure.PUBLIC);
     }
 
     public static StepChange of(CharSequence what, @Nullable CharSequence from, @Nullable CharSequence to) {
@@ -78,7 +81,8 @@ public record StepChange(
     }
 
     public static StepChange content(ContentChange content) {
-        return new StepChange(Aspect.CONTENT, Message.from("content"), null, null, content, null, false);
+        return new StepChange(
+                Aspect.CONTENT, Message.from("content"), null, null, content, null, false, Disclosure.PUBLIC);
     }
 
     /** The change of a custom type, which names the attributes of a file as their fields do. */
@@ -91,7 +95,8 @@ public record StepChange(
                     null,
                     new ContentChange.Whole(content),
                     null,
-                    false);
+                    false,
+                    Disclosure.PUBLIC);
         }
         Change.Attribute value = (Change.Attribute) change;
         Aspect aspect = switch (value.what()) {
@@ -105,12 +110,13 @@ public record StepChange(
     /** Returns it under another name, as a change of one part of a larger resource. */
     public StepChange named(CharSequence name) {
         boolean presence = aspect == Aspect.CREATION || aspect == Aspect.REMOVAL;
-        return new StepChange(presence ? aspect : Aspect.OTHER, Message.from(name), from, to, content, items, secret);
+        return new StepChange(
+                presence ? aspect : Aspect.OTHER, Message.from(name), from, to, content, items, secret, disclosure);
     }
 
     /** Says which items its two values list. */
     public StepChange ofItems(Collection<String> before, Collection<String> after) {
-        return new StepChange(aspect, what, from, to, content, ListChange.between(before, after), secret);
+        return new StepChange(aspect, what, from, to, content, ListChange.between(before, after), secret, disclosure);
     }
 
     public boolean isAttributeOfNewPath() {
@@ -122,7 +128,11 @@ public record StepChange(
     }
 
     public StepChange withSecret(boolean hidden) {
-        return new StepChange(aspect, what, from, to, content, items, hidden);
+        return new StepChange(aspect, what, from, to, content, items, hidden, disclosure);
+    }
+
+    public StepChange with(Disclosure other) {
+        return new StepChange(aspect, what, from, to, content, items, secret, other);
     }
 
     /** Whether it is about the field or the package of this name. */

@@ -2,10 +2,10 @@ package dev.suil.internal.types;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.internal.plan.StepDescriptions;
+import dev.suil.internal.plan.StepSummaries;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepChange;
-import dev.suil.internal.step.StepFacts;
+import dev.suil.internal.step.StepSummary;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
@@ -70,7 +70,7 @@ class PlanCasesTest {
                     null);
             assertThat(Step.of(step.view())).isSameAs(step);
             if (!work.isNothing()) {
-                StepFacts stored = StepDescriptions.of("m", step);
+                StepSummary stored = StepSummaries.of("m", step);
                 assertThat(stored.changes()).hasSameSizeAs(step.changes());
                 if (!step.changes().isEmpty()
                         && step.changes().stream().allMatch(change -> change.aspect() == StepChange.Aspect.REMOVAL)

@@ -2,18 +2,15 @@ package dev.suil.internal.check.diff;
 
 import dev.suil.SuilException;
 import dev.suil.internal.check.tests.StubFacts;
+import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.Work;
-import dev.suil.internal.types.account.AuthorizedKeyResource;
-import dev.suil.internal.types.account.UserAccount;
-import dev.suil.internal.types.account.UsersSource;
-import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.CommandCheck;
+import dev.suil.internal.types.base.EditedFields;
 import dev.suil.internal.types.base.FileState;
-import dev.suil.internal.types.base.FilesSource;
-import dev.suil.internal.types.edit.EditResource;
-import dev.suil.internal.types.file.FileResource;
+import dev.suil.internal.types.base.OnceFields;
+import dev.suil.internal.types.base.PredictedAccess;
 import dev.suil.internal.types.prepared.PreparedResource;
-import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactException;
 import dev.suil.resource.Facts;
@@ -21,14 +18,20 @@ import dev.suil.resource.PlanException;
 import dev.suil.resource.Resource;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** A host that has only what some declarations of the old revision have made. The planner's rules run against it. */
 final class AssumedHost {
 
-    private Facts facts = Facts.none();
+    private final Map<Fact<?, ?>, Object> made = new HashMap<>();
+    private Facts facts;
+
+    AssumedHost(Facts facts) {
+        this.facts = facts;
+    }
 
     /** Returns all facts. Those that nothing has changed so far are the answers of an empty host. */
     Facts facts(Collection<Fact<?, ?>> asked) {
@@ -40,19 +43,8 @@ final class AssumedHost {
 
     /** Like {@link #facts}, with the objects that {@code resource} needs and does not make. */
     Facts before(Resource resource) {
-        Resource own = BuiltInResource.innermost(resource);
-        Map<Fact<?, ?>, Object> needed = new HashMap<>();
-        if (own instanceof EditResource edit) {
-            needed.putAll(FilesSource.predict(
-                    edit.file().path(),
-                    Attributes.ANY
-                            .predict(FileState.Type.FILE, FileState.ABSENT, "0600")
-                            .withContent(Bytes.of(""))));
-        } else if (own instanceof AuthorizedKeyResource keys) {
-            needed.put(
-                    UsersSource.of(keys.file().user(), false),
-                    new UserAccount(true, null, null, Set.of(), null, null, null, null));
-        }
+        Map<Fact<?, ?>, Object> needed = new HashMap<>(
+                BuiltInResource.innermost(resource) instanceof BuiltInResource own ? own.presupposed() : Map.of());
         needed.keySet().removeIf(facts::has);
         facts = facts.with(needed);
         return facts(resource.reads());
@@ -64,33 +56,52 @@ final class AssumedHost {
             return Optional.empty();
         }
         try {
-            return Optional.of(BuiltInResource.workOf(
-                    unvalidated(resource), before(resource).with(assuming), false));
+            return Optional.of(BuiltInResource.workOf(resource, before(resource).with(assuming), false));
         } catch (PlanException | FactException | SuilException | IllegalArgumentException e) {
             return Optional.empty();
         }
     }
 
-    /** Nothing runs here, and the script of a validation can be long. */
-    private static Resource unvalidated(Resource resource) {
-        return resource instanceof FileResource file && file.validate() != null
-                ? new FileResource(
-                        file.path(),
-                        file.wanted(),
-                        file.attributes(),
-                        file.absent(),
-                        null,
-                        file.secret(),
-                        file.existing())
-                : resource;
+    /** A command counts as due. Returns the access that begins. */
+    List<AccessChange> apply(Resource resource) {
+        Work work = plan(resource, BuiltInResource.conditionsOf(resource)).orElse(null);
+        if (work == null) {
+            return PredictedAccess.stated(List.of(), resource);
+        }
+        List<AccessChange> access = PredictedAccess.of(resource, facts, work);
+        Map<Fact<?, ?>, Object> known = new HashMap<>(work.predicted());
+        known.values().removeIf(FileState.UNKNOWN::equals);
+        made.putAll(known);
+        facts = facts.with(known);
+        return access;
     }
 
-    /** Returns what the resource has changed. A command counts as due. */
-    Map<Fact<?, ?>, Object> apply(Resource resource) {
-        Map<Fact<?, ?>, Object> made = new HashMap<>();
-        plan(resource, BuiltInResource.conditionsOf(resource)).ifPresent(work -> made.putAll(work.predicted()));
-        made.values().removeIf(FileState.UNKNOWN::equals);
-        facts = facts.with(made);
-        return made;
+    /** False if they have found nothing to do here, as a search in an empty file does. A removal leaves no other trace. */
+    boolean hasTraceOf(List<Resource> applied) {
+        return !made.isEmpty() || applied.stream().anyMatch(BuiltInResource::clears);
+    }
+
+    /** Whether {@code resource} leads to the state that this host has, and only asks for it in another way. */
+    boolean hasGoalOf(Resource resource) {
+        AssumedHost empty = new AssumedHost(Facts.none());
+        empty.apply(resource);
+        return !empty.made.isEmpty() && new HashSet<>(made.values()).containsAll(empty.made.values());
+    }
+
+    /** The answers that only the real host has, and what its ledger says of the fields that leave no trace. */
+    Map<Fact<?, ?>, Object> assuming(List<Resource> old, Resource now, boolean due) {
+        Map<Fact<?, ?>, Object> answers = new HashMap<>();
+        boolean sameId = old.stream().anyMatch(one -> one.id().equals(now.id()));
+        BuiltInResource.conditionsOf(now).forEach((fact, answer) -> {
+            // What a new command creates is taken for missing, like any new object.
+            if (!made.containsKey(fact) && (sameId || !(fact.key() instanceof CommandCheck.Exists))) {
+                answers.put(fact, answer == due);
+            }
+        });
+        OnceFields.of(now)
+                .filter(any -> !old.isEmpty())
+                .ifPresent(fields -> answers.put(
+                        EditedFields.of(BuiltInResource.innermost(now).id()), fields.enforcedSince(old)));
+        return answers;
     }
 }

@@ -4,6 +4,9 @@ import dev.suil.internal.check.Rendered;
 import dev.suil.internal.module.OfflineHost;
 import dev.suil.internal.revision.FileTree;
 import dev.suil.internal.template.RecordedReads;
+import dev.suil.internal.types.folder.SourceTree;
+import dev.suil.internal.types.folder.SyncedFolder;
+import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.ResourceId;
 import java.util.Collections;
 import java.util.HashMap;
@@ -32,6 +35,33 @@ final class CopiedFiles {
     CopiedFiles(Rendered before, Rendered after) {
         add(before, after);
         add(after, before);
+    }
+
+    /** Makes one resource of each copied folder that has {@code sync} in the other revision, so that both compare. */
+    static Rendered asSynced(Rendered module, Rendered other) {
+        Map<ResourceId, SyncedFolder> synced = new HashMap<>();
+        (module.host().copies().isEmpty() ? List.<DeclaredResource>of() : other.possible())
+                .forEach(one -> SyncedFolder.of(one.resource()).ifPresent(folder -> synced.put(folder.id(), folder)));
+        Rendered joined = module;
+        for (OfflineHost.Copy copy : module.host().copies()) {
+            SyncedFolder folder = synced.get(copy.resources().get(0));
+            Set<ResourceId> files = copy.resources().stream()
+                    .filter(id -> folder != null && id.name().startsWith(folder.path() + "/"))
+                    .collect(Collectors.toSet());
+            if (folder != null && !files.isEmpty()) {
+                SourceTree tree = folder.source()
+                        .replacedBy(
+                                folder.path(),
+                                module.possible().stream()
+                                        .map(DeclaredResource::resource)
+                                        .filter(one -> files.contains(one.id()))
+                                        .toList());
+                joined = joined.replacing(one -> files.contains(one.resource().id())
+                        ? null
+                        : one.resource().id().equals(folder.id()) ? ResourceFields.withFiles(one, tree) : one);
+            }
+        }
+        return joined;
     }
 
     private void add(Rendered side, Rendered other) {

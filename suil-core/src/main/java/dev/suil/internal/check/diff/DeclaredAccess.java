@@ -1,6 +1,6 @@
 package dev.suil.internal.check.diff;
 
-import dev.suil.internal.plan.StepDescriptions;
+import dev.suil.internal.plan.StepSummaries;
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.template.Unknown;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -38,7 +38,7 @@ record DeclaredAccess(ComparedModule module, String subject, BothRevisions node)
         ResourceId id = item.resource().id();
         Resource own = BuiltInResource.innermost(item.resource());
         boolean known = Stream.concat(module.old(subject).stream(), module.now(subject).stream())
-                .allMatch(EditEffect::isKnown);
+                .allMatch(ResourceComparison::isKnown);
         if (id.type().equals("firewall") && !subject.equals(FIREWALL)) {
             return Optional.of(ofPorts(known));
         } else if (known) {
@@ -55,7 +55,7 @@ record DeclaredAccess(ComparedModule module, String subject, BothRevisions node)
     /** A line that starts with an unknown part can be anything, also a condition or a loop. */
     private String lines(boolean old) {
         List<DeclaredResource> items = old ? module.old(subject) : module.now(subject);
-        if (items.isEmpty() || StepDescriptions.isAbsent(items.get(0))) {
+        if (items.isEmpty() || StepSummaries.isAbsent(items.get(0))) {
             return "";
         }
         String text =
@@ -76,12 +76,12 @@ record DeclaredAccess(ComparedModule module, String subject, BothRevisions node)
         boolean open = after.stream().anyMatch(key -> Unknown.is(key) && !before.contains(key));
         return AccessChange.between(Access.Way.KEY, user, before, after).stream()
                 .map(key -> open && key.effect() == Effect.ENDS ? key.dependingOn(AccessChange.Condition.HOST) : key)
-                .map(key -> key.withWhat(DetailFacts.shortened(Unknown.shown(key.what()))))
+                .map(key -> key.withWhat(DetailSummaries.shortened(Unknown.shown(key.what()))))
                 .toList();
     }
 
     private List<String> keys(boolean old) {
-        return (old ? module.old(subject) : module.now(subject)).stream().allMatch(StepDescriptions::isAbsent)
+        return (old ? module.old(subject) : module.now(subject)).stream().allMatch(StepSummaries::isAbsent)
                 ? List.of()
                 : Unknown.items(module.traces().text(subject, "key", old));
     }
@@ -89,10 +89,10 @@ record DeclaredAccess(ComparedModule module, String subject, BothRevisions node)
     private List<AccessChange> ofPorts(boolean known) {
         Set<Access> before = ports(known, true);
         Set<Access> after = ports(known, false);
-        boolean on = node.now(FIREWALL).stream().anyMatch(one -> !StepDescriptions.isAbsent(one.declared()));
+        boolean on = node.now.of(FIREWALL, "").stream().anyMatch(one -> !StepSummaries.isAbsent(one.declared()));
         boolean unlimited = Stream.concat(before.stream(), after.stream())
                 .allMatch(port -> port.who().isEmpty());
-        if (!on && (unlimited || !node.now(FIREWALL).isEmpty())) {
+        if (!on && (unlimited || node.now.has(FIREWALL))) {
             return List.of(); // every port is open anyway
         }
         return PortAccess.between(before, after, otherPorts(true), otherPorts(false));
@@ -100,11 +100,16 @@ record DeclaredAccess(ComparedModule module, String subject, BothRevisions node)
 
     private Set<Access> otherPorts(boolean old) {
         Set<Access> ports = new HashSet<>();
-        node.without(subject, old).map(BothRevisions.Owned::declared).forEach(item -> {
-            if (BuiltInResource.innermost(item.resource()) instanceof FirewallRules built && EditEffect.isKnown(item)) {
-                ports.addAll(PortAccess.in(built.rules()));
-            }
-        });
+        (old ? node.old : node.now)
+                .all()
+                .map(CombinedModules.Item::declared)
+                .filter(item -> !item.resource().id().toString().equals(subject))
+                .forEach(item -> {
+                    if (BuiltInResource.innermost(item.resource()) instanceof FirewallRules built
+                            && ResourceComparison.isKnown(item)) {
+                        ports.addAll(PortAccess.in(built.rules()));
+                    }
+                });
         return ports;
     }
 
@@ -115,7 +120,7 @@ record DeclaredAccess(ComparedModule module, String subject, BothRevisions node)
         for (DeclaredResource item : old ? module.old(subject) : module.now(subject)) {
             if (known && BuiltInResource.innermost(item.resource()) instanceof FirewallRules built) {
                 ports.addAll(PortAccess.in(built.rules()));
-            } else if (!StepDescriptions.isAbsent(item)) {
+            } else if (!StepSummaries.isAbsent(item)) {
                 String unknownPort = "<" + item.resource().id().name() + ">";
                 ports.addAll(PortAccess.of(
                         items.apply("ports").stream()

@@ -2,7 +2,9 @@ package dev.suil.internal.check.diff;
 
 import dev.suil.diff.Difference;
 import dev.suil.internal.step.AccessChange;
-import dev.suil.internal.step.StepFacts;
+import dev.suil.internal.step.ChangeRow;
+import dev.suil.internal.step.ChangeSummary;
+import dev.suil.internal.step.StepSummary;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.StepInfo.Effect;
 import dev.suil.plan.StepInfo.Kind;
@@ -10,27 +12,23 @@ import dev.suil.resource.Access;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A difference with what it does on a host that has the old revision.
  *
- * @param facts their changes describe the details of the difference
+ * @param changes the details of the difference, as a report shows them
  * @param handlers those that run because of it, in order
- * @param possibleRisks the risks that depend on what else the host has
- * @param needsPruning whether it happens only in a run that prunes
- * @param caveats sentences that a report shows once, for all steps
  * @param listed false if only reports have it
  */
 public record DiffStep(
         Difference difference,
-        StepFacts facts,
-        List<StepFacts> handlers,
-        List<String> remarks,
-        List<String> possibleRisks,
-        @Nullable String title,
-        boolean needsPruning,
-        Set<String> caveats,
+        StepSummary summary,
+        List<ChangeRow> changes,
+        List<StepSummary> handlers,
+        Notes notes,
         Scope scope,
         boolean listed) {
 
@@ -43,83 +41,82 @@ public record DiffStep(
         DROPPED_MODULE
     }
 
-    /** A step that is about no resource. */
-    static DiffStep of(Difference difference, StepFacts facts) {
-        return new DiffStep(difference, facts, List.of(), List.of(), List.of(), null, false, Set.of(), Scope.OWN, true);
-    }
-
-    /** @param handlers the names of those that it notifies */
-    static DiffStep of(
-            Difference difference,
-            StepFacts facts,
-            List<String> handlers,
+    /**
+     * @param possibleRisks the risks that depend on what else the host has
+     * @param needsPruning whether it happens only in a run that prunes
+     * @param caveats sentences that a report shows once, for all steps
+     */
+    public record Notes(
+            @Nullable String title,
             List<String> remarks,
             List<String> possibleRisks,
-            @Nullable String title) {
-        List<String> risks = new ArrayList<>(facts.risks());
-        risks.addAll(possibleRisks);
-        if (facts.access().stream()
-                .filter(one -> one.condition() != AccessChange.Condition.HOST || facts.kind() == Kind.REMOVE)
+            boolean needsPruning,
+            Set<String> caveats) {
+
+        public static Notes of(String... remarks) {
+            return new Notes(null, List.of(remarks), List.of(), false, Set.of());
+        }
+    }
+
+    /** The difference gets the handlers and all risks of the step. */
+    static DiffStep of(
+            Difference difference,
+            StepSummary summary,
+            Function<Difference.Detail, ChangeSummary> meaning,
+            List<StepSummary> handlers,
+            Notes notes) {
+        List<String> risks = new ArrayList<>(summary.risks());
+        risks.addAll(notes.possibleRisks());
+        handlers.forEach(handler -> risks.addAll(handler.risks()));
+        if (summary.access().stream()
+                .filter(one -> one.condition() != AccessChange.Condition.HOST || summary.kind() == Kind.REMOVE)
                 .anyMatch(one -> one.effect() == Effect.ENDS
                         && one.way() != Access.Way.PORT
                         && one.way() != Access.Way.OTHER_PORTS)) {
             risks.add(Messages.text("ResourceComparison.access"));
         }
+        List<String> names = handlers.stream()
+                .map(one -> one.module().equals(summary.module()) ? one.name() : one.module() + "/" + one.name())
+                .toList();
         return new DiffStep(
-                DifferenceCopies.withEffects(difference, handlers, risks),
-                facts,
-                handlers.stream()
-                        .map(name -> StepFacts.handler(facts.module(), name).with(facts.certainty(), facts.after()))
+                DifferenceCopies.withEffects(difference, names, risks),
+                summary,
+                difference.details().stream()
+                        .map(one -> ChangeRow.of(one.what(), one.from(), one.to(), one.diff(), meaning.apply(one)))
                         .toList(),
-                remarks,
-                possibleRisks,
-                title,
-                false,
-                Set.of(),
+                handlers.stream()
+                        .map(one -> one.with(summary.certainty(), summary.after()))
+                        .toList(),
+                notes,
                 Scope.OWN,
                 true);
     }
 
-    DiffStep with(Difference other) {
-        return new DiffStep(
-                other, facts, handlers, remarks, possibleRisks, title, needsPruning, caveats, scope, listed);
+    DiffStep with(Difference other, StepSummary itsSummary) {
+        return new DiffStep(other, itsSummary, changes, handlers, notes, scope, listed);
     }
 
-    DiffStep with(StepFacts other) {
-        return new DiffStep(
-                difference, other, handlers, remarks, possibleRisks, title, needsPruning, caveats, scope, listed);
-    }
-
-    DiffStep in(Scope other) {
-        return new DiffStep(
-                difference, facts, handlers, remarks, possibleRisks, title, needsPruning, caveats, other, listed);
-    }
-
-    DiffStep withHandlers(List<StepFacts> others) {
-        return new DiffStep(
-                difference, facts, others, remarks, possibleRisks, title, needsPruning, caveats, scope, listed);
-    }
-
-    DiffStep withRemark(String remark) {
-        return new DiffStep(
-                difference,
-                facts,
-                handlers,
-                List.of(remark),
-                possibleRisks,
-                title,
-                needsPruning,
-                caveats,
-                scope,
-                listed);
-    }
-
-    DiffStep ifPruned(boolean only, Set<String> unless) {
-        return new DiffStep(difference, facts, handlers, remarks, possibleRisks, title, only, unless, scope, listed);
+    DiffStep in(Scope other, List<StepSummary> itsHandlers) {
+        return new DiffStep(difference, summary, changes, itsHandlers, notes, other, listed);
     }
 
     DiffStep unlisted() {
+        return new DiffStep(difference, summary, changes, handlers, notes, scope, false);
+    }
+
+    /** Changes all its texts, for example to mask a password where no name gives it away. */
+    DiffStep masked(UnaryOperator<String> mask) {
+        List<ChangeRow> masked = changes.stream().map(one -> one.masked(mask)).toList();
+        List<Difference.Detail> details = masked.stream()
+                .map(one -> new Difference.Detail(one.what(), one.from(), one.to(), one.diff()))
+                .toList();
         return new DiffStep(
-                difference, facts, handlers, remarks, possibleRisks, title, needsPruning, caveats, scope, false);
+                DifferenceCopies.withDetails(difference, details),
+                summary.masked(mask),
+                masked,
+                handlers,
+                notes,
+                scope,
+                listed);
     }
 }

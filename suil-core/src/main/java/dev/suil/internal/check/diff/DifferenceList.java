@@ -22,10 +22,16 @@ public final class DifferenceList extends AbstractList<Difference> {
     private final List<DiffStep> steps;
     private final Map<String, NodeGroup> groups;
     private final Set<Problem> newWarnings;
+    private final List<Problem> refusals;
     private final List<Difference> differences;
 
-    /** @param newWarnings the warnings that are about the new workspace */
-    DifferenceList(List<DiffStep> steps, Map<String, NodeGroup> groups, Set<Problem> newWarnings) {
+    /**
+     * @param newWarnings the warnings that are about the new workspace
+     * @param refusals those warnings that are errors for {@code validate}
+     */
+    DifferenceList(
+            List<DiffStep> steps, Map<String, NodeGroup> groups, Set<Problem> newWarnings, List<Problem> refusals) {
+        this.refusals = refusals;
         this.steps = List.copyOf(steps);
         this.groups = groups;
         this.newWarnings = newWarnings;
@@ -70,21 +76,27 @@ public final class DifferenceList extends AbstractList<Difference> {
         return newWarnings.contains(warning);
     }
 
+    public List<Problem> refusals() {
+        return refusals;
+    }
+
     /** Returns a copy in which nothing is certain. */
     public DifferenceList doubted(String reason) {
         return new DifferenceList(
                 steps.stream()
-                        .map(step -> step.with(DifferenceCopies.doubted(step.difference(), reason))
-                                .with(step.facts()
+                        .map(step -> step.with(
+                                DifferenceCopies.doubted(step.difference(), reason),
+                                step.summary()
                                         .with(StepInfo.Certainty.UNDECIDED, null)
                                         .withDangers(
-                                                step.facts().access().stream()
+                                                step.summary().access().stream()
                                                         .map(one -> one.dependingOn(AccessChange.Condition.HOST))
                                                         .toList(),
-                                                step.facts().risks())))
+                                                step.summary().risks())))
                         .toList(),
                 groups,
-                newWarnings);
+                newWarnings,
+                refusals);
     }
 
     @Override

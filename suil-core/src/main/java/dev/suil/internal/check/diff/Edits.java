@@ -30,6 +30,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -224,19 +225,43 @@ final class Edits {
                         .anyMatch(edit -> place.line() == 0 || !edit.place().old() && edit.covers(place.line()));
     }
 
-    /** Whether the commit has written a file of the module's code. */
-    boolean touches(ModuleCode module) {
-        return touched.computeIfAbsent(module, any -> {
-            ModuleFolder folder = module.folder();
-            try {
-                return folder != null
-                        && !folder.ready()
-                        && paths(folder, folder, false).stream()
-                                .anyMatch(path -> touches(folder.place(path)) && !UncomparedFolders.isIn(folder, path));
-            } catch (IOException e) {
-                return true;
-            }
-        });
+    /** Whether the commit has written one of the files of a module that these reads name. */
+    boolean touchesFiles(ModuleCode module, Set<String> reads) {
+        ModuleFolder folder = module.folder();
+        return folder != null
+                && reads.stream()
+                        .filter(read -> read.startsWith("/files/") || read.startsWith("/templates/"))
+                        .map(read -> read.substring(1, read.length() - 1))
+                        .anyMatch(path -> touches(folder.place(path)) && !UncomparedFolders.isIn(folder, path));
+    }
+
+    /** Accepts the subjects whose item or files the commit has written. Other code of the module counts for all. */
+    Predicate<String> written(ModuleCode module, Traces traces) {
+        ModuleFolder folder = module.folder();
+        if (folder == null || folder.ready()) {
+            return any -> false;
+        }
+        LayerEdits code = layer(folder.place(ModuleFolder.YAML).file());
+        Set<String> items = code.changes().stream()
+                .filter(change -> !change.place().old())
+                .map(change -> code.item(change.place().line(), false))
+                .collect(Collectors.toSet());
+        boolean all =
+                items.contains(LayerEdits.ITEMS) || touched.computeIfAbsent(module, any -> touchesOtherCode(folder));
+        return subject -> all
+                || touchesFiles(module, traces.reads(subject))
+                || traces.readsAndItems(subject, code).stream()
+                        .anyMatch(read -> items.stream().anyMatch(read::startsWith));
+    }
+
+    private boolean touchesOtherCode(ModuleFolder folder) {
+        try {
+            return folder.code().stream()
+                    .anyMatch(path ->
+                            !path.matches("module\\.ya?ml|(files|templates)/.*") && touches(folder.place(path)));
+        } catch (IOException e) {
+            return true;
+        }
     }
 
     LayerEdits layer(String path) {

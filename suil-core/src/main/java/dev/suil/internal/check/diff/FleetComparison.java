@@ -1,6 +1,7 @@
 package dev.suil.internal.check.diff;
 
 import dev.suil.Node;
+import dev.suil.OpenWorkspace.Checked;
 import dev.suil.OsFacts;
 import dev.suil.Run;
 import dev.suil.SuilException;
@@ -21,6 +22,7 @@ import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,6 +34,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -57,6 +60,9 @@ public final class FleetComparison {
     private final Map<String, NodeGroup> groups = new ConcurrentHashMap<>();
     /** The warnings about the order of handlers, by node. */
     private final Map<String, List<Problem>> disorder = new ConcurrentSkipListMap<>();
+
+    /** The first node with each set of conflicts between its declarations. */
+    private final Map<List<Problem>, String> suspects = new ConcurrentHashMap<>();
 
     private volatile @Nullable Boolean fleetChanged;
 
@@ -117,12 +123,13 @@ public final class FleetComparison {
             }
         }
         List<DiffStep> steps = new ArrayList<>();
-        joined.forEach((step, where) ->
-                steps.add(step.with(DifferenceCopies.placed(step.difference(), where.causes(), where.nodes()))));
+        joined.forEach((step, where) -> steps.add(
+                step.with(DifferenceCopies.placed(step.difference(), where.causes(), where.nodes()), step.summary())));
         steps.sort(Comparator.comparing(DiffStep::difference, DifferenceList.order()));
         modules.problems(problems, oldProblems);
         Set<Problem> ofNew = new LinkedHashSet<>(ModuleMistakes.ofLabels(after.directory(), after::loaded));
-        after.warnings(sample(steps)).stream()
+        Checked validated = after.validate(sample(steps));
+        validated.warnings().stream()
                 .filter(warning -> edits.touches(warning.place()) || edits.touches(warning.other()))
                 // An error at the same place says more, as validate has it.
                 .filter(warning ->
@@ -135,21 +142,37 @@ public final class FleetComparison {
         ofNew.addAll(uncompared.warnings());
         List<Problem> warnings = new ArrayList<>(oldProblems.list());
         warnings.addAll(ofNew);
-        return new WorkspaceDiff(all.size(), new DifferenceList(steps, groups, ofNew), problems.list(), warnings);
+        Set<String> changed = new HashSet<>(suspects.values());
+        steps.forEach(step -> changed.addAll(step.difference().nodes()));
+        // The sample finds an error. All nodes say who has it.
+        List<Problem> refusals = (validated.problems().isEmpty() ? validated : after.validate(changed))
+                .problems().stream()
+                        .filter(error -> edits.touches(error.place()) || changed.contains(error.node()))
+                        .filter(error -> problems.list().stream()
+                                .noneMatch(known -> Objects.equals(known.place(), error.place())))
+                        .toList();
+        warnings.addAll(refusals);
+        return new WorkspaceDiff(
+                all.size(), new DifferenceList(steps, groups, ofNew, refusals), problems.list(), warnings);
     }
 
-    /** One node of each step. Declaring their modules finds the warnings about the edited items. */
-    private static Set<String> sample(List<DiffStep> steps) {
-        Map<List<?>, String> first = new HashMap<>();
-        steps.forEach(step -> first.putIfAbsent(
-                List.of(step.facts().module(), step.difference().causes()),
-                step.difference().nodes().get(0)));
+    /** The nodes that {@code validate} gets: one for each edit in each role, and one for each set of conflicts. */
+    private Set<String> sample(List<DiffStep> steps) {
+        Map<Object, String> first = new HashMap<>(suspects);
+        steps.forEach(step -> step.difference()
+                .nodes()
+                .forEach(node -> first.putIfAbsent(
+                        List.of(
+                                step.summary().module(),
+                                step.difference().causes(),
+                                Optional.ofNullable(groups.get(node))),
+                        node)));
         return Set.copyOf(first.values());
     }
 
     private void join(DiffStep step, String node) {
         Joined where = joined.computeIfAbsent(
-                step.with(DifferenceCopies.placed(step.difference(), List.of(), List.of())),
+                step.with(DifferenceCopies.placed(step.difference(), List.of(), List.of()), step.summary()),
                 any -> new Joined(new LinkedHashSet<>(), new TreeSet<>()));
         where.causes().addAll(step.difference().causes());
         where.nodes().add(node);
@@ -209,7 +232,6 @@ public final class FleetComparison {
         Supplier<SavedFacts> facts = () ->
                 Objects.requireNonNull(read.updateAndGet(known -> known == null ? after.facts(now.name()) : known));
         List<ModuleComparison.Result> results = new ArrayList<>();
-        Map<String, ComparedModule> compared = new HashMap<>();
         for (String module : names) {
             modules.of(
                             module,
@@ -218,15 +240,17 @@ public final class FleetComparison {
                             facts,
                             after.assumedPath(now.name()),
                             this::isFleetChanged)
-                    .ifPresent(result -> {
-                        results.add(result);
-                        compared.put(module, result.module());
-                    });
+                    .ifPresent(results::add);
         }
-        BothRevisions both = new BothRevisions(
-                now, was, is, compared, (module, input) -> modules.rendered(module, input, facts.get()));
-        List<DiffStep> found = new ArrayList<>(NodeForecast.of(results, both, edits));
-        disorder.put(now.name(), NodeForecast.warnings(found, both));
+        List<DiffStep> found = new ArrayList<>();
+        if (!results.isEmpty()) {
+            BothRevisions both = modules.both(now, was, is, results, facts.get());
+            found.addAll(NodeForecast.of(results, both, edits));
+            disorder.put(now.name(), NodeForecast.warnings(found, both));
+            if (!both.now.problems().isEmpty()) {
+                suspects.merge(both.now.problems(), now.name(), BinaryOperator.minBy(String::compareTo));
+            }
+        }
         was.keySet()
                 .forEach(module ->
                         reasked.of(now, module).forEach(one -> found.add(OtherSteps.ofWholeModule(one, false))));

@@ -2,10 +2,10 @@ package dev.suil.internal.check.diff;
 
 import dev.suil.diff.Difference;
 import dev.suil.internal.declared.Desired;
-import dev.suil.internal.plan.StepDescriptions;
-import dev.suil.internal.resolve.Lazy;
+import dev.suil.internal.plan.StepSummaries;
 import dev.suil.internal.state.prune.AssumedLeftovers;
 import dev.suil.internal.step.AccessChange;
+import dev.suil.internal.step.StepSummary;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
@@ -17,11 +17,9 @@ import dev.suil.resource.Access;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -45,29 +43,24 @@ final class Losses {
             boolean needsPruning,
             List<AccessChange> access,
             List<Message> risks,
-            List<String> handlers,
+            List<String> possibleRisks,
+            List<StepSummary> handlers,
             List<AssumedLeftovers.Cleaner> cleaners,
             Set<String> caveats) {
 
         static final Loss NONE =
-                new Loss(false, List.of(), false, List.of(), List.of(), List.of(), List.of(), Set.of());
+                new Loss(false, List.of(), false, List.of(), List.of(), List.of(), List.of(), List.of(), Set.of());
     }
 
-    private final AssumedHost host = new AssumedHost();
+    private final AssumedHost host = new AssumedHost(Facts.none());
     private final Map<String, List<AssumedLeftovers.Fate>> fates = new HashMap<>();
-    private final Set<List<?>> given = new HashSet<>();
-    private final boolean prunes;
-    private final boolean adopts;
+    private final BothRevisions node;
 
-    /** The old declarations of the modules that the node no longer has. */
-    private final Set<DeclaredResource> ofDroppedModules = Collections.newSetFromMap(new IdentityHashMap<>());
-
-    /** The folders that archives have shared, also those of several modules. */
-    private final Lazy<SharedFolders> shared;
+    /** The access that each old declaration has given. */
+    private final Map<ResourceId, List<AccessChange>> given = new HashMap<>();
 
     Losses(List<ModuleComparison.Result> modules, BothRevisions node) {
-        this.shared = new Lazy<>(() -> new SharedFolders(List.of(
-                node.without("", true).map(BothRevisions.Owned::declared).toList())));
+        this.node = node;
         List<Desired> old = new ArrayList<>();
         for (ModuleComparison.Result result : modules) {
             ComparedModule module = result.module();
@@ -76,31 +69,18 @@ final class Losses {
                     .distinct()
                     .filter(subject -> !module.old(subject).isEmpty()
                             && AssumedLeftovers.losesClaims(module.old(subject), module.now(subject)))
-                    .flatMap(subject -> module.old(subject).stream())
-                    .map(this::named)
+                    .flatMap(subject -> node.old(module, subject).stream())
+                    .filter(item -> item.module().equals(module.name()))
+                    .map(item -> item.declared().with(item.planned()))
                     .toList();
-            if (!losing.isEmpty()) {
-                old.add(BothRevisions.desired(module.name(), module.before(), losing));
-                if (node.desired().stream().noneMatch(now -> now.module().equals(module.name()))) {
-                    ofDroppedModules.addAll(losing);
-                }
-            }
-            for (DeclaredResource one : losing) {
-                EditEffect.of(List.of(), one).access().forEach(access -> given.add(access.identity()));
-                host.apply(one.resource());
-            }
+            losing.forEach(one -> given.computeIfAbsent(one.resource().id(), id -> host.apply(one.resource())));
+            old.add(CombinedModules.desired(module.name(), module.before(), losing));
         }
-        this.prunes = !old.isEmpty() && DeploymentReader.prunes(node.node());
-        this.adopts = !old.isEmpty() && DeploymentReader.adoptsAccess(node.node());
-        if (!old.isEmpty()) {
-            AssumedLeftovers.of(old, node.desired(), Side.context(node.node()), this::answers)
+        if (!given.isEmpty()) {
+            AssumedLeftovers.of(old, node.now.desired(), Side.context(node.node), this::answers)
                     .forEach(fate -> fates.computeIfAbsent(fate.resource(), any -> new ArrayList<>())
                             .add(fate));
         }
-    }
-
-    private DeclaredResource named(DeclaredResource old) {
-        return SharedFolders.archive(old).isPresent() ? shared.get().named(old) : old;
     }
 
     /** A custom source may have no answer for an empty host. Its object then counts as unreadable. */
@@ -110,17 +90,24 @@ final class Losses {
                 .toList());
     }
 
-    /** Empty if the declarations of {@code subject} lose nothing that pruning would look at. */
-    Loss of(List<DeclaredResource> old, boolean undeclared) {
+    /** @param declarations the old ones of an object, in all modules */
+    Loss of(String module, List<CombinedModules.Item> declarations, boolean undeclared) {
+        List<CombinedModules.Item> old = declarations.stream()
+                .filter(item -> item.module().equals(module))
+                .toList();
         List<AssumedLeftovers.Fate> own = old.stream()
-                .map(this::named)
-                .map(one -> one.resource().id().toString())
+                .map(item -> item.planned().id().toString())
                 .distinct()
                 .flatMap(id -> fates.getOrDefault(id, List.of()).stream())
                 .toList();
         if (own.isEmpty()) {
             return Loss.NONE;
         }
+        List<AccessChange> all = declarations.stream()
+                .flatMap(item -> given.getOrDefault(item.planned().id(), List.of()).stream())
+                .filter(one -> one.effect() == Effect.BEGINS)
+                .map(one -> AccessChange.of(Effect.ENDS, one.way(), one.who(), one.what()))
+                .toList();
         Set<AccessChange> access = new LinkedHashSet<>();
         List<Message> risks = new ArrayList<>();
         Set<String> handlers = new LinkedHashSet<>();
@@ -129,30 +116,35 @@ final class Losses {
         boolean needsPruning = false;
         for (AssumedLeftovers.Fate fate : own) {
             Desired.Item step = fate.removal();
-            boolean conditional = !prunes && !fate.revoked();
+            boolean conditional = !DeploymentReader.prunes(node.node) && !fate.revoked();
             if (step != null || fate.stays() == null && (fate.clearedBy() != null || undeclared && !isKept(own))) {
                 goes = true;
                 needsPruning |= conditional;
-                List<AccessChange> ending = step == null ? ending(old) : List.of();
+                List<AccessChange> ending = step == null ? all : List.of();
                 Work work = step == null
                         ? null
                         : host.plan(step.applied(), Map.of()).orElse(null);
                 if (step != null && work != null) {
                     ending = PredictedAccess.of(step.applied(), host.before(step.applied()), work);
-                    StepDescriptions.risks(step.applied(), work.risks()).forEach(risks::add);
+                    StepSummaries.risks(step.applied(), work.risks()).forEach(risks::add);
                     handlers.addAll(step.declared().notifies());
                 } else if (fate.clearedBy() == null) {
-                    old.forEach(one -> handlers.addAll(one.notifies()));
+                    old.forEach(one -> handlers.addAll(one.declared().notifies()));
                 }
                 if (fate.clearedBy() == null) {
-                    ending.forEach(one -> caveat(one, old).ifPresent(caveats::add));
+                    ending.forEach(one -> caveat(one, module).ifPresent(caveats::add));
                 }
                 ending.stream()
-                        .filter(one -> one.way() != Access.Way.ACCOUNT || given.contains(one.identity()))
+                        .filter(one -> one.way() != Access.Way.ACCOUNT || all.contains(one))
                         .forEach(
                                 one -> access.add(conditional ? one.dependingOn(AccessChange.Condition.PRUNING) : one));
             }
         }
+        // Only a service that suil has started from its own unit file is sure to stop.
+        boolean mayBeFound = risks.stream().anyMatch(risk -> risk.is("UnitRemoval.risk"))
+                && old.get(0).planned().footprint().claims().stream()
+                        .noneMatch(claim -> claim.kind().equals("unit")
+                                && node.old.has("file /etc/systemd/system/" + claim.name()));
         return new Loss(
                 goes,
                 own.stream()
@@ -161,35 +153,29 @@ final class Losses {
                         .toList(),
                 needsPruning,
                 List.copyOf(access),
-                risks,
-                List.copyOf(handlers),
+                mayBeFound ? List.of() : risks,
+                mayBeFound ? risks.stream().map(Message::toString).toList() : List.of(),
+                handlers.stream()
+                        .map(name -> StepSummaries.handler(module, name))
+                        .toList(),
                 own.stream()
                         .flatMap(fate -> Stream.ofNullable(fate.clearedBy()))
                         .toList(),
                 caveats);
     }
 
-    private Optional<String> caveat(AccessChange ended, List<DeclaredResource> old) {
+    private Optional<String> caveat(AccessChange ended, String module) {
         if (ended.way() == Access.Way.PORT || ended.way() == Access.Way.OTHER_PORTS) {
             return Optional.empty();
-        } else if (!adopts) {
+        } else if (!DeploymentReader.adoptsAccess(node.node)) {
             return Optional.of(Messages.text("Losses.foundStays"));
         } else if (ended.way() == Access.Way.ACCOUNT) {
             return Optional.of(Messages.text("Losses.foundAccount"));
         }
-        return Optional.of(Messages.text("Losses.foundWaits")).filter(any -> ofDroppedModules.containsAll(old));
+        return Optional.of(Messages.text("Losses.foundWaits")).filter(any -> !node.is.containsKey(module));
     }
 
     private static boolean isKept(List<AssumedLeftovers.Fate> parts) {
         return parts.stream().anyMatch(fate -> fate.stays() != null || fate.removal() != null);
-    }
-
-    /** All access that the old declarations gave. */
-    private static List<AccessChange> ending(List<DeclaredResource> old) {
-        return old.stream()
-                .flatMap(one -> EditEffect.of(List.of(), one).access().stream())
-                .filter(one -> one.effect() == Effect.BEGINS)
-                .map(one -> AccessChange.of(Effect.ENDS, one.way(), one.who(), one.what()))
-                .toList();
     }
 }

@@ -13,6 +13,7 @@ import dev.suil.internal.check.SavedFacts;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleFolder;
+import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.support.data.BareWords;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.problem.ProblemCollector;
@@ -20,6 +21,8 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.template.RecordedReads;
 import dev.suil.problem.Problem;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,12 +41,15 @@ final class ModuleComparison {
     /** How many results are kept for other nodes. */
     private static final int KEPT = 256;
 
+    private static final int KEPT_NODES = 32;
+
     private final Edits edits;
     private final UnseenInput unseen;
     private final UncomparedFolders uncompared;
 
     private final Map<List<Object>, Shared<Outcome>> outcomes = new ConcurrentHashMap<>();
     private final Map<List<Object>, Shared<Rendered>> renderings = new ConcurrentHashMap<>();
+    private final Map<List<Object>, Lazy<CombinedModules>> combinations = new ConcurrentHashMap<>();
     private final Map<String, List<Problem>> problems = new ConcurrentSkipListMap<>();
     private final Map<String, List<Problem>> oldProblems = new ConcurrentSkipListMap<>();
     private @Nullable List<Edits.Edit> elsewhere;
@@ -277,14 +283,43 @@ final class ModuleComparison {
         oldProblems.values().forEach(old::addAll);
     }
 
-    /** What a module declares, for a removal that needs to know the whole node. */
-    Rendered rendered(String module, Input input, SavedFacts facts) {
-        return shared(
-                renderings,
-                input.key(),
-                reads -> reads.values(input.node(), module, facts),
-                () -> input.render(facts),
-                NodeReads::of);
+    /** What all modules of a node declare in both revisions. Those without a difference are the same in both. */
+    BothRevisions both(
+            Node node, Map<String, Input> was, Map<String, Input> is, List<Result> results, SavedFacts facts) {
+        Map<String, ComparedModule> compared = new HashMap<>();
+        results.forEach(result -> compared.put(result.module().name(), result.module()));
+        Map<String, Rendered> after = new LinkedHashMap<>();
+        is.forEach((name, input) -> after.put(
+                name,
+                compared.containsKey(name)
+                        ? compared.get(name).after()
+                        : shared(
+                                renderings,
+                                input.key(),
+                                reads -> reads.values(node, name, facts),
+                                () -> input.render(facts),
+                                NodeReads::of)));
+        Map<String, Rendered> before = new LinkedHashMap<>();
+        was.keySet()
+                .forEach(name -> before.put(
+                        name,
+                        compared.containsKey(name)
+                                ? compared.get(name).before()
+                                : after.getOrDefault(name, Rendered.NOTHING)));
+        return new BothRevisions(node, was, is, combined(before), combined(after));
+    }
+
+    /** Each rendering has its own reads, which are equal only to themselves. */
+    private CombinedModules combined(Map<String, Rendered> modules) {
+        if (combinations.size() >= KEPT_NODES) {
+            combinations.clear();
+        }
+        List<Object> key = List.of(
+                List.copyOf(modules.keySet()),
+                modules.values().stream().map(Rendered::reads).toList());
+        return combinations
+                .computeIfAbsent(key, any -> new Lazy<>(() -> new CombinedModules(modules)))
+                .get();
     }
 
     /** @param readBy returns null for a result that must not be shared */
@@ -335,12 +370,12 @@ final class ModuleComparison {
         Rendered was = old == null ? Rendered.NOTHING : old.render(facts);
         Rendered is = now == null ? Rendered.NOTHING : now.render(facts);
         SharedFolders folders = new SharedFolders(List.of(was.possible(), is.possible()));
-        Rendered before = folders.named(was);
-        Rendered after = folders.named(is);
+        Rendered before = CopiedFiles.asSynced(folders.named(was), is);
+        Rendered after = CopiedFiles.asSynced(folders.named(is), was);
         uncompared.add((old == null ? any : old).code(), before);
         uncompared.add(any.code(), after);
         LoadedModule loaded = any.code().loaded();
-        ComparedModule compared = new ComparedModule(module, loaded != null && loaded.isReady(), before, after);
+        ComparedModule compared = ComparedModule.of(module, loaded != null && loaded.isReady(), before, after);
         Traces traces = compared.traces();
         boolean wasBroken =
                 !before.problems().isEmpty() || (old != null && old.code().broken());
@@ -367,7 +402,8 @@ final class ModuleComparison {
         return new Outcome(
                 wasBroken || from == null || to == null
                         ? List.of()
-                        : traces.judge(module, new ResourceComparison(module, compared.isReady()).of(from, to)),
+                        : traces.judge(
+                                module, new ResourceComparison(module, compared.isReady()).of(compared, from, to)),
                 doubt,
                 compared);
     }

@@ -14,7 +14,7 @@ import dev.suil.diff.Difference;
 import dev.suil.internal.resolve.NodeCommand;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.secret.Redactor;
-import dev.suil.internal.step.ChangeFacts;
+import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.ListChange;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.CommonFile;
@@ -77,25 +77,32 @@ record NodeSettings(Side before, Side after, Edits edits) {
                     .ifPresent(values ->
                             values.difference().details().forEach(one -> typed.add("deployment." + one.what())));
         }
-        DiffStep step = OtherSteps.ofNode(difference, detail -> {
-            String what = detail.what();
-            return what.equals("modules") && now != null
-                    ? new ChangeFacts(
-                                    List.of(),
-                                    ListChange.between(old == null ? List.of() : old.moduleNames(), now.moduleNames()))
-                            .with(ChangeFacts.Trait.IMPLIED, isNew)
-                    : ChangeFacts.PLAIN
-                            .with(ChangeFacts.Trait.IMPLIED, isNew && what.equals("role"))
-                            .with(
-                                    ChangeFacts.Trait.BOOKKEEPING,
-                                    isNew
-                                            && (what.startsWith("deployment.")
-                                                    ? !typed.contains(what)
-                                                    : what.equals("phase") && "main".equals(detail.to())));
-        });
-        return isNew && now != null
-                ? step.withRemark(Messages.text("NodeSettings.role", now.role(), String.join(", ", now.moduleNames())))
-                : step;
+        DiffStep.Notes notes = isNew && now != null
+                ? DiffStep.Notes.of(
+                        Messages.text("NodeSettings.role", now.role(), String.join(", ", now.moduleNames())))
+                : difference.kind() == Difference.Kind.REMOVED
+                        ? DiffStep.Notes.of(Messages.text("OtherSteps.nodeGone"))
+                        : DiffStep.Notes.of();
+        return OtherSteps.ofNode(
+                difference,
+                detail -> {
+                    String what = detail.what();
+                    return what.equals("modules") && now != null
+                            ? new ChangeSummary(
+                                            List.of(),
+                                            ListChange.between(
+                                                    old == null ? List.of() : old.moduleNames(), now.moduleNames()))
+                                    .with(ChangeSummary.Trait.IMPLIED, isNew)
+                            : ChangeSummary.PLAIN
+                                    .with(ChangeSummary.Trait.IMPLIED, isNew && what.equals("role"))
+                                    .with(
+                                            ChangeSummary.Trait.BOOKKEEPING,
+                                            isNew
+                                                    && (what.startsWith("deployment.")
+                                                            ? !typed.contains(what)
+                                                            : what.equals("phase") && "main".equals(detail.to())));
+                },
+                notes);
     }
 
     private static boolean isHidden(String key) {

@@ -3,7 +3,7 @@ package dev.suil.internal.check.diff;
 import dev.suil.diff.Difference;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.module.config.ItemFields;
-import dev.suil.internal.plan.StepDescriptions;
+import dev.suil.internal.plan.StepSummaries;
 import dev.suil.internal.types.base.RunHandlers;
 import dev.suil.internal.types.packages.PackageResource;
 import dev.suil.internal.types.prepared.PreparedResource;
@@ -19,7 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,14 +29,10 @@ record ResourceComparison(String module, boolean ready) {
 
     static final List<Difference.Detail> UNDECLARED = List.of(new Difference.Detail("declared", "yes", "no", null));
 
-    List<Difference> of(Declarations before, Declarations after) {
-        Map<String, List<DeclaredResource>> old = byName(before);
-        Map<String, List<DeclaredResource>> named = byName(after);
-        EditsWithoutEffect.pairCommands(old, named);
+    List<Difference> of(ComparedModule compared, Declarations before, Declarations after) {
         List<Difference> differences = new ArrayList<>();
-
-        named.forEach((name, now) -> {
-            List<DeclaredResource> was = new ArrayList<>(Objects.requireNonNullElse(old.remove(name), List.of()));
+        compared.now().forEach((name, now) -> {
+            List<DeclaredResource> was = new ArrayList<>(compared.old(name));
             List<DeclaredResource> is = new ArrayList<>();
             // A module can declare one object several times.
             for (DeclaredResource one : now) {
@@ -52,7 +47,11 @@ record ResourceComparison(String module, boolean ready) {
                                 : List.of(removed(was.get(i), Difference.Kind.CHANGED)));
             }
         });
-        old.values().forEach(gone -> differences.add(removed(gone.get(0), Difference.Kind.REMOVED)));
+        compared.old().forEach((name, gone) -> {
+            if (compared.now(name).isEmpty()) {
+                differences.add(removed(gone.get(0), Difference.Kind.REMOVED));
+            }
+        });
         List<Difference.Detail> order =
                 ResourceFields.details(Map.of("order", order(before, after)), Map.of("order", order(after, before)));
         if (!order.isEmpty()) {
@@ -140,7 +139,8 @@ record ResourceComparison(String module, boolean ready) {
                         && keys(one).equals(keys(other));
     }
 
-    private static boolean isKnown(DeclaredResource declared) {
+    /** A file takes its content as it is, also with unknown parts. A type is built without its other unknown fields. */
+    static boolean isKnown(DeclaredResource declared) {
         return declared.fields() instanceof ItemFields
                 || ResourceFields.of(declared).values().stream().noneMatch(UnknownField.class::isInstance);
     }
@@ -166,19 +166,21 @@ record ResourceComparison(String module, boolean ready) {
         return false;
     }
 
+    static Map<String, List<DeclaredResource>> byName(List<DeclaredResource> declared) {
+        return singles(declared).stream()
+                .filter(one -> !(one.resource() instanceof RunHandlers))
+                .collect(Collectors.groupingBy(
+                        one -> one.resource().id().toString(), LinkedHashMap::new, Collectors.toList()));
+    }
+
     /** Each package counts alone, so that a longer list is no removal of the shorter one. */
-    static Map<String, List<DeclaredResource>> byName(Declarations declarations) {
-        Map<String, List<DeclaredResource>> byName = new LinkedHashMap<>();
-        for (DeclaredResource declared : declarations.resources()) {
-            Stream<DeclaredResource> single = declared.resource() instanceof PackageResource all
-                            && all.names().size() > 1
-                    ? all.names().stream().map(name -> single(declared, all, name))
-                    : Stream.of(declared);
-            single.filter(one -> !(one.resource() instanceof RunHandlers))
-                    .forEach(one -> byName.computeIfAbsent(one.resource().id().toString(), name -> new ArrayList<>())
-                            .add(one));
-        }
-        return byName;
+    static List<DeclaredResource> singles(List<DeclaredResource> declared) {
+        return declared.stream()
+                .flatMap(one -> one.resource() instanceof PackageResource all
+                                && all.names().size() > 1
+                        ? all.names().stream().map(name -> single(one, all, name))
+                        : Stream.of(one))
+                .toList();
     }
 
     private static DeclaredResource single(DeclaredResource declared, PackageResource all, String name) {
@@ -188,9 +190,9 @@ record ResourceComparison(String module, boolean ready) {
                 .withFields(fields);
     }
 
-    private List<Difference> changed(@Nullable DeclaredResource before, DeclaredResource after) {
+    List<Difference> changed(@Nullable DeclaredResource before, DeclaredResource after) {
         ResourceId id = after.resource().id();
-        boolean goes = StepDescriptions.isAbsent(after) && (before == null || !StepDescriptions.isAbsent(before));
+        boolean goes = StepSummaries.isAbsent(after) && (before == null || !StepSummaries.isAbsent(before));
         Map<String, Object> old = before == null ? new HashMap<>() : ResourceFields.of(before);
         Map<String, Object> now = ResourceFields.of(after);
         List<Difference.Detail> details = new ArrayList<>();
@@ -226,7 +228,7 @@ record ResourceComparison(String module, boolean ready) {
     /** What only made sure that an object is absent, or checked something, leaves nothing behind. */
     private Difference removed(DeclaredResource before, Difference.Kind kind) {
         boolean leaves = kind == Difference.Kind.REMOVED
-                && !StepDescriptions.isAbsent(before)
+                && !StepSummaries.isAbsent(before)
                 && !(before.resource() instanceof Remark);
         return difference(
                 leaves ? kind : Difference.Kind.CHANGED,

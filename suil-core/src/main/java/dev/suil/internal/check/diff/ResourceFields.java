@@ -57,6 +57,13 @@ final class ResourceFields {
                 : List.of();
     }
 
+    /** Gives a directory without {@code sync} the field by which a synced one is compared. */
+    static DeclaredResource withFiles(DeclaredResource directory, SourceTree files) {
+        Map<String, Object> fields = new LinkedHashMap<>(directory.fields());
+        fields.put(FILES, new Copied(directory.resource().id().name(), files));
+        return directory.withFields(fields);
+    }
+
     private static Difference.Detail detail(StepChange change) {
         Change view = change.view();
         if (view instanceof Change.Attribute paths) {

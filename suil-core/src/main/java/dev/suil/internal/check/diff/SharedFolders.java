@@ -1,20 +1,16 @@
 package dev.suil.internal.check.diff;
 
 import dev.suil.internal.check.Rendered;
-import dev.suil.internal.declared.Declarations;
-import dev.suil.internal.module.OfflineHost;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.source.ArchivePart;
 import dev.suil.internal.types.source.ArchiveResource;
 import dev.suil.resource.DeclaredResource;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Gives the archives that share a folder the ids that they have in a run, so that each is compared with itself. */
@@ -39,13 +35,13 @@ final class SharedFolders {
         }
     }
 
-    static Optional<ArchiveResource> archive(DeclaredResource declared) {
+    private static Optional<ArchiveResource> archive(DeclaredResource declared) {
         return BuiltInResource.innermost(declared.resource()) instanceof ArchiveResource archive
                 ? Optional.of(archive)
                 : Optional.empty();
     }
 
-    DeclaredResource named(DeclaredResource declared) {
+    private DeclaredResource named(DeclaredResource declared) {
         ArchiveResource archive = archive(declared).orElse(null);
         Set<ArchivePart> all = archive == null ? null : parts.get(archive.path());
         return archive == null || all == null
@@ -55,17 +51,6 @@ final class SharedFolders {
     }
 
     Rendered named(Rendered module) {
-        Declarations declared = module.declarations();
-        if (declared == null || parts.isEmpty()) {
-            return module;
-        }
-        // A trace knows its resources by their identity.
-        IdentityHashMap<DeclaredResource, DeclaredResource> named = new IdentityHashMap<>();
-        UnaryOperator<DeclaredResource> once = one -> named.computeIfAbsent(one, this::named);
-        OfflineHost host = module.host().replacing(once);
-        return new Rendered(
-                new Declarations(declared.resources().stream().map(once).toList(), declared.handlers()),
-                host,
-                module.problems());
+        return parts.isEmpty() ? module : module.replacing(this::named);
     }
 }

@@ -2,6 +2,7 @@ package dev.suil.internal.check.diff;
 
 import dev.suil.Directory;
 import dev.suil.Node;
+import dev.suil.OpenWorkspace.Checked;
 import dev.suil.OsFacts;
 import dev.suil.Run;
 import dev.suil.data.Entries;
@@ -94,9 +95,9 @@ public final class Side {
         return loaded.problems();
     }
 
-    /** The warnings of {@code validate}. Only the modules of these nodes are declared. */
-    List<Problem> warnings(Set<String> nodes) {
-        return WholeWorkspace.warnings(workspace, nodes, correct);
+    /** What {@code validate} finds. Only the modules of these nodes are declared. */
+    Checked validate(Set<String> nodes) {
+        return WholeWorkspace.check(workspace, nodes, correct);
     }
 
     synchronized Directory everyNode() {

@@ -2,7 +2,6 @@ package dev.suil.internal.check.diff;
 
 import dev.suil.diff.Difference;
 import dev.suil.internal.check.Rendered;
-import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.module.OfflineHost;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.template.Unknown;
@@ -66,8 +65,7 @@ final class Traces {
         for (OfflineHost.Trace trace : rendered.host().traces()) {
             Set<String> subjects = trace.handler() != null
                     ? Set.of("handler " + trace.handler())
-                    : ResourceComparison.byName(new Declarations(trace.resources(), Map.of()))
-                            .keySet();
+                    : ResourceComparison.byName(trace.resources()).keySet();
             subjects.forEach(subject ->
                     traces.computeIfAbsent(subject, any -> new ArrayList<>()).add(trace));
         }

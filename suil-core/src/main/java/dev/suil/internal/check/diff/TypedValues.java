@@ -10,10 +10,10 @@ import dev.suil.data.Value;
 import dev.suil.diff.Difference;
 import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.secret.Redactor;
-import dev.suil.internal.step.ChangeFacts;
+import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.ListChange;
-import dev.suil.internal.step.StepFacts;
 import dev.suil.internal.step.StepRole;
+import dev.suil.internal.step.StepSummary;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.StepInfo.Kind;
 import java.util.ArrayList;
@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -39,7 +40,7 @@ record TypedValues(Edits edits) {
         Map<String, List<Value>> now = new LinkedHashMap<>();
         leaves("", after, now);
         List<Difference.Detail> details = new ArrayList<>();
-        List<ChangeFacts> changes = new ArrayList<>();
+        Map<String, ChangeSummary> changes = new HashMap<>();
         Set<Difference.Cause> places = new LinkedHashSet<>();
         List<String> risks = new ArrayList<>();
         now.forEach((key, values) -> {
@@ -52,7 +53,7 @@ record TypedValues(Edits edits) {
                 List<String> texts =
                         typed.stream().map(value -> shown(key, value)).toList();
                 details.add(detail(key, String.join(", ", texts)));
-                changes.add(new ChangeFacts(List.of(), new ListChange(texts, List.of())));
+                changes.put(key, new ChangeSummary(List.of(), new ListChange(texts, List.of())));
                 places.add(new Difference.Cause(place.file(), place.line(), false));
                 if (texts.stream().anyMatch(text -> text.contains(PlainSecretMask.MARK))) {
                     risks.add(Messages.text(
@@ -60,11 +61,11 @@ record TypedValues(Edits edits) {
                 }
             }
         });
-        StepFacts facts = StepFacts.of(module, "settings", "", Kind.NONE, StepRole.VALUES);
+        StepSummary summary = StepSummary.of(module, "settings", "", Kind.NONE, StepRole.VALUES);
         Difference difference = new Difference(
                 Difference.Kind.CHANGED,
                 module,
-                facts.subject(),
+                summary.subject(),
                 details,
                 List.of(),
                 null,
@@ -73,7 +74,12 @@ record TypedValues(Edits edits) {
                 List.of());
         return details.isEmpty()
                 ? Optional.empty()
-                : Optional.of(DiffStep.of(difference, facts.withChanges(changes).withDangers(List.of(), risks))
+                : Optional.of(DiffStep.of(
+                                difference,
+                                summary.withDangers(List.of(), risks),
+                                one -> Objects.requireNonNull(changes.get(one.what())),
+                                List.of(),
+                                DiffStep.Notes.of())
                         .unlisted());
     }
 
@@ -89,7 +95,7 @@ record TypedValues(Edits edits) {
 
     private static String shown(String key, Value value) {
         return value instanceof Scalar scalar
-                ? PlainSecretMask.of(key, DetailFacts.shortened(scalar.text()))
+                ? PlainSecretMask.of(key, DetailSummaries.shortened(scalar.text()))
                 : value instanceof Secret ? Redactor.MARK : "{}";
     }
 

@@ -125,6 +125,9 @@ public final class NodePlanner {
         questions.addAll(foresight.reads(first));
         AptForecast apt = new AptForecast(due, first);
         questions.addAll(apt.reads());
+        LostKeys keys = new LostKeys(changes, first, ledger);
+        questions.addAll(keys.reads());
+        questions.addAll(Disclosures.reads(due, first));
         Facts facts = questions.isEmpty() ? first : recorded.into(apt.shared(host.facts(questions)));
         if (apt.changesPlan(facts)
                 || !questions.isEmpty()
@@ -133,6 +136,11 @@ public final class NodePlanner {
                                         module -> !Remarks.risks(module, facts).equals(Remarks.risks(module, first)))) {
             plan = Planner.plan(wanted, parts, facts, pending, new OpenConditions());
         }
+        plan = new NodePlan(
+                PlanEdits.each(plan, step -> keys.withRisks(step, facts)),
+                plan.forgotten(),
+                plan.problems(),
+                plan.warnings());
         Set<String> secrets = declared.probe().memory().secrets();
         List<NodePlan.Leftover> rows = new ArrayList<>();
         listed.forEach(leftover -> rows.add(leftover.shown(secrets)));

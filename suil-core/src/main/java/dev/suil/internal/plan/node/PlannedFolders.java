@@ -5,21 +5,25 @@ import dev.suil.internal.declared.Desired;
 import dev.suil.internal.state.prune.Ledger;
 import dev.suil.internal.state.prune.PathsInUse;
 import dev.suil.internal.state.prune.Removing;
-import dev.suil.internal.step.FolderFacts;
-import dev.suil.internal.step.Step;
-import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.FolderSummary;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.PathFacts;
+import dev.suil.internal.types.base.Trees;
+import dev.suil.internal.types.file.DirectoryPurge;
 import dev.suil.internal.types.file.LinkResource;
 import dev.suil.plan.NodePlan;
+import dev.suil.plan.PlannedResource;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -32,22 +36,25 @@ public final class PlannedFolders {
 
     private PlannedFolders() {}
 
-    public static List<FolderFacts> of(NodePlanner.Result planned, Ledger ledger) {
-        Map<ResourceId, Step> steps = new HashMap<>();
-        planned.plan().resources().forEach(step -> steps.put(step.id(), Step.of(step)));
+    public static List<FolderSummary> of(NodePlanner.Result planned, Ledger ledger) {
+        Set<ResourceId> steps =
+                planned.plan().resources().stream().map(PlannedResource::id).collect(Collectors.toSet());
         if (steps.isEmpty() && planned.plan().leftovers().isEmpty()) {
             return List.of();
         }
         Map<String, List<String>> entries = new LinkedHashMap<>();
         Map<String, Integer> purged = new HashMap<>();
+        Map<ResourceId, Work> works = new HashMap<>();
+        planned.changes().forEach(change -> works.put(change.item().id(), change.work()));
         for (Desired module : planned.desired()) {
             for (CopiedFolder folder : CopiedFolder.in(module.resources())) {
                 folder.items().stream()
-                        .filter(item -> !Removing.is(item) && steps.containsKey(item.id()))
+                        .filter(item -> !Removing.is(item) && steps.contains(item.id()))
                         .map(item -> item.id().toString())
                         .forEach(entries.computeIfAbsent(folder.path(), any -> new ArrayList<>())::add);
-                Optional.ofNullable(steps.get(folder.directory().id()))
-                        .ifPresent(step -> purged.putIfAbsent(folder.path(), purged(folder.path(), step, ledger)));
+                Optional.ofNullable(works.get(folder.directory().id()))
+                        .ifPresent(work -> purged.putIfAbsent(
+                                folder.path(), purged(folder.path(), work, planned.facts(), ledger)));
             }
         }
         formerCopies(planned, entries.keySet()).forEach(path -> entries.putIfAbsent(path, List.of()));
@@ -62,7 +69,7 @@ public final class PlannedFolders {
             }
         }
         return entries.entrySet().stream()
-                .map(folder -> new FolderFacts(
+                .map(folder -> new FolderSummary(
                         folder.getKey(),
                         folder.getValue(),
                         leftovers.getOrDefault(folder.getKey(), List.of()),
@@ -90,12 +97,13 @@ public final class PlannedFolders {
                 .findFirst();
     }
 
-    private static int purged(String folder, Step step, Ledger ledger) {
-        List<String> paths = step.changes().stream()
-                .filter(change -> change.aspect() == StepChange.Aspect.REMOVAL)
-                .flatMap(change -> Stream.of(Objects.toString(change.from(), "").split(", ", -1)))
-                .map(name -> folder + "/" + name)
-                .toList();
+    private static int purged(String folder, Work work, Facts facts, Ledger ledger) {
+        Fact<Trees.Key, Trees.Entries> entries = DirectoryPurge.all(folder);
+        Set<String> paths = new HashSet<>();
+        if (work.predicted().get(entries) instanceof Trees.Entries left && left.settled()) {
+            paths.addAll(facts.get(entries).paths());
+            left.paths().forEach(paths::remove);
+        }
         if (paths.isEmpty()) {
             return 0;
         }

@@ -2,6 +2,8 @@ package dev.suil.internal.plan.node;
 
 import dev.suil.internal.plan.ContentDiff;
 import dev.suil.internal.secret.Redactor;
+import dev.suil.internal.step.Step;
+import dev.suil.internal.step.StepChange;
 import dev.suil.internal.support.problem.KeptCauses;
 import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.plan.NodePlan;
@@ -9,6 +11,8 @@ import dev.suil.plan.PlannedChange;
 import dev.suil.plan.PlannedResource;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Change;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -18,9 +22,9 @@ import java.util.Set;
  */
 record SafePlan(String node, Redactor redactor, Set<String> hadSecret) {
 
-    NodePlan of(NodePlan plan) {
+    NodePlan of(NodePlan plan, Disclosures files) {
         return new NodePlan(
-                PlanEdits.each(plan, this::of),
+                PlanEdits.each(plan, resource -> of(resource, files)),
                 plan.forgotten(),
                 plan.problems().stream().map(this::of).toList(),
                 plan.warnings().stream().map(this::of).toList(),
@@ -37,17 +41,14 @@ record SafePlan(String node, Redactor redactor, Set<String> hadSecret) {
                 OwnCode.masked(KeptCauses.of(problem), redactor::redact));
     }
 
-    private PlannedResource of(PlannedResource resource) {
+    private PlannedResource of(PlannedResource resource, Disclosures files) {
         boolean had = hadSecret.contains(resource.id().toString());
-        return new PlannedResource(
-                resource.declared(),
-                resource.changes().stream().map(change -> of(change, had)).toList(),
-                resource.operations(),
-                resource.with(),
-                resource.notifies(),
-                resource.undecided(),
-                resource.unsettles(),
-                resource.risks());
+        List<StepChange> changes = new ArrayList<>();
+        for (StepChange change : files.changes(resource)) {
+            PlannedChange safe = of(new PlannedChange(change.view(), change.secret()), had);
+            changes.add(StepChange.of(safe.change()).withSecret(safe.secret()).with(change.disclosure()));
+        }
+        return Step.of(resource).withChanges(changes).view();
     }
 
     /** The host may show a secret in a change that has none of its own, such as a line next to a password. */

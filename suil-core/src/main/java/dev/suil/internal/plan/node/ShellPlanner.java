@@ -120,7 +120,7 @@ public final class ShellPlanner {
                             Redactor.of(revealer.texts()),
                             OldSecrets.withNeighbours(
                                     probe.memory().secrets(), declared.desired(), plan, planned.facts()))
-                    .of(plan);
+                    .of(plan, new Disclosures(planned.facts(), probe.ledger()));
         } catch (SuilException e) {
             SafePlan safe = new SafePlan(name, Redactor.of(revealer.texts()), Set.of());
             throw e.getCause() == null

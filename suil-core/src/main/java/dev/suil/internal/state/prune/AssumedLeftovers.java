@@ -2,7 +2,6 @@ package dev.suil.internal.state.prune;
 
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.declared.Desired;
-import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
@@ -17,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What pruning would do on a host on which suil has created all that some old declarations claim. */
@@ -93,25 +91,15 @@ public final class AssumedLeftovers {
                 fates.add(new Fate(
                         entry.resource(),
                         steps.get(entry.key()),
-                        leftover == null ? null : whyItStays(leftover),
+                        // The assumed host has no past to prove anything.
+                        leftover == null || leftover.verdict().unproven()
+                                ? null
+                                : leftover.shown(Set.of()).reason(),
                         null,
                         revoked));
             }
         }
         return fates;
-    }
-
-    /** Null if the reason is only that the assumed host has no past. */
-    private static @Nullable String whyItStays(Leftover leftover) {
-        String why = leftover.shown(Set.of()).reason();
-        return Stream.of(
-                                "FileRemoval.noOriginal",
-                                "FileRemoval.changed",
-                                "Leftovers.unreadable",
-                                "PackageRemoval.cannotTell")
-                        .anyMatch(key -> Messages.text(key).equals(why))
-                ? null
-                : why;
     }
 
     private static Optional<Cleaner> cleaner(LedgerEntry entry, Removable removable, List<Desired> now) {

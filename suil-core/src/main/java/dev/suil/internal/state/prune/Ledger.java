@@ -160,6 +160,17 @@ public record Ledger(
         return true;
     }
 
+    /** The start of the digest of each file whose content suil is known to have written, by path. */
+    public Map<String, String> writtenFiles() {
+        Map<String, String> digests = new HashMap<>();
+        for (LedgerEntry entry : entries) {
+            if (entry.removal().kind().equals("file") && !entry.written().isEmpty()) {
+                digests.put(entry.removal().arguments().get(0), entry.written());
+            }
+        }
+        return digests;
+    }
+
     /** The revisions that declared any of the objects. */
     public Set<String> knownRevisions() {
         return entries.stream()

@@ -80,7 +80,7 @@ public record Removing(LedgerEntry entry, Removable removable, Past past) implem
                     .filter(note -> removable.exists(facts))
                     .map(note -> note.equals(past.found()) ? Verdict.DONE : prune(facts));
         } catch (PlanException | ResourceType.BadResource e) {
-            return Optional.of(Verdict.keep(String.valueOf(e.getMessage())));
+            return Optional.of(Verdict.unproven(String.valueOf(e.getMessage())));
         }
     }
 

@@ -47,7 +47,7 @@ record Verdicts(Circumstances run, PruneGuards guards, Map<String, ResourceId> n
                     ? Optional.empty()
                     : Optional.of(new Leftover(entry, removable, Verdict.DONE, false, run.isWhole(), impossible));
         } else if (!candidate.reads().stream().allMatch(facts::has)) {
-            return kept(candidate, access, Messages.text("Leftovers.unreadable"), false);
+            return kept(candidate, access, Verdict.unproven(Messages.text("Leftovers.unreadable")), false);
         } else if (!candidate.mayExist(facts)) {
             String along = Messages.text("Leftovers.along");
             return Optional.of(new Leftover(entry, removable, Verdict.DONE, access, pruned, along));
@@ -56,7 +56,7 @@ record Verdicts(Circumstances run, PruneGuards guards, Map<String, ResourceId> n
         try {
             note = removable.note(facts).orElse("");
         } catch (PlanException e) {
-            return kept(candidate, access, String.valueOf(e.getMessage()), false);
+            return kept(candidate, access, Verdict.unproven(String.valueOf(e.getMessage())), false);
         }
         Optional<String> obstacle = guards.obstacle(candidate, facts);
         Optional<String> holdReason = obstacle.or(() -> guards.of(candidate));
@@ -97,8 +97,12 @@ record Verdicts(Circumstances run, PruneGuards guards, Map<String, ResourceId> n
     }
 
     Optional<Leftover> kept(Unclaimed candidate, boolean access, String why, boolean waits) {
-        return Optional.of(new Leftover(
-                held(candidate.entry()), candidate.removable(), Verdict.keep(why), access, false, "", waits));
+        return kept(candidate, access, Verdict.keep(why), waits);
+    }
+
+    private Optional<Leftover> kept(Unclaimed candidate, boolean access, Verdict verdict, boolean waits) {
+        return Optional.of(
+                new Leftover(held(candidate.entry()), candidate.removable(), verdict, access, false, "", waits));
     }
 
     /** The next run cannot see any more that a lookup has lost nodes. */

@@ -14,6 +14,8 @@ import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.internal.types.base.PredictedAccess;
 import dev.suil.internal.types.base.TextLines;
+import dev.suil.plan.StepInfo;
+import dev.suil.resource.Access;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
@@ -294,5 +296,19 @@ public record AuthorizedKeyResource(
                         facts.get(own).bytes().orElse(Bytes.of("")),
                         then.bytes().orElse(Bytes.of("")))
                 : PredictedAccess.of(facts, work);
+    }
+
+    @Override
+    public Map<Fact<?, ?>, Object> presupposed() {
+        return Map.of(
+                UsersSource.of(file.user(), false),
+                new UserAccount(true, null, null, Set.of(), null, null, null, null));
+    }
+
+    @Override
+    public List<AccessChange> accessIfFound() {
+        return keys.stream()
+                .map(key -> AccessChange.of(StepInfo.Effect.ENDS, Access.Way.KEY, file.user(), key.shown()))
+                .toList();
     }
 }

@@ -1,5 +1,6 @@
 package dev.suil.internal.types.account;
 
+import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
@@ -12,6 +13,8 @@ import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.FieldConflict;
 import dev.suil.internal.types.base.Needs;
+import dev.suil.plan.StepInfo;
+import dev.suil.resource.Access;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
@@ -162,5 +165,10 @@ public record UserAbsent(String name, boolean removeHome, boolean endProcesses) 
     @Override
     public StepRole role() {
         return StepRole.NAMED;
+    }
+
+    @Override
+    public List<AccessChange> accessIfFound() {
+        return List.of(AccessChange.of(StepInfo.Effect.ENDS, Access.Way.ACCOUNT, id().name(), ""));
     }
 }

@@ -63,7 +63,7 @@ public record UserPasswordRemoval(String name) implements Grant {
         if (SuilLogin.is(name, facts)) {
             return SuilLogin.refusal();
         } else if (!past.left().isEmpty() && !past.left().equals(left("", facts)) && !UserRemoval.isGoing(name, past)) {
-            return Verdict.keep(Messages.text("FileRemoval.changed"));
+            return Verdict.unproven(Messages.text("FileRemoval.changed"));
         }
         // With ! instead, an sshd without PAM would refuse the keys too.
         Operation remove = Operation.of(

@@ -1,7 +1,7 @@
 package dev.suil.internal.types.base;
 
 import dev.suil.internal.step.AccessChange;
-import dev.suil.internal.step.ChangeFacts;
+import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
@@ -12,14 +12,18 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Plan;
+import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceType;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A resource of suil itself. It must state its footprint, from which {@link #fills} and {@link #edits} follow. */
 public interface BuiltInResource extends Resource {
@@ -51,13 +55,51 @@ public interface BuiltInResource extends Resource {
     }
 
     /** Adds what only the type knows about one of the {@code changes} of its step. */
-    default ChangeFacts describe(StepChange change, ChangeFacts usual, List<StepChange> changes) {
+    default ChangeSummary describe(StepChange change, ChangeSummary usual, List<StepChange> changes) {
         return usual;
     }
 
     /** The access that {@code work} gives and ends on a host with these facts. */
     default List<AccessChange> access(Facts facts, Work work) {
         return PredictedAccess.of(facts, work);
+    }
+
+    /** The access that it ends on a host that has what it removes. A diff asks this, because it has no host. */
+    default List<AccessChange> accessIfFound() {
+        return List.of();
+    }
+
+    /** All that it decides about. A diff takes anything else for left to the host. */
+    default Set<Object> decisions() {
+        Set<Object> all = new HashSet<>(reads());
+        all.addAll(clears(this) ? risks() : List.of());
+        footprint().claims().stream()
+                .filter(claim -> claim.removal().equals(Removal.CLEARED))
+                .forEach(claim -> all.add(claim.toString()));
+        for (PathAttributes set : pathAttributes()) {
+            Stream.of(
+                            set.attributes().owner(),
+                            set.attributes().group(),
+                            set.attributes().mode())
+                    .filter(Objects::nonNull)
+                    .forEach(value -> all.add(List.of(set.path(), value, set.deep())));
+        }
+        return all;
+    }
+
+    /** Whether it makes sure that something is absent. */
+    static boolean clears(Resource resource) {
+        return resource.footprint().claims().stream()
+                .anyMatch(claim -> claim.removal().equals(Removal.CLEARED));
+    }
+
+    static Set<Object> decisionsOf(Resource resource) {
+        return innermost(resource) instanceof BuiltInResource own ? own.decisions() : Set.of();
+    }
+
+    /** The objects that it needs and does not make, as a diff assumes them. */
+    default Map<Fact<?, ?>, Object> presupposed() {
+        return Map.of();
     }
 
     /** Like {@link #declaredRisks}, which is a view of them. */

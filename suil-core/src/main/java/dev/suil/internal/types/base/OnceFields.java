@@ -130,6 +130,15 @@ public record OnceFields(
         return subject.equals(before.subject) ? idle(edited) : List.of();
     }
 
+    /** The fields whose edit makes the resource act, on a host that has the last of {@code old}. */
+    public List<String> enforcedSince(List<Resource> old) {
+        Map<String, Object> before =
+                of(old.get(old.size() - 1)).map(OnceFields::values).orElse(Map.of());
+        return edited(before.keySet(), name -> Objects.equals(before.get(name), values.get(name)))
+                .filter(enforced::contains)
+                .toList();
+    }
+
     /** The fields that are set now or were set {@code before}, and are not the same. */
     public Stream<String> edited(Set<String> before, Predicate<String> isSame) {
         return Stream.concat(before.stream(), values.keySet().stream())

@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The access of a step is the difference between what the facts give before it and after it. */
 public final class PredictedAccess {
@@ -49,6 +50,20 @@ public final class PredictedAccess {
                 .filter(one -> one.way() == Way.ACCOUNT && one.effect() == effect)
                 .map(AccessChange::who)
                 .collect(Collectors.toSet());
+    }
+
+    /** How the access that a custom type states differs from that of its {@code old} declarations. */
+    public static List<AccessChange> stated(List<Resource> old, Resource now) {
+        List<Access> before = old.stream().flatMap(one -> stated(one).stream()).toList();
+        List<Access> after = stated(now);
+        return Stream.concat(
+                        after.stream()
+                                .filter(one -> !before.contains(one))
+                                .map(one -> AccessChange.of(Effect.BEGINS, one)),
+                        before.stream()
+                                .filter(one -> !after.contains(one))
+                                .map(one -> AccessChange.of(Effect.ENDS, one)))
+                .toList();
     }
 
     /** What a custom type states, also through the removals of its claims. Empty for a built-in type. */

@@ -1,6 +1,6 @@
 package dev.suil.internal.types.command;
 
-import dev.suil.internal.step.ChangeFacts;
+import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepChange.Aspect;
 import dev.suil.internal.step.StepRole;
@@ -324,7 +324,7 @@ public record CommandResource(
     }
 
     @Override
-    public ChangeFacts describe(StepChange change, ChangeFacts usual, List<StepChange> changes) {
-        return Message.of("CommandResource.otherTriggers").equals(change.from()) ? ChangeFacts.PLAIN : usual;
+    public ChangeSummary describe(StepChange change, ChangeSummary usual, List<StepChange> changes) {
+        return Message.of("CommandResource.otherTriggers").equals(change.from()) ? ChangeSummary.PLAIN : usual;
     }
 }

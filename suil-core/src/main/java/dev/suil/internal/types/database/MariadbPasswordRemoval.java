@@ -68,7 +68,7 @@ public record MariadbPasswordRemoval(MariadbUserRemoval of) implements DatabaseO
         if (MariadbUserRemoval.isOwn(is) && !hasSocket(is)) {
             return Verdict.keep(Messages.text("SuilLogin.needed"));
         } else if (DatabaseObject.isOtherPassword(is, of.id(), past)) {
-            return Verdict.keep(Messages.text("FileRemoval.changed"));
+            return Verdict.unproven(Messages.text("FileRemoval.changed"));
         }
         // An empty password would let everyone in.
         boolean socket = past.created() || hasSocket(is);

@@ -98,7 +98,7 @@ public record PostgresqlRightRemoval(PostgresqlRoleRemoval of, String field, Str
         if (isLogin() && past.created()) {
             return Verdict.DONE;
         } else if (field.equals(PASSWORD) && DatabaseObject.isOtherPassword(is, of.id(), past)) {
-            return Verdict.keep(Messages.text("FileRemoval.changed"));
+            return Verdict.unproven(Messages.text("FileRemoval.changed"));
         }
         String role = of.server().identifier(of.role());
         String sql = switch (field) {

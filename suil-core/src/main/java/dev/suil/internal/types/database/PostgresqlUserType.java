@@ -11,6 +11,8 @@ import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
 import dev.suil.internal.types.removal.Account;
+import dev.suil.plan.StepInfo;
+import dev.suil.resource.Access;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Description;
@@ -314,5 +316,10 @@ public record PostgresqlUserType(
     @Override
     public List<AccessChange> access(Facts facts, Work work) {
         return DatabaseAccess.of(id(), work.changes());
+    }
+
+    @Override
+    public List<AccessChange> accessIfFound() {
+        return List.of(AccessChange.of(StepInfo.Effect.ENDS, Access.Way.ACCOUNT, id().toString(), ""));
     }
 }

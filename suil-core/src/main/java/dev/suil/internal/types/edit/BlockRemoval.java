@@ -63,9 +63,9 @@ record BlockRemoval(String path, BlockEdit absent) implements EditRemoval, Grant
         } else if (Precious.mounts(path, String.join("\n", lines))) {
             return Verdict.keep(Messages.text("Precious.mount"));
         } else if (!grants && !past.created()) {
-            return Verdict.keep(Messages.text("FileRemoval.noOriginal"));
+            return Verdict.unproven(Messages.text("FileRemoval.noOriginal"));
         } else if (!grants && !past.left().isEmpty() && !past.left().equals(left("", facts))) {
-            return Verdict.keep(Messages.text("FileRemoval.changed"));
+            return Verdict.unproven(Messages.text("FileRemoval.changed"));
         }
         return Verdict.remove(new BlockResource(file(), absent).work(facts, false));
     }

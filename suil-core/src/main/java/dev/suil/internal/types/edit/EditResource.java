@@ -7,6 +7,7 @@ import dev.suil.internal.step.Work;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.FileEdit;
+import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.LineAccess;
 import dev.suil.internal.types.base.OnceFields;
@@ -26,8 +27,10 @@ import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A resource that manages part of a text file. */
@@ -143,5 +146,21 @@ public interface EditResource extends BuiltInResource, Partial {
         return text != null && work.changes().stream().anyMatch(StepChange::isUnread)
                 ? LineAccess.between(file().path(), "", new String(text.toArray(), StandardCharsets.UTF_8))
                 : PredictedAccess.of(facts, work);
+    }
+
+    @Override
+    default Set<Object> decisions() {
+        return edit().decisions().stream()
+                .map(one -> List.of(file().path(), one))
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    default Map<Fact<?, ?>, Object> presupposed() {
+        return FilesSource.predict(
+                file().path(),
+                Attributes.ANY
+                        .predict(FileState.Type.FILE, FileState.ABSENT, "0600")
+                        .withContent(Bytes.of("")));
     }
 }

@@ -133,7 +133,7 @@ record LineRemoval(
             return Verdict.remove(resource(new LineEdit(line, null, LineEdit.Search.LAST, Anchor.END, true))
                     .work(facts, false));
         } else if (!matching(content).map(LineRemoval::text).equals(Optional.of(line))) {
-            return Verdict.keep(Messages.text("FileRemoval.changed"));
+            return Verdict.unproven(Messages.text("FileRemoval.changed"));
         }
         return Optional.ofNullable(facts.get(Originals.of(path)).content())
                 .map(TextFile::new)
@@ -142,7 +142,7 @@ record LineRemoval(
                 .map(old -> AccessFiles.limits(path, old) || AccessFiles.grants(path)
                         ? Verdict.keep(AccessFiles.whyKept(path))
                         : Verdict.remove(restored(old).work(facts, false)))
-                .orElse(Verdict.keep(Messages.text("FileRemoval.noOriginal")));
+                .orElse(Verdict.unproven(Messages.text("FileRemoval.noOriginal")));
     }
 
     @Override

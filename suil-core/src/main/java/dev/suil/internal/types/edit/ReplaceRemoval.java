@@ -46,10 +46,10 @@ record ReplaceRemoval(String path) implements EditRemoval {
         } else if (Precious.mounts(path, content)) {
             return Verdict.keep(Messages.text("Precious.mount"));
         } else if (found == null) {
-            return Verdict.keep(Messages.text("FileRemoval.noOriginal"));
+            return Verdict.unproven(Messages.text("FileRemoval.noOriginal"));
         }
         return note(facts).filter(past.left()::equals).isPresent()
                 ? FileRemoval.restored(path, PathNote.parse(found), facts)
-                : Verdict.keep(Messages.text("FileRemoval.changed"));
+                : Verdict.unproven(Messages.text("FileRemoval.changed"));
     }
 }

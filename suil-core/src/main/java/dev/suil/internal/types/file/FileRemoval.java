@@ -208,12 +208,12 @@ public record FileRemoval(String path, Part part, String written, List<String> m
         if (AccessFiles.grants(path) && (found != null || !asWritten || !own.isEmpty() || forbids)) {
             return withoutGrants(is, past, found, own, facts);
         } else if (found == null) {
-            return asWritten ? removed(past, facts) : Verdict.keep(Messages.text("FileRemoval.changed"));
+            return asWritten ? removed(past, facts) : Verdict.unproven(Messages.text("FileRemoval.changed"));
         } else if (found.type() == FileState.Type.FILE
                 && (found.detail().equals(now) || part != Part.CONTENT && part != Part.TARGET)) {
             return attributesRestored(found, is, facts);
         } else if (!asWritten) {
-            return Verdict.keep(Messages.text("FileRemoval.changed"));
+            return Verdict.unproven(Messages.text("FileRemoval.changed"));
         }
         Verdict restored = restored(path, found, facts);
         return restored.changes() ? Verdict.remove(withUnits(restored.plan(), List.of())) : restored;
@@ -289,7 +289,7 @@ public record FileRemoval(String path, Part part, String written, List<String> m
         }
         String sum = facts.get(Originals.of(path)).sha256();
         if (found.type() != FileState.Type.FILE || sum == null || !sum.startsWith(found.detail())) {
-            return Verdict.keep(Messages.text("FileRemoval.noOriginal"));
+            return Verdict.unproven(Messages.text("FileRemoval.noOriginal"));
         }
         Bytes content = facts.get(Originals.of(path)).content();
         FileState then = content == null
@@ -312,7 +312,7 @@ public record FileRemoval(String path, Part part, String written, List<String> m
             Bytes before = original != null ? original : is.bytes().orElse(Bytes.of(""));
             AccessFiles.rules(text(before)).forEach(line -> added.remove(AccessFiles.mark(line)));
         } else if (found != null && !marks.isEmpty()) {
-            return Verdict.keep(Messages.text("FileRemoval.noOriginal"));
+            return Verdict.unproven(Messages.text("FileRemoval.noOriginal"));
         }
         String stays = own.isEmpty() ? Messages.text("FileRemoval.otherGrants") : SuilLogin.whyKept(path);
         String content = is.bytes()

@@ -1,5 +1,6 @@
 package dev.suil.internal.types.file;
 
+import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
@@ -446,5 +447,10 @@ public record FileResource(
     @Override
     public StepRole role() {
         return StepRole.FILE;
+    }
+
+    @Override
+    public List<AccessChange> accessIfFound() {
+        return LineAccess.ofUnread(path);
     }
 }

@@ -55,7 +55,7 @@ public record LinkRemoval(String path) implements Removable {
                 && found.detail().equals(target)) {
             return Verdict.DONE;
         } else if (!target.equals(past.left())) {
-            return Verdict.keep(Messages.text("FileRemoval.changed"));
+            return Verdict.unproven(Messages.text("FileRemoval.changed"));
         } else if (AccessFiles.limits(path, "") || found != null && AccessFiles.grants(path)) {
             return Verdict.keep(AccessFiles.whyKept(path));
         }

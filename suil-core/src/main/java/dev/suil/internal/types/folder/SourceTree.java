@@ -1,14 +1,19 @@
 package dev.suil.internal.types.folder;
 
+import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.FileState.Type;
+import dev.suil.internal.types.file.FileResource;
+import dev.suil.internal.types.file.LinkResource;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.ModuleFiles;
+import dev.suil.resource.Resource;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +63,30 @@ public final class SourceTree {
             entries.put(name, entry(files, source, name));
         }
         return new SourceTree(entries);
+    }
+
+    /**
+     * The tree of the resources that a {@code source} without {@code sync} has become. They do not tell which files were
+     * executable, so that stays as in this tree.
+     */
+    public SourceTree replacedBy(String path, List<Resource> copies) {
+        Map<String, Entry> others = new LinkedHashMap<>();
+        for (Resource copy : copies) {
+            Resource own = BuiltInResource.innermost(copy);
+            String name = own.id().name().substring(path.length() + 1);
+            Entry entry = FOLDER;
+            if (own instanceof FileResource file) {
+                entry = new Entry(
+                        Type.FILE,
+                        Objects.requireNonNull(file.content()),
+                        entries.getOrDefault(name, FOLDER).executable(),
+                        "");
+            } else if (own instanceof LinkResource link) {
+                entry = new Entry(Type.LINK, NONE, false, Objects.requireNonNull(link.target()));
+            }
+            others.put(name, entry);
+        }
+        return new SourceTree(others);
     }
 
     /** A link that leaves the folder counts as the file to which it leads. */

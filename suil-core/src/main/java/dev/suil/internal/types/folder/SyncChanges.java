@@ -1,16 +1,20 @@
 package dev.suil.internal.types.folder;
 
-import dev.suil.internal.step.ChangeFacts;
-import dev.suil.internal.step.ChangeFacts.Trait;
+import dev.suil.internal.step.ChangeSummary;
+import dev.suil.internal.step.ChangeSummary.Trait;
+import dev.suil.internal.step.Disclosure;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepChange.Aspect;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.FilePrivacy;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FileState.Type;
+import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.file.DirectoryPurge;
 import dev.suil.internal.types.folder.FolderListings.Found;
 import dev.suil.resource.Bytes;
+import dev.suil.resource.Facts;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -38,7 +42,7 @@ public final class SyncChanges {
 
     private SyncChanges() {}
 
-    static List<StepChange> of(SyncedFolder folder, FolderDelta delta) {
+    static List<StepChange> of(SyncedFolder folder, FolderDelta delta, Facts facts) {
         Map<String, SourceTree.Entry> source = folder.source().entries();
         Predicate<String> inSource =
                 name -> Objects.requireNonNull(source.get(name)).isFolder();
@@ -65,10 +69,23 @@ public final class SyncChanges {
             Bytes before = delta.host.contents().get(name);
             Found is = delta.found(name);
             if (before != null && is != null && before.sha256().equals(is.kind())) {
-                addLines(changes, name, before, Objects.requireNonNull(source.get(name)));
+                Disclosure disclosure = !isPrivate(path, name, delta, facts)
+                        ? Disclosure.PUBLIC
+                        : delta.isOwn(name, is) ? Disclosure.PRIVATE_OWN : Disclosure.PRIVATE_FOREIGN;
+                lines(name, before, Objects.requireNonNull(source.get(name)))
+                        .ifPresent(change -> changes.add(change.with(disclosure)));
             }
         }
         return changes;
+    }
+
+    private static boolean isPrivate(String path, String name, FolderDelta delta, Facts facts) {
+        String real = facts.get(FilesSource.attributes(path)).realOr(path);
+        int mode = Objects.requireNonNull(delta.found(name)).mode();
+        return Stream.of(path, real).anyMatch(top -> FilePrivacy.isPrivate(top + "/" + name, mode, facts))
+                || Stream.iterate(SourceTree.parent(name), folder -> !folder.isEmpty(), SourceTree::parent)
+                        .flatMap(folder -> Stream.ofNullable(delta.found(folder)))
+                        .anyMatch(folder -> (folder.mode() & 01) == 0);
     }
 
     static List<Message> risks(String path, FolderDelta delta) {
@@ -159,7 +176,8 @@ public final class SyncChanges {
         for (String name : changed.size() > FEW ? List.<String>of() : changed) {
             SourceTree.Entry was = Objects.requireNonNull(old.get(name));
             if (was.type() == Type.FILE && was.content().length() <= LONGEST) {
-                addLines(changes, name, was.content(), Objects.requireNonNull(now.get(name)));
+                lines(name, was.content(), Objects.requireNonNull(now.get(name)))
+                        .ifPresent(changes::add);
             }
         }
         return changes;
@@ -170,7 +188,7 @@ public final class SyncChanges {
     }
 
     /** Adds how a report shows one of the {@code changes} of a step. */
-    public static ChangeFacts describe(StepChange change, ChangeFacts usual, List<StepChange> changes) {
+    public static ChangeSummary describe(StepChange change, ChangeSummary usual, List<StepChange> changes) {
         return usual.with(Trait.PATHS, change.items() != null)
                 .with(Trait.GENERATED, change.content() != null && !isSmall(changes));
     }
@@ -208,15 +226,16 @@ public final class SyncChanges {
                         : StepChange.of(Aspect.CONTENT, what, value, "absent").ofItems(paths, List.of()));
     }
 
-    private static void addLines(List<StepChange> changes, String name, Bytes before, SourceTree.Entry after) {
+    private static Optional<StepChange> lines(String name, Bytes before, SourceTree.Entry after) {
         Bytes content = after.content();
         if (after.type() == Type.FILE && content.length() <= LONGEST && !content.equals(before)) {
             byte[] old = before.toArray();
             byte[] now = content.toArray();
             if (isText(old) && isText(now)) {
-                changes.add(StepChange.content(old, Bytes.of(now)).named(name));
+                return Optional.of(StepChange.content(old, Bytes.of(now)).named(name));
             }
         }
+        return Optional.empty();
     }
 
     private static boolean isText(byte[] content) {

@@ -1,7 +1,7 @@
 package dev.suil.internal.types.folder;
 
 import dev.suil.internal.step.AccessChange;
-import dev.suil.internal.step.ChangeFacts;
+import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
@@ -9,6 +9,7 @@ import dev.suil.internal.support.text.Message;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.FileKey;
+import dev.suil.internal.types.base.FilePrivacy;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.LineAccess;
@@ -202,7 +203,7 @@ public record SyncedFolder(
             return top;
         }
         List<StepChange> changes = new ArrayList<>(top.changes());
-        changes.addAll(SyncChanges.of(this, delta));
+        changes.addAll(SyncChanges.of(this, delta, facts));
         List<Operation> operations = new ArrayList<>(top.operations());
         operations.add(new SyncScript(this, delta).operation());
         List<Message> risks = new ArrayList<>(top.risks());
@@ -239,7 +240,7 @@ public record SyncedFolder(
     }
 
     @Override
-    public ChangeFacts describe(StepChange change, ChangeFacts usual, List<StepChange> changes) {
+    public ChangeSummary describe(StepChange change, ChangeSummary usual, List<StepChange> changes) {
         return SyncChanges.describe(change, usual, changes);
     }
 
@@ -263,5 +264,10 @@ public record SyncedFolder(
     @Override
     public StepRole role() {
         return StepRole.FOLDER;
+    }
+
+    /** Whether others cannot read a file of the source, as far as these facts about the folders above it tell. */
+    public boolean isPrivate(String name, Facts folders) {
+        return FilePrivacy.isPrivate(path() + "/" + name, fileMode == null ? 0644 : fileMode.of(0644, false), folders);
     }
 }

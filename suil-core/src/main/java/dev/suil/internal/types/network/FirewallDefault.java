@@ -1,7 +1,7 @@
 package dev.suil.internal.types.network;
 
 import dev.suil.internal.step.AccessChange;
-import dev.suil.internal.step.ChangeFacts;
+import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
@@ -301,8 +301,8 @@ public record FirewallDefault(@Nullable String policy, DeclaredRules items) impl
     }
 
     @Override
-    public ChangeFacts describe(StepChange change, ChangeFacts usual, List<StepChange> changes) {
-        return usual.with(ChangeFacts.Trait.GENERATED, change.content() != null);
+    public ChangeSummary describe(StepChange change, ChangeSummary usual, List<StepChange> changes) {
+        return usual.with(ChangeSummary.Trait.GENERATED, change.content() != null);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package dev.suil.internal.types.network;
 
 import dev.suil.internal.step.AccessChange;
-import dev.suil.internal.step.ChangeFacts;
+import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
@@ -145,8 +145,8 @@ public record FirewallRules(String name, @Nullable Bytes rules, boolean limited,
 
     /** The file that holds it is suil's own. */
     @Override
-    public ChangeFacts describe(StepChange change, ChangeFacts usual, List<StepChange> changes) {
-        return usual.with(ChangeFacts.Trait.IMPLIED, change.isAttributeOfNewPath());
+    public ChangeSummary describe(StepChange change, ChangeSummary usual, List<StepChange> changes) {
+        return usual.with(ChangeSummary.Trait.IMPLIED, change.isAttributeOfNewPath());
     }
 
     /** Without the firewall, every port is open anyway. */

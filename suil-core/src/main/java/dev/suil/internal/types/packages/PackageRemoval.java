@@ -133,7 +133,7 @@ public record PackageRemoval(PackageManager manager, String name) implements Rem
         } else if (Precious.isMountPackage(name)) {
             return Verdict.keep(Messages.text("Precious.mount"));
         } else if (needs().isEmpty()) {
-            return Verdict.keep(Messages.text("PackageRemoval.cannotTell"));
+            return Verdict.unproven(Messages.text("PackageRemoval.cannotTell"));
         }
         PackageNeeds.Others others = facts.get(needs().get());
         List<String> needing = stayingUsers(others, past, facts);

@@ -1,6 +1,6 @@
 package dev.suil.internal.types.packages;
 
-import dev.suil.internal.step.ChangeFacts;
+import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepChange.Aspect;
 import dev.suil.internal.step.StepRole;
@@ -409,7 +409,7 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
 
     /** If only some of its packages are missing, their changes say which. */
     @Override
-    public ChangeFacts describe(StepChange change, ChangeFacts usual, List<StepChange> changes) {
-        return change.aspect() == Aspect.CREATION && changes.size() != names.size() ? ChangeFacts.PLAIN : usual;
+    public ChangeSummary describe(StepChange change, ChangeSummary usual, List<StepChange> changes) {
+        return change.aspect() == Aspect.CREATION && changes.size() != names.size() ? ChangeSummary.PLAIN : usual;
     }
 }

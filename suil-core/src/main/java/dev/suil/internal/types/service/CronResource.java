@@ -1,6 +1,6 @@
 package dev.suil.internal.types.service;
 
-import dev.suil.internal.step.ChangeFacts;
+import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.data.DigestedIfSet;
@@ -150,7 +150,7 @@ public record CronResource(
 
     /** The file that holds it is suil's own. */
     @Override
-    public ChangeFacts describe(StepChange change, ChangeFacts usual, List<StepChange> changes) {
-        return usual.with(ChangeFacts.Trait.IMPLIED, change.isAttributeOfNewPath());
+    public ChangeSummary describe(StepChange change, ChangeSummary usual, List<StepChange> changes) {
+        return usual.with(ChangeSummary.Trait.IMPLIED, change.isAttributeOfNewPath());
     }
 }

@@ -60,12 +60,12 @@ public record SettingRemoval(Resource declared) implements Removable {
         } else if (!BuiltInResource.workOf(declared, facts, false).operations().isEmpty()) {
             return Verdict.DONE;
         } else if (found == null) {
-            return Verdict.keep(Messages.text("FileRemoval.noOriginal"));
+            return Verdict.unproven(Messages.text("FileRemoval.noOriginal"));
         }
         try {
             return Verdict.remove(restored(found, facts));
         } catch (ResourceType.BadResource e) {
-            return Verdict.keep(Messages.text("FileRemoval.noOriginal"));
+            return Verdict.unproven(Messages.text("FileRemoval.noOriginal"));
         }
     }
 

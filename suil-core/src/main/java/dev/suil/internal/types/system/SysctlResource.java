@@ -1,6 +1,6 @@
 package dev.suil.internal.types.system;
 
-import dev.suil.internal.step.ChangeFacts;
+import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
@@ -299,9 +299,9 @@ public record SysctlResource(String path, @Nullable String value, String file) i
 
     /** Its line repeats its value. */
     @Override
-    public ChangeFacts describe(StepChange change, ChangeFacts usual, List<StepChange> changes) {
+    public ChangeSummary describe(StepChange change, ChangeSummary usual, List<StepChange> changes) {
         return usual.with(
-                ChangeFacts.Trait.GENERATED,
+                ChangeSummary.Trait.GENERATED,
                 change.content() != null && changes.stream().anyMatch(other -> other.isOf("value")));
     }
 }

@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.node;
 
 import dev.suil.SuilException;
-import dev.suil.internal.step.NodeFacts;
+import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.support.problem.KeptCauses;
 import dev.suil.internal.support.problem.OldLibrary;
 import dev.suil.internal.support.problem.OwnCode;
@@ -27,7 +27,7 @@ public final class NodeFailure extends Exception {
     private final FailureCode code;
     private final @Nullable String hint;
     private final transient List<Problem> problems;
-    private transient NodeFacts.@Nullable Failed firstLine;
+    private transient PlanSummary.@Nullable Failed firstLine;
 
     /** For a sentence that is {@linkplain #and added} to a failure, or a cause without a code. */
     public NodeFailure(String message, @Nullable String hint) {
@@ -69,13 +69,13 @@ public final class NodeFailure extends Exception {
     }
 
     /** Says what the first line of this new failure consists of, and returns it. */
-    public NodeFailure startingWith(NodeFacts.@Nullable Failed parts) {
+    public NodeFailure startingWith(PlanSummary.@Nullable Failed parts) {
         firstLine = parts;
         return this;
     }
 
     /** Null unless it is the failure of an operation. */
-    public NodeFacts.@Nullable Failed firstLine() {
+    public PlanSummary.@Nullable Failed firstLine() {
         return firstLine;
     }
 

@@ -1,6 +1,6 @@
 package dev.suil.ssh.internal.record;
 
-import dev.suil.internal.step.NodeFacts;
+import dev.suil.internal.step.PlanSummary;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.SavedPlan;
 import java.util.AbstractList;
@@ -16,15 +16,15 @@ public final class PlannedNodes extends AbstractList<PlannedNode> {
     public static final String KEY = "steps";
 
     private final List<PlannedNode> nodes;
-    private final Map<String, NodeFacts> steps;
+    private final Map<String, PlanSummary> steps;
 
-    public PlannedNodes(List<PlannedNode> nodes, Map<String, NodeFacts> steps) {
+    public PlannedNodes(List<PlannedNode> nodes, Map<String, PlanSummary> steps) {
         this.nodes = List.copyOf(nodes);
         this.steps = Collections.unmodifiableMap(new LinkedHashMap<>(steps));
     }
 
     /** By node. Empty for a plan of a release up to 0.5.0, and for one that a program has put together. */
-    public static Map<String, NodeFacts> steps(SavedPlan plan) {
+    public static Map<String, PlanSummary> steps(SavedPlan plan) {
         return plan.nodes() instanceof PlannedNodes own ? own.steps : Map.of();
     }
 

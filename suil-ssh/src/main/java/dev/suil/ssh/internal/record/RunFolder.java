@@ -4,7 +4,7 @@ import dev.suil.Shard;
 import dev.suil.data.Mapping;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.json.RecordJson;
-import dev.suil.internal.step.NodeFacts;
+import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.internal.workspace.FileTrees;
 import dev.suil.internal.yaml.YamlWriter;
@@ -77,7 +77,7 @@ public final class RunFolder implements AutoCloseable {
     }
 
     /** Writes a node's folder atomically. */
-    public void write(NodeRecord record, NodeFacts outcomes, Mapping config) throws IOException {
+    public void write(NodeRecord record, PlanSummary outcomes, Mapping config) throws IOException {
         Path temporary = folder.resolve("." + record.node() + ".new");
         PrivateFiles.newFolder(temporary);
         try {
@@ -91,7 +91,7 @@ public final class RunFolder implements AutoCloseable {
     }
 
     /** The record of many files is too large to build in memory first. */
-    private static void writeJson(Record record, @Nullable NodeFacts outcomes, Path file) throws IOException {
+    private static void writeJson(Record record, @Nullable PlanSummary outcomes, Path file) throws IOException {
         try (OutputStream out = Files.newOutputStream(file)) {
             JsonOutput.document(out, json -> {
                 json.writeStartObject();

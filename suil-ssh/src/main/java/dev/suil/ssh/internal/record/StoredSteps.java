@@ -1,6 +1,6 @@
 package dev.suil.ssh.internal.record;
 
-import dev.suil.internal.step.NodeFacts;
+import dev.suil.internal.step.PlanSummary;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -14,13 +14,13 @@ public final class StoredSteps {
     /** The key of the steps in a node's record. */
     public static final String OUTCOMES = "outcomes";
 
-    public record OfPlan(@Nullable Map<String, NodeFacts> steps) {}
+    public record OfPlan(@Nullable Map<String, PlanSummary> steps) {}
 
-    public record OfRecord(@Nullable NodeFacts outcomes) {}
+    public record OfRecord(@Nullable PlanSummary outcomes) {}
 
     private StoredSteps() {}
 
-    public static Map<String, NodeFacts> ofPlan(byte[] json) {
+    public static Map<String, PlanSummary> ofPlan(byte[] json) {
         try {
             return Objects.requireNonNullElse(
                     RecordReader.read(json, OfPlan.class).steps(), Map.of());
@@ -29,7 +29,7 @@ public final class StoredSteps {
         }
     }
 
-    public static Optional<NodeFacts> ofRecord(Path file) {
+    public static Optional<PlanSummary> ofRecord(Path file) {
         try {
             return Optional.ofNullable(RecordReader.read(file, OfRecord.class).outcomes());
         } catch (IOException e) {

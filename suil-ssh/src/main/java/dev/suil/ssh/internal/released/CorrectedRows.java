@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.released;
 import dev.suil.internal.declared.BuiltInHandlers;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.module.declare.Handlers;
+import dev.suil.internal.plan.StepSummaries;
 import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.step.Step;
@@ -38,9 +39,9 @@ public record CorrectedRows(SavedPlan plan, NodePlan planned, UnaryOperator<Stri
 
     /** Returns {@code now} without these risks, and without the upgrades that a new pin or source of apt may bring. */
     public PlannedNode asSaved(PlannedNode today, PlannedNode saved) {
-        PlannedNode now = isUpTo060() ? withAccountsAsSaved(today, saved) : today;
+        PlannedNode now = isUpTo060(plan) ? withAccountsAsSaved(withoutRisksOfLoss(today), saved) : today;
         if (!isOlder(plan)) {
-            return isUpTo060() ? withoutRiskOfDownloads(now) : now;
+            return isUpTo060(plan) ? withoutRiskOfDownloads(now) : now;
         }
         Set<String> upgrades = planned.resources().stream()
                 .filter(step -> step.undecided()
@@ -88,7 +89,7 @@ public record CorrectedRows(SavedPlan plan, NodePlan planned, UnaryOperator<Stri
 
     /** Returns {@code saved} without the folders that 0.6.0 planned again after an archive, and without their handlers. */
     public PlannedNode withoutKeptFolders(PlannedNode saved, PlannedNode now, List<Desired> desired) {
-        if (!isUpTo060()) {
+        if (!isUpTo060(plan)) {
             return saved;
         }
         Set<String> undecided = saved.resources().stream()
@@ -126,7 +127,20 @@ public record CorrectedRows(SavedPlan plan, NodePlan planned, UnaryOperator<Stri
 
     /** Returns {@code saved} with the {@link MovedSteps} at today's places. */
     public PlannedNode inTodaysOrder(PlannedNode saved, PlannedNode now, NodePlanner.Result result) {
-        return isUpTo060() ? MovedSteps.asToday(saved, now, result) : saved;
+        return isUpTo060(plan) ? MovedSteps.asToday(saved, now, result) : saved;
+    }
+
+    /** No release up to 0.6.0 named a reboot or a lost private key as a risk. */
+    private PlannedNode withoutRisksOfLoss(PlannedNode now) {
+        List<String> risks = new ArrayList<>(now.risks());
+        ReleasedPlan.risks(planned.modules(), step -> true, risk -> risk.is("LostKeys.risk"), wording)
+                .forEach(risks::remove);
+        planned.modules()
+                .forEach(module -> module.handlers().stream()
+                        .flatMap(
+                                handler -> StepSummaries.risks(handler.handler().name()))
+                        .forEach(risk -> risks.remove(module.module() + ": " + risk.in(wording))));
+        return PlanCopies.of(now, now.resources(), now.handlers(), risks);
     }
 
     /** 0.6.0 replaced the same files, and kept no copy. */
@@ -169,8 +183,9 @@ public record CorrectedRows(SavedPlan plan, NodePlan planned, UnaryOperator<Stri
                 risks);
     }
 
-    private boolean isUpTo060() {
-        return ReleasedPlan.version(plan).matches("0\\.[1-6]\\..*");
+    /** Whether a release up to 0.6.0 has saved it. */
+    public static boolean isUpTo060(@Nullable SavedPlan plan) {
+        return plan != null && ReleasedPlan.version(plan).matches("0\\.[1-6]\\..*");
     }
 
     /** Whether a release up to 0.5.0 has saved it. */

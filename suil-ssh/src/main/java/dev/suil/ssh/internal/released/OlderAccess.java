@@ -3,8 +3,8 @@ package dev.suil.ssh.internal.released;
 import dev.suil.internal.secret.Redactor;
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.ListChange;
-import dev.suil.internal.step.StepFacts;
 import dev.suil.internal.step.StepRole;
+import dev.suil.internal.step.StepSummary;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.account.AccountAccess;
 import dev.suil.internal.types.account.SshKey;
@@ -25,17 +25,17 @@ final class OlderAccess {
 
     private static final String NO_RIGHTS = "password|plugin|port|cluster|role|user|state|when";
 
-    private final StepFacts step;
+    private final StepSummary step;
     private final List<ShownChange> changes;
     private final List<AccessChange> found = new ArrayList<>();
 
-    private OlderAccess(StepFacts step, List<ShownChange> changes) {
+    private OlderAccess(StepSummary step, List<ShownChange> changes) {
         this.step = step;
         this.changes = changes;
     }
 
     /** @param ends whether a risk says that it ends some access */
-    static List<AccessChange> of(StepFacts step, List<ShownChange> changes, boolean ends) {
+    static List<AccessChange> of(StepSummary step, List<ShownChange> changes, boolean ends) {
         OlderAccess guess = new OlderAccess(step, changes);
         switch (step.type()) {
             case "user" -> guess.ofAccount(guess.owner(), false);

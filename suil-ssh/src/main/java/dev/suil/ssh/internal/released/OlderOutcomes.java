@@ -1,9 +1,9 @@
 package dev.suil.ssh.internal.released;
 
-import dev.suil.internal.step.ChangeFacts;
-import dev.suil.internal.step.NodeFacts;
-import dev.suil.internal.step.StepFacts;
+import dev.suil.internal.step.ChangeSummary;
+import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.step.StepRole;
+import dev.suil.internal.step.StepSummary;
 import dev.suil.plan.StepInfo.Kind;
 import dev.suil.plan.StepInfo.Outcome;
 import dev.suil.ssh.NodeRecord;
@@ -32,8 +32,8 @@ final class OlderOutcomes {
 
     private OlderOutcomes() {}
 
-    static NodeFacts of(NodeRecord node) {
-        NodeFacts plan = OlderSteps.of(asPlan(node));
+    static PlanSummary of(NodeRecord node) {
+        PlanSummary plan = OlderSteps.of(asPlan(node));
         String message = node.message();
         Set<String> started = new HashSet<>();
         Set<String> done = new HashSet<>();
@@ -44,9 +44,9 @@ final class OlderOutcomes {
                 .filter(one -> message != null && !one.outcome().equals("done"))
                 .forEach(one -> done.remove(one.resource()));
         boolean finished = message == null && !node.result().equals("interrupted");
-        List<StepFacts> steps = new ArrayList<>();
-        StepFacts before = null;
-        for (StepFacts step : plan.steps()) {
+        List<StepSummary> steps = new ArrayList<>();
+        StepSummary before = null;
+        for (StepSummary step : plan.steps()) {
             boolean joins = finished
                     || before != null
                             && before.module().equals(step.module())
@@ -82,14 +82,14 @@ final class OlderOutcomes {
                 node.leftovers());
     }
 
-    private static boolean isCertain(StepFacts step) {
+    private static boolean isCertain(StepSummary step) {
         return step.kind() != Kind.RUN
                 && step.role() != StepRole.SERVICE
-                && step.changes().stream().noneMatch(change -> change.is(ChangeFacts.Trait.UNREAD));
+                && step.changes().stream().noneMatch(change -> change.is(ChangeSummary.Trait.UNREAD));
     }
 
     /** The message names only the first ten paths. */
-    private static Outcome afterRollback(StepFacts step, String message) {
+    private static Outcome afterRollback(StepSummary step, String message) {
         String path = Objects.requireNonNullElse(step.path(), step.name());
         List<MatchResult> lists = WENT_BACK.matcher(message).results().toList();
         if (message.lines().anyMatch(line -> line.strip().startsWith(UNDONE))
@@ -102,13 +102,13 @@ final class OlderOutcomes {
                 : Outcome.DONE;
     }
 
-    private static NodeFacts.@Nullable Failed firstLine(String message) {
+    private static PlanSummary.@Nullable Failed firstLine(String message) {
         Matcher line = FIRST_LINE.matcher(message.lines().findFirst().orElse(""));
         if (!line.matches()) {
             return null;
         }
         return line.group(1).equals(HANDLER + line.group(3))
-                ? new NodeFacts.Failed(HANDLER + line.group(2), null)
-                : new NodeFacts.Failed(line.group(2), line.group(1));
+                ? new PlanSummary.Failed(HANDLER + line.group(2), null)
+                : new PlanSummary.Failed(line.group(2), line.group(1));
     }
 }

@@ -2,13 +2,14 @@ package dev.suil.ssh.internal.released;
 
 import dev.suil.diff.Difference;
 import dev.suil.internal.check.diff.DiffStep;
-import dev.suil.internal.plan.StepDescriptions;
-import dev.suil.internal.step.ChangeFacts;
-import dev.suil.internal.step.ChangeFacts.Trait;
+import dev.suil.internal.plan.StepSummaries;
+import dev.suil.internal.step.ChangeRow;
+import dev.suil.internal.step.ChangeSummary;
+import dev.suil.internal.step.ChangeSummary.Trait;
 import dev.suil.internal.step.ListChange;
-import dev.suil.internal.step.NodeFacts;
-import dev.suil.internal.step.StepFacts;
+import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.step.StepRole;
+import dev.suil.internal.step.StepSummary;
 import dev.suil.plan.StepInfo.Certainty;
 import dev.suil.plan.StepInfo.Kind;
 import dev.suil.ssh.NodeRecord;
@@ -36,8 +37,8 @@ public final class OlderSteps {
 
     private OlderSteps() {}
 
-    public static NodeFacts of(PlannedNode node) {
-        List<StepFacts> steps = new ArrayList<>();
+    public static PlanSummary of(PlannedNode node) {
+        List<StepSummary> steps = new ArrayList<>();
         Set<String> ending = new HashSet<>();
         List<String> risks = new ArrayList<>();
         for (String risk : node.risks()) {
@@ -48,18 +49,18 @@ public final class OlderSteps {
                             one -> ending.add(one.name()), () -> risks.add(risk.replaceFirst("^\\(\\w+\\): ", "")));
         }
         for (PlannedNode.Resource resource : node.resources()) {
-            StepFacts step = of(resource, node.leftovers());
+            StepSummary step = of(resource, node.leftovers());
             steps.add(step.withDangers(
                     OlderAccess.of(step, resource.changes(), ending.contains(step.subject())), List.of()));
         }
         for (PlannedNode.Handler handler : node.handlers()) {
-            steps.add(StepFacts.handler(StepDescriptions.shown(handler.module()), handler.handler())
+            steps.add(StepSummary.handler(StepSummaries.shown(handler.module()), handler.handler())
                     .with(handler.undecided() ? Certainty.UNDECIDED : Certainty.CERTAIN, null));
         }
-        return new NodeFacts(steps, risks, List.of(), null, null, null, null);
+        return new PlanSummary(steps, risks, List.of(), null, null, null, null, null);
     }
 
-    public static NodeFacts of(NodeRecord node) {
+    public static PlanSummary of(NodeRecord node) {
         return OlderOutcomes.of(node);
     }
 
@@ -72,7 +73,7 @@ public final class OlderSteps {
         List<ShownChange> changes = difference.details().stream()
                 .map(one -> new ShownChange(one.what(), one.from(), one.to(), one.diff(), false))
                 .toList();
-        StepFacts step = described(difference.module(), difference.subject(), difference.subject(), kind, changes)
+        StepSummary step = described(difference.module(), difference.subject(), difference.subject(), kind, changes)
                 .with(difference.doubt() == null ? Certainty.CERTAIN : Certainty.UNDECIDED, null);
         return new DiffStep(
                 difference,
@@ -81,19 +82,19 @@ public final class OlderSteps {
                         Stream.ofNullable(difference.risk())
                                 .map(risk -> step.subject() + ": " + risk)
                                 .toList()),
-                difference.handlers().stream()
-                        .map(name -> StepFacts.handler(step.module(), name))
+                changes.stream()
+                        .map(one -> ChangeRow.of(
+                                one.what(), one.from(), one.to(), one.diff(), describe(step, one, changes)))
                         .toList(),
-                List.of(),
-                List.of(),
-                null,
-                false,
-                Set.of(),
+                difference.handlers().stream()
+                        .map(name -> StepSummary.handler(step.module(), name))
+                        .toList(),
+                DiffStep.Notes.of(),
                 DiffStep.Scope.OWN,
                 true);
     }
 
-    private static StepFacts of(PlannedNode.Resource resource, List<PlannedLeftover> leftovers) {
+    private static StepSummary of(PlannedNode.Resource resource, List<PlannedLeftover> leftovers) {
         String id = resource.resource();
         boolean pruned = id.startsWith(LEFTOVER);
         String subject =
@@ -102,7 +103,7 @@ public final class OlderSteps {
                 .filter(one -> pruned && one.name().equals(subject))
                 .map(PlannedLeftover::module)
                 .findFirst()
-                .orElse(StepDescriptions.shown(resource.module()));
+                .orElse(StepSummaries.shown(resource.module()));
         boolean holds = resource.changes().stream()
                 .anyMatch(one -> one.diff() == null
                         && one.preview() != null
@@ -113,11 +114,12 @@ public final class OlderSteps {
                         null);
     }
 
-    private static StepFacts described(String module, String id, String subject, Kind kind, List<ShownChange> changes) {
+    private static StepSummary described(
+            String module, String id, String subject, Kind kind, List<ShownChange> changes) {
         String[] words = (subject + " ").split(" ", 2);
         StepRole role = role(subject, words[0]);
         String name = words[1].strip();
-        StepFacts step = StepFacts.of(module, words[0], name, kind, role)
+        StepSummary step = StepSummary.of(module, words[0], name, kind, role)
                 .named(id, role == StepRole.EDIT ? name.split(": ", 2)[0] : null);
         return step.withChanges(
                 changes.stream().map(change -> describe(step, change, changes)).toList());
@@ -171,12 +173,12 @@ public final class OlderSteps {
         return "absent".equals(change.from()) || UNKNOWN.equals(change.from());
     }
 
-    private static ChangeFacts describe(StepFacts step, ShownChange change, List<ShownChange> all) {
+    private static ChangeSummary describe(StepSummary step, ShownChange change, List<ShownChange> all) {
         String what = change.what();
         boolean lines = change.diff() != null;
         boolean list = !lines
                 && (LISTS.contains(what) || what.endsWith("key") && (change.from() == null) != (change.to() == null));
-        return new ChangeFacts(List.of(), list ? items(change) : null)
+        return new ChangeSummary(List.of(), list ? items(change) : null)
                 .with(Trait.IMPLIED, !lines && !change.secret() && isImplied(step, change, all))
                 .with(Trait.REMOVAL, isGone(change))
                 .with(Trait.UNREAD, UNKNOWN.equals(change.from()))
@@ -195,7 +197,7 @@ public final class OlderSteps {
         return ListChange.between(split.apply(change.from()), split.apply(change.to()));
     }
 
-    private static boolean isImplied(StepFacts step, ShownChange change, List<ShownChange> all) {
+    private static boolean isImplied(StepSummary step, ShownChange change, List<ShownChange> all) {
         String what = change.what();
         boolean presence = what.equals(step.type())
                 || what.equals(step.name())

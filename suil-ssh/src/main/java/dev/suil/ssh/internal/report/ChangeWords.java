@@ -1,9 +1,9 @@
 package dev.suil.ssh.internal.report;
 
-import dev.suil.internal.step.ChangeFacts;
+import dev.suil.internal.step.ChangeRow;
+import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.ListChange;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.ssh.RunEvent.ShownChange;
 import org.jspecify.annotations.Nullable;
 
 /** Says in a few words how a value changes. */
@@ -12,31 +12,29 @@ final class ChangeWords {
     private ChangeWords() {}
 
     /** Such as {@code mode: 0600 -> 0644}, or {@code from: +0.0.0.0/0 -192.0.2.90}. */
-    static String of(ReportedChange change) {
-        ShownChange shown = change.shown();
-        ListChange items = change.facts().items();
-        if (shown.secret()) {
+    static String of(ChangeRow change) {
+        ListChange items = change.items();
+        if (change.secret()) {
             return Messages.text("PlannedChange.secretDiffers", change.what());
         } else if (items != null && items.size() > 0) {
             return change.what() + ": " + items;
-        } else if (shown.diff() != null) {
-            return change.what() + ": " + DiffLines.count(shown.diff());
-        } else if (change.is(ChangeFacts.Trait.UNREAD) && change.lines().isPresent()) {
+        } else if (change.diff() != null) {
+            return change.what() + ": " + DiffLines.count(change.diff());
+        } else if (change.is(ChangeSummary.Trait.UNREAD) && DiffLines.of(change).isPresent()) {
             return Messages.text("ChangeWords.unread");
-        } else if (items != null && shown.from() != null && shown.to() != null) {
+        } else if (items != null && change.from() != null && change.to() != null) {
             return Messages.text("ChangeWords.sameItems", change.what());
         }
-        return change.what() + ": " + side(shown.from()) + " -> " + side(shown.to());
+        return change.what() + ": " + side(change.from()) + " -> " + side(change.to());
     }
 
     /** Only the new value, such as {@code mode 0644}. */
-    static String wanted(ReportedChange change) {
-        ShownChange shown = change.shown();
-        ListChange items = change.facts().items();
-        String diff = shown.diff();
-        if (shown.secret()
+    static String wanted(ChangeRow change) {
+        ListChange items = change.items();
+        String diff = change.diff();
+        if (change.secret()
                 || items != null && !items.removed().isEmpty()
-                || shown.from() != null && change.lines().isPresent()) {
+                || change.from() != null && DiffLines.of(change).isPresent()) {
             return of(change);
         } else if (items != null && items.size() > 0) {
             return change.what() + " " + String.join(", ", items.added());
@@ -44,7 +42,7 @@ final class ChangeWords {
             String size = diff.isEmpty() ? Messages.text("ChangeWords.empty") : DiffLines.countOfNew(diff);
             return (change.what().equals("content") ? "" : change.what() + " ") + size;
         }
-        return shown.to() == null ? of(change) : change.what() + " " + side(shown.to());
+        return change.to() == null ? of(change) : change.what() + " " + side(change.to());
     }
 
     private static String side(@Nullable String value) {

@@ -1,9 +1,11 @@
 package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.plan.ContentDiff;
+import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.support.text.Messages;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Counts and shortens unified diffs. */
 final class DiffLines {
@@ -17,6 +19,13 @@ final class DiffLines {
     private static final String GAP = "...";
 
     private DiffLines() {}
+
+    /** The unified diff of a change, or the declared lines in place of one; empty if it has no lines. */
+    static Optional<String> of(ChangeRow change) {
+        return Optional.ofNullable(change.secret() || change.diff() == null ? change.preview() : change.diff())
+                .filter(DiffLines::hasLines)
+                .map(ContentDiff::withoutLoneCr);
+    }
 
     /** For some contents, the diff is only a note about the size. */
     static boolean hasLines(String diff) {
@@ -99,6 +108,9 @@ final class DiffLines {
             added += diff.startsWith("+", end + 1) ? 1 : 0;
             removed += diff.startsWith("-", end + 1) ? 1 : 0;
         }
+        if (added + removed == 0 && !note(diff).isEmpty()) {
+            return note(diff).substring(", ".length());
+        }
         return (added == 0 ? "" : "+" + added)
                 + (added > 0 && removed > 0 ? " " : "")
                 + (removed == 0 ? "" : "-" + removed)
@@ -111,7 +123,7 @@ final class DiffLines {
         return hasLines(diff) && signed(diff, '-').isEmpty() ? count(diff).replaceFirst("^\\+", "") : count(diff);
     }
 
-    /** The note about line ends and byte order marks that follows the first range, after a comma; else empty. */
+    /** The note about line ends, byte order marks and hidden lines that follows the first range, after a comma; else empty. */
     static String note(String diff) {
         String first = diff.lines().findFirst().orElse("");
         int end = first.indexOf(" @@ ");

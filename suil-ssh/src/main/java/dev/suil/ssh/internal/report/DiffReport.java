@@ -5,14 +5,15 @@ import dev.suil.diff.WorkspaceDiff;
 import dev.suil.internal.check.diff.DiffStep;
 import dev.suil.internal.check.diff.DiffStep.Scope;
 import dev.suil.internal.check.diff.DifferenceList;
-import dev.suil.internal.step.StepFacts;
+import dev.suil.internal.secret.PlainSecretMask;
+import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.step.StepRole;
+import dev.suil.internal.step.StepSummary;
 import dev.suil.internal.support.data.ListOrder;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.StepInfo;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
-import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.internal.released.OlderSteps;
 import dev.suil.ssh.internal.report.ChangeReport.Block;
 import java.util.ArrayList;
@@ -72,8 +73,13 @@ public final class DiffReport {
                 ? ""
                 : Messages.text(
                         "DiffReport.errors", Messages.count(diff.problems().size(), "error"));
+        String refused = diff.differences() instanceof DifferenceList stored
+                        && !stored.refusals().isEmpty()
+                ? Messages.text(
+                        "DiffReport.invalid", Messages.count(stored.refusals().size(), "error"))
+                : "";
         return new ChangeReport(
-                Messages.text("DiffReport.title", revisions, totals + errors),
+                Messages.text("DiffReport.title", revisions, totals + errors + refused),
                 Stream.concat(Stream.of(Messages.text("DiffReport.noDrift")), caveats(diff))
                         .toList(),
                 new DiffReport(layout).blocks(diff));
@@ -82,7 +88,7 @@ public final class DiffReport {
     private static Stream<String> caveats(WorkspaceDiff diff) {
         return diff.differences() instanceof DifferenceList stored
                 ? stored.steps().stream()
-                        .flatMap(step -> step.caveats().stream())
+                        .flatMap(step -> step.notes().caveats().stream())
                         .distinct()
                 : Stream.empty();
     }
@@ -99,7 +105,7 @@ public final class DiffReport {
                 .forEach(step -> step.difference()
                         .nodes()
                         .forEach(node ->
-                                newModules.add(List.of(node, step.facts().module()))));
+                                newModules.add(List.of(node, step.summary().module()))));
         blocks.newModules((node, module) -> newModules.contains(List.of(node, module)));
         all.forEach(this::add);
         dropped.forEach(
@@ -108,7 +114,11 @@ public final class DiffReport {
                 .forEach(step -> blocks.step(handlers.getOrDefault(step, List.of()), step));
         risks.forEach((risk, names) -> blocks.risk(risk.nodes(), risk.of(names), false));
         newNodes.block().ifPresent(blocks::block);
+        List<Problem> refusals = stored == null ? List.of() : stored.refusals();
+        refusals.forEach(problem ->
+                blocks.block(new Failure(Messages.text("DiffReport.refused"), problem.toString()).block(layout)));
         blocks.warnings(diff.warnings().stream()
+                .filter(warning -> !refusals.contains(warning))
                 .map(warning -> warning(warning, stored != null && stored.isOfNewWorkspace(warning)))
                 .toList());
         diff.problems().forEach(problem -> blocks.block(new Failure("Error", problem.toString()).block(layout)));
@@ -124,10 +134,10 @@ public final class DiffReport {
             blocks.dangers(nodes, step, true);
         }
         if (inherited || layout.folds() && step.is(StepRole.NODE) && step.kind() == RowMark.NEW) {
-            newNodes.add(nodes, step, one.possibleRisks().size());
+            newNodes.add(nodes, step, one.notes().possibleRisks().size());
             return;
         }
-        for (String text : one.possibleRisks()) {
+        for (String text : one.notes().possibleRisks()) {
             // A ready module can have the same risk for each of many objects.
             String general = layout.isBrief(step.module()) && step.is(StepRole.PACKAGE)
                     ? text.replace(" " + step.name() + " ", NAMES)
@@ -139,7 +149,7 @@ public final class DiffReport {
             for (String node : nodes) {
                 dropped.computeIfAbsent(List.of(node, step.module()), any -> new ArrayList<>())
                         .add(step);
-                if (one.needsPruning()) {
+                if (one.notes().needsPruning()) {
                     unpruned.add(List.of(node, step.module()));
                 }
             }
@@ -150,6 +160,7 @@ public final class DiffReport {
                 .map(handler -> ReportedStep.of(handler, List.of()).withCaveat(caveat(handler, null)))
                 .toList();
         order.add(notified);
+        notified.stream().filter(handler -> !handler.isIdle()).forEach(handler -> blocks.dangers(nodes, handler, true));
         notified.forEach(handler ->
                 handlers.computeIfAbsent(handler, any -> new ArrayList<>()).addAll(nodes));
     }
@@ -178,7 +189,7 @@ public final class DiffReport {
         }
         String module = steps.get(0).module();
         return ReportedStep.of(
-                        StepFacts.of(
+                        StepSummary.of(
                                 "", Messages.text("DiffReport.module"), module, StepInfo.Kind.REMOVE, StepRole.MODULE),
                         List.of())
                 .withRemarks(parts.isEmpty() ? parts : List.of(String.join("; ", parts)))
@@ -195,24 +206,19 @@ public final class DiffReport {
                 .map(detail -> Messages.text("ShownChanges.copy", detail.to()))
                 .findFirst()
                 .orElse(null);
-        List<ShownChange> changes = difference.details().stream()
-                .map(detail -> new ShownChange(
-                        detail.what(),
-                        detail.from(),
-                        detail.to(),
-                        detail.diff(),
-                        false,
-                        detail.diff() == null ? null : source))
+        List<ChangeRow> changes = one.changes().stream()
+                .map(change -> change.masked(text -> PlainSecretMask.ofDiff(text, false)))
+                .map(change -> change.diff() == null ? change : change.withPreview(source))
                 .toList();
-        return ReportedStep.of(one.facts(), changes)
-                .withTitle(one.title())
+        return ReportedStep.of(one.summary(), changes)
+                .withTitle(one.notes().title())
                 .withRemarks(Stream.concat(
-                                one.remarks().stream(),
-                                one.needsPruning()
+                                one.notes().remarks().stream(),
+                                one.notes().needsPruning()
                                         ? Stream.of(Messages.text("DiffReport.withPruning"))
                                         : Stream.empty())
                         .toList())
-                .withCaveat(caveat(one.facts(), difference.doubt()))
+                .withCaveat(caveat(one.summary(), difference.doubt()))
                 .withPlaces(difference.causes().stream()
                         .filter(cause -> !cause.old()
                                 || !difference
@@ -222,7 +228,7 @@ public final class DiffReport {
                         .toList());
     }
 
-    private static ReportedStep.@Nullable Caveat caveat(StepFacts step, @Nullable String reason) {
+    private static ReportedStep.@Nullable Caveat caveat(StepSummary step, @Nullable String reason) {
         if (step.certainty() == StepInfo.Certainty.RECHECKED) {
             return new ReportedStep.Caveat(Messages.text("ShownChanges.holds"), null);
         }

@@ -1,9 +1,9 @@
 package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.secret.PlainSecretMask;
-import dev.suil.internal.step.NodeFacts;
-import dev.suil.internal.step.StepFacts;
+import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.step.StepRole;
+import dev.suil.internal.step.StepSummary;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.StepInfo.Certainty;
 import dev.suil.plan.StepInfo.Outcome;
@@ -32,7 +32,7 @@ record Failure(
         String result,
         String message,
         @Nullable String hint,
-        @Nullable NodeFacts outcomes,
+        @Nullable PlanSummary outcomes,
         Map<String, String> places,
         List<OperationEnded> operations) {
 
@@ -46,7 +46,7 @@ record Failure(
         List<String> lines = new ArrayList<>(message.lines().toList());
         String reason = lines.isEmpty() ? "" : lines.remove(0);
         List<String> rows = new ArrayList<>();
-        NodeFacts.Failed parts = outcomes == null ? null : outcomes.failure();
+        PlanSummary.Failed parts = outcomes == null ? null : outcomes.failure();
         OperationEnded failed = failedIn(reason);
         if (failed != null) {
             List<String> output = SystemdLines.telling(failed.output().lines().toList());
@@ -77,14 +77,14 @@ record Failure(
                                 .toList())));
     }
 
-    private List<StepFacts> steps() {
+    private List<StepSummary> steps() {
         return outcomes == null ? List.of() : outcomes.steps();
     }
 
     /** The name of a step can have a password, as that of a line does. */
     private String masked(String text) {
         String shown = text;
-        for (StepFacts step : steps()) {
+        for (StepSummary step : steps()) {
             shown = shown.contains(step.name())
                     ? shown.replace(step.name(), PlainSecretMask.ofName(step.name()))
                     : shown;

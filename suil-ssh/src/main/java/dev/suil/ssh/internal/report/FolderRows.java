@@ -1,7 +1,8 @@
 package dev.suil.ssh.internal.report;
 
-import dev.suil.internal.step.ChangeFacts.Trait;
-import dev.suil.internal.step.FolderFacts;
+import dev.suil.internal.step.ChangeSummary.Trait;
+import dev.suil.internal.step.FolderSummary;
+import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.support.text.Messages;
 import java.util.ArrayList;
@@ -26,33 +27,34 @@ final class FolderRows {
 
     private static final Set<String> USUAL_MODES = Set.of("0644", "0755");
 
-    private final FolderFacts folder;
+    private final FolderSummary folder;
 
     /** What stands in place of a folded step: the row of the folder, or nothing. */
     private final IdentityHashMap<ReportedStep, List<ReportedStep>> shown;
 
-    private FolderRows(FolderFacts folder, IdentityHashMap<ReportedStep, List<ReportedStep>> shown) {
+    private FolderRows(FolderSummary folder, IdentityHashMap<ReportedStep, List<ReportedStep>> shown) {
         this.folder = folder;
         this.shown = shown;
     }
 
-    static List<ReportedStep> of(List<ReportedStep> steps, List<FolderFacts> folders, Layout layout) {
+    static List<ReportedStep> of(List<ReportedStep> steps, List<FolderSummary> folders, Layout layout) {
         if (!layout.folds() || folders.isEmpty()) {
             return steps;
         }
         IdentityHashMap<ReportedStep, List<ReportedStep>> shown = new IdentityHashMap<>();
         Map<String, FolderRows> byStep = new HashMap<>();
-        for (FolderFacts folder : folders) {
+        for (FolderSummary folder : folders) {
             FolderRows rows = new FolderRows(folder, shown);
             folder.steps().forEach(id -> byStep.put(id, rows));
         }
         List<ReportedStep> own = steps.stream()
-                .filter(step ->
-                        byStep.containsKey(step.facts().resource()) && !step.isIdle() && !layout.isBrief(step.module()))
+                .filter(step -> byStep.containsKey(step.summary().resource())
+                        && !step.isIdle()
+                        && !layout.isBrief(step.module()))
                 .toList();
-        LoopRows.groups(own, step -> Arrays.asList(byStep.get(step.facts().resource()), step.caveat()), 1)
+        LoopRows.groups(own, step -> Arrays.asList(byStep.get(step.summary().resource()), step.caveat()), 1)
                 .forEach(same -> Objects.requireNonNull(
-                                byStep.get(same.get(0).facts().resource()))
+                                byStep.get(same.get(0).summary().resource()))
                         .fold(same));
         return steps.stream()
                 .flatMap(step -> shown.getOrDefault(step, List.of(step)).stream())
@@ -61,16 +63,16 @@ final class FolderRows {
 
     private void fold(List<ReportedStep> steps) {
         Optional<ReportedStep> itself = steps.stream()
-                .filter(step -> folder.isItself(step.facts()))
+                .filter(step -> folder.isItself(step.summary()))
                 .filter(step -> step.kind() == RowMark.REMOVED ? isPlain(step) : !step.removes() || folder.purged() > 0)
                 .findFirst();
         List<ReportedStep> plain = steps.stream()
-                .filter(step -> !step.facts().name().equals(folder.path()) && isPlain(step))
+                .filter(step -> !step.summary().name().equals(folder.path()) && isPlain(step))
                 .toList();
         int added = files(plain, RowMark.NEW);
         int changed = files(plain, RowMark.CHANGED);
         int removed = files(plain, RowMark.REMOVED) + (itself.isPresent() ? folder.purged() : 0);
-        if (added + removed < FolderFacts.MANY && changed < MANY_CHANGED) {
+        if (added + removed < FolderSummary.MANY && changed < MANY_CHANGED) {
             return;
         }
         List<String> counts = new ArrayList<>();
@@ -102,7 +104,7 @@ final class FolderRows {
 
     /** Whether the step only brings, rewrites or deletes its path. */
     private static boolean isPlain(ReportedStep step) {
-        if (!step.facts().access().isEmpty() || !step.facts().risks().isEmpty()) {
+        if (!step.summary().access().isEmpty() || !step.summary().risks().isEmpty()) {
             return false;
         }
         return switch (step.kind()) {
@@ -110,15 +112,14 @@ final class FolderRows {
             case REMOVED -> step.changes().stream().allMatch(change -> change.is(Trait.REMOVAL));
             case CHANGED ->
                 !step.changes().isEmpty()
-                        && step.changes().stream()
-                                .allMatch(change -> change.what().equals("content"));
+                        && step.changes().stream().allMatch(change -> change.aspect() == StepChange.Aspect.CONTENT);
             default -> false;
         };
     }
 
     private static int files(List<ReportedStep> steps, RowMark kind) {
         return (int) steps.stream()
-                .filter(step -> step.kind() == kind && !FolderFacts.isFolder(step.facts()))
+                .filter(step -> step.kind() == kind && !FolderSummary.isFolder(step.summary()))
                 .count();
     }
 
@@ -127,8 +128,8 @@ final class FolderRows {
         return steps.stream()
                 .filter(step -> step.is(StepRole.FILE))
                 .flatMap(step -> step.changes().stream())
-                .filter(change -> change.what().equals("mode"))
-                .flatMap(change -> Stream.ofNullable(change.shown().to()))
+                .filter(change -> change.aspect() == StepChange.Aspect.MODE)
+                .flatMap(change -> Stream.ofNullable(change.to()))
                 .filter(mode -> !USUAL_MODES.contains(mode))
                 .distinct();
     }

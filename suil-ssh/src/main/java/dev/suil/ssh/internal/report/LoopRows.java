@@ -1,12 +1,12 @@
 package dev.suil.ssh.internal.report;
 
-import dev.suil.internal.step.ChangeFacts;
-import dev.suil.internal.step.StepFacts;
+import dev.suil.internal.step.ChangeRow;
+import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.StepRole;
+import dev.suil.internal.step.StepSummary;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.StepInfo;
 import dev.suil.resource.Access;
-import dev.suil.ssh.RunEvent.ShownChange;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -73,7 +73,7 @@ final class LoopRows {
         List<ReportedStep> others = rest(steps).stream()
                 .filter(step -> !step.is(StepRole.HANDLER)
                         && step.notes().isEmpty()
-                        && step.facts().access().stream()
+                        && step.summary().access().stream()
                                 .noneMatch(one -> one.way() == Access.Way.SUDO || one.way() == Access.Way.RIGHT))
                 .toList();
         for (List<ReportedStep> item :
@@ -106,7 +106,6 @@ final class LoopRows {
                         && first.name().contains(" ");
         boolean unseen = steps.stream()
                 .flatMap(step -> step.changes().stream())
-                .map(ReportedChange::shown)
                 .anyMatch(change -> change.secret()
                         || change.diff() != null && (change.preview() != null || !DiffLines.hasLines(change.diff())));
         String count = Messages.count(names.size(), first.type());
@@ -122,13 +121,13 @@ final class LoopRows {
                 .flatMap(step -> DiffLines.changed(step.diffs().get(0)).stream())
                 .collect(Collectors.joining("\n", "@@\n", "\n"));
         ReportedStep file = ReportedStep.of(
-                        StepFacts.of(
+                        StepSummary.of(
                                 first.module(),
                                 Messages.text("LoopRows.file"),
                                 first.path(),
                                 StepInfo.Kind.CHANGE,
                                 StepRole.FILE),
-                        List.of(new ShownChange("content", null, null, diff, false)))
+                        List.of(ChangeRow.of("content", null, null, diff, ChangeSummary.PLAIN)))
                 .withRemarks(List.of(Messages.count(edits.size(), "edit")))
                 .withCaveat(first.caveat())
                 .withPlaces(edits.stream()
@@ -161,7 +160,6 @@ final class LoopRows {
 
     private static String attributes(ReportedStep step) {
         return step.changes().stream()
-                .map(ReportedChange::shown)
                 .map(change -> INDIVIDUAL.contains(change.what()) && !"0".equals(change.to())
                         ? change.what()
                         : change.what() + " " + change.from() + " " + change.to() + " " + change.secret())
@@ -174,8 +172,8 @@ final class LoopRows {
         return withoutName(
                 step,
                 step.changes().stream()
-                        .filter(change -> !change.is(ChangeFacts.Trait.COPY))
-                        .flatMap(change -> change.lines().stream())
+                        .filter(change -> !change.is(ChangeSummary.Trait.COPY))
+                        .flatMap(change -> DiffLines.of(change).stream())
                         .flatMap(diff -> DiffLines.changed(diff).stream())
                         .collect(Collectors.joining("\n")));
     }

@@ -1,8 +1,10 @@
 package dev.suil.ssh.internal.report;
 
+import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.support.data.BareWords;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.plan.StepInfo;
 import dev.suil.ssh.internal.report.ChangeReport.Block;
 import dev.suil.ssh.internal.report.ChangeReport.Group;
 import dev.suil.ssh.internal.report.ChangeReport.Kind;
@@ -42,8 +44,6 @@ final class ModuleRows {
             @Nullable BiPredicate<String, String> isNew,
             UnaryOperator<String> above,
             Layout layout) {
-        List<ReportedStep> idle = new ArrayList<>(
-                steps.stream().filter(step -> layout.folds() && step.isIdle()).toList());
         // A phase's command after the changes stays after them.
         List<List<ReportedStep>> modules = LoopRows.groups(
                 steps.stream().filter(step -> !layout.folds() || !step.isIdle()).toList(),
@@ -75,23 +75,20 @@ final class ModuleRows {
                 settingUp.add(module);
                 rows.groups.addAll(ReadyRows.setUp(module, own, inside, layout));
             } else {
-                rows.add(
-                        module,
-                        own.stream().map(step -> rows.withRechecks(step, idle)).toList(),
-                        inside,
-                        brief);
+                rows.add(module, own, inside, brief);
             }
             all.stream()
                     .filter(step -> step.is(StepRole.VALUES))
                     .forEach(values -> rows.addHidden(values, first, above.apply(module)));
         }
         List<String> aside = new ArrayList<>();
-        if (!idle.isEmpty()) {
-            String count = Messages.count(idle.size(), "step");
-            aside.add(
-                    idle.stream().anyMatch(step -> step.facts().outcome() == null)
-                            ? Messages.text("ModuleRows.checkedLater", count)
-                            : Messages.text("ModuleRows.notNeeded", count));
+        // An item that was only to be read again has never been a row.
+        int needless = (int) steps.stream()
+                .filter(step ->
+                        layout.folds() && step.isIdle() && step.summary().certainty() != StepInfo.Certainty.RECHECKED)
+                .count();
+        if (needless > 0) {
+            aside.add(Messages.text("ModuleRows.notNeeded", Messages.count(needless, "step")));
         }
         if (!settingUp.isEmpty()) {
             aside.add(Messages.text("ModuleRows.folded"));
@@ -107,23 +104,6 @@ final class ModuleRows {
                 && step.remarks().isEmpty()
                 && StepRow.shown(step, layout).isEmpty();
         return silent ? Optional.empty() : Optional.of(step);
-    }
-
-    /** Moves the items of own modules that are read again after {@code step} from {@code idle} to a line below it. */
-    private ReportedStep withRechecks(ReportedStep step, List<ReportedStep> idle) {
-        List<ReportedStep> after = idle.stream()
-                .filter(one -> one.facts().outcome() == null
-                        && step.facts().resource().equals(one.facts().after())
-                        && !layout.isBrief(one.module()))
-                .toList();
-        idle.removeAll(after);
-        List<String> names = after.stream()
-                .filter(one -> !one.is(StepRole.HANDLER))
-                .map(ReportedStep::subject)
-                .toList();
-        return names.isEmpty()
-                ? step
-                : step.withNotes(List.of(Messages.text("ModuleRows.rechecked", layout.some(names))));
     }
 
     private void add(String module, List<ReportedStep> steps, int inside, boolean brief) {
@@ -163,7 +143,7 @@ final class ModuleRows {
     /** Adds the values of the commit that the rows of their module, from group {@code first} on, do not show. */
     private void addHidden(ReportedStep values, int first, String above) {
         String visible = above + text(groups.stream().skip(first));
-        List<ReportedChange> hidden = values.changes().stream()
+        List<ChangeRow> hidden = values.changes().stream()
                 .filter(change -> !isIn(visible, change))
                 .toList();
         if (hidden.isEmpty()) {
@@ -187,9 +167,9 @@ final class ModuleRows {
     }
 
     /** A switch shows by its name, and any other value by its text. */
-    private static boolean isIn(String text, ReportedChange change) {
+    private static boolean isIn(String text, ChangeRow change) {
         String key = change.what().substring(change.what().lastIndexOf('.') + 1);
-        return Objects.requireNonNull(change.facts().items()).added().stream()
+        return Objects.requireNonNull(change.items()).added().stream()
                 .flatMap(String::lines)
                 .map(value -> BareWords.truth(value) != null || value.equals("{}") ? key : value.strip())
                 .allMatch(word -> Pattern.compile("(?<![\\p{L}\\p{N}])" + Pattern.quote(word) + "(?![\\p{L}\\p{N}])")
@@ -205,7 +185,7 @@ final class ModuleRows {
                                 row.parts().stream(),
                                 row.notes().stream(),
                                 row.diffs().stream()
-                                        .flatMap(diff -> DiffLines.shortened(diff).stream())
+                                        .flatMap(diff -> DiffLines.shortened(diff.text()).stream())
                                         .filter(line -> line.startsWith("+")))
                         .flatMap(part -> part))
                 .collect(Collectors.joining("\n", "", "\n"));

@@ -43,8 +43,8 @@ final class NewNodeRows {
                 own.values.add(step);
             } else {
                 own.steps += step.kind() == RowMark.NONE ? 0 : 1;
-                own.risks += step.facts().risks().size() + possibleRisks;
-                own.access.addAll(step.facts().access());
+                own.risks += step.summary().risks().size() + possibleRisks;
+                own.access.addAll(step.summary().access());
             }
         }
     }
@@ -74,7 +74,7 @@ final class NewNodeRows {
         Inherited own = inherited.getOrDefault(name, new Inherited());
         List<String> parts = new ArrayList<>(
                 StepRow.shown(node, layout).stream().map(ChangeWords::wanted).toList());
-        List<String> diffs = new ArrayList<>();
+        List<Row.Diff> diffs = new ArrayList<>();
         for (ReportedStep values : own.values) {
             Row shown = StepRow.of(values, layout);
             shown.parts().forEach(part -> parts.add(values.module() + "." + part));

@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.json.RunJson;
-import dev.suil.internal.step.NodeFacts;
+import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.PlannedLeftover;
@@ -21,10 +21,10 @@ public final class PlanReport {
     public static ChangeReport of(SavedPlan plan, Layout layout) {
         ReportBlocks blocks = new ReportBlocks(layout);
         for (PlannedNode node : plan.nodes()) {
-            NodeFacts facts = PlanSteps.facts(node, PlannedNodes.steps(plan).get(node.name()));
-            Optional.ofNullable(facts.group())
+            PlanSummary summary = StoredRows.of(node, PlannedNodes.steps(plan).get(node.name()));
+            Optional.ofNullable(summary.group())
                     .ifPresent(group -> layout.groups().put(node.name(), group));
-            blocks.add(node, facts);
+            blocks.add(node, summary);
             if (node.message() != null) {
                 blocks.failure(node.name(), new Failure("failed", node.message()));
             }

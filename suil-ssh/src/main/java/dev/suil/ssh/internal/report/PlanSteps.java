@@ -1,17 +1,15 @@
 package dev.suil.ssh.internal.report;
 
-import dev.suil.internal.step.NodeFacts;
-import dev.suil.internal.step.StepFacts;
+import dev.suil.internal.step.PlanRow;
+import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.step.StepRole;
+import dev.suil.internal.step.StepSummary;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.StepInfo.Certainty;
 import dev.suil.plan.StepInfo.Kind;
 import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.PlannedNode;
-import dev.suil.ssh.RunEvent;
-import dev.suil.ssh.internal.released.OlderSteps;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,80 +18,60 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Joins the steps of a node's plan with their stored form. */
+/** Adds the words of a report to the rows of a node's plan. */
 final class PlanSteps {
 
     private static final Pattern COLUMN = Pattern.compile("(:\\d+):\\d+$");
 
     private PlanSteps() {}
 
-    /** @param stored null if the plan has none */
-    static NodeFacts facts(PlannedNode node, @Nullable NodeFacts stored) {
-        boolean fits = stored != null
-                && stored.steps().size()
-                        == node.resources().size() + node.handlers().size()
-                && stored.steps().stream()
-                                .filter(step -> step.role() == StepRole.HANDLER)
-                                .count()
-                        == node.handlers().size();
-        return stored != null && fits ? stored : OlderSteps.of(node);
-    }
-
     /** In the order of the apply, with the handlers after the resources. */
-    static List<ReportedStep> of(PlannedNode node, NodeFacts facts, Layout layout) {
+    static List<ReportedStep> of(PlannedNode node, PlanSummary summary, Layout layout) {
         List<ReportedStep> steps = new ArrayList<>(commands(node, "before"));
-        Iterator<PlannedNode.Resource> resources = node.resources().iterator();
         List<ReportedStep> handlers = new ArrayList<>();
         Map<String, List<PlannedLeftover>> leftovers = node.leftovers().stream()
                 .collect(Collectors.groupingBy(one -> one.name().strip()));
-        for (StepFacts step : facts.steps()) {
-            if (step.role() == StepRole.HANDLER) {
-                handlers.add(ReportedStep.of(step, List.of()).withCaveat(caveat(step)));
-            } else {
-                PlannedNode.Resource shown = resources.next();
-                steps.add(of(step, shown.changes(), shown.place(), leftovers.getOrDefault(step.subject(), List.of()))
-                        .withTitle(shown.title())
-                        .withCaveat(caveat(step))
-                        .withNotes(
-                                layout.verbose()
-                                        ? shown.operations().stream()
-                                                .map("> "::concat)
-                                                .toList()
-                                        : List.of()));
-            }
+        for (PlanRow row : summary.shownRows()) {
+            ReportedStep step = of(row, leftovers.getOrDefault(row.step().subject(), List.of()))
+                    .withCaveat(caveat(row.step()))
+                    .withNotes(
+                            layout.verbose()
+                                    ? row.operations().stream()
+                                            .map("> "::concat)
+                                            .toList()
+                                    : List.of());
+            (step.is(StepRole.HANDLER) ? handlers : steps).add(step);
         }
         steps.addAll(handlers);
         steps.addAll(commands(node, "after"));
-        return FolderRows.of(steps, facts.copiedFolders(), layout);
+        return FolderRows.of(steps, summary.copiedFolders(), layout);
     }
 
     /** What a leftover's removal says of the leftover is not repeated. */
-    static ReportedStep of(
-            StepFacts facts,
-            List<RunEvent.ShownChange> changes,
-            @Nullable String place,
-            List<PlannedLeftover> leftovers) {
+    static ReportedStep of(PlanRow row, List<PlannedLeftover> leftovers) {
+        StepSummary summary = row.step();
         Optional<PlannedLeftover> pruned =
-                leftovers.stream().filter(one -> prunes(facts, one)).findFirst();
-        boolean forced = changes.isEmpty()
-                && facts.changes().isEmpty()
-                && facts.certainty() == Certainty.CERTAIN
-                && facts.role() != StepRole.HANDLER;
-        return ReportedStep.of(facts, changes)
+                leftovers.stream().filter(one -> prunes(summary, one)).findFirst();
+        boolean forced = row.changes().isEmpty()
+                && summary.changes().isEmpty()
+                && summary.certainty() == Certainty.CERTAIN
+                && summary.role() != StepRole.HANDLER;
+        return ReportedStep.of(summary, row.changes())
+                .withTitle(row.title())
                 .withRemarks(pruned.map(LeftoverText::pruned)
                         .orElse(forced ? List.of(Messages.text("PlanSteps.forced")) : List.of()))
-                .withPlaces(Stream.ofNullable(place)
+                .withPlaces(Stream.ofNullable(row.place())
                         .map(own -> COLUMN.matcher(own).replaceFirst("$1"))
                         .toList());
     }
 
-    static boolean prunes(StepFacts step, PlannedLeftover leftover) {
+    static boolean prunes(StepSummary step, PlannedLeftover leftover) {
         return step.kind() == Kind.REMOVE
                 && !step.resource().equals(step.subject())
                 && step.subject().equals(leftover.name().strip());
     }
 
-    private static ReportedStep.@Nullable Caveat caveat(StepFacts step) {
+    private static ReportedStep.@Nullable Caveat caveat(StepSummary step) {
         if (step.certainty() == Certainty.CERTAIN) {
             return null;
         }

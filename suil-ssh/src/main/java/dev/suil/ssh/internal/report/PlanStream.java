@@ -2,7 +2,7 @@ package dev.suil.ssh.internal.report;
 
 import dev.suil.Directory;
 import dev.suil.internal.plan.NodeGroups;
-import dev.suil.internal.step.NodeFacts;
+import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunEvent;
@@ -36,11 +36,11 @@ public final class PlanStream {
     /** The events of each node's plan, until it is complete. */
     private final Map<String, List<RunEvent>> planned = new HashMap<>();
 
-    private final Map<String, NodeFacts> facts = new HashMap<>();
+    private final Map<String, PlanSummary> summaries = new HashMap<>();
     /** For a failure of each running node: where its resources are declared, what became of them, and its operations. */
     private final Map<String, Map<String, String>> places = new HashMap<>();
 
-    private final Map<String, NodeFacts> outcomes = new HashMap<>();
+    private final Map<String, PlanSummary> outcomes = new HashMap<>();
     private final Map<String, List<OperationEnded>> operations = new HashMap<>();
     private boolean dryRun;
 
@@ -84,9 +84,9 @@ public final class PlanStream {
             resolved(e.directory());
         } else if (event instanceof RunEvent.RunResolved e) {
             resolved(e.directory());
-        } else if (event instanceof RunEvent.StepsPlanned e && e.plan() instanceof NodeFacts steps) {
-            facts.merge(e.node(), steps, NodeFacts::and);
-        } else if (event instanceof RunEvent.StepsEnded e && e.outcomes() instanceof NodeFacts steps) {
+        } else if (event instanceof RunEvent.StepsPlanned e && e.plan() instanceof PlanSummary steps) {
+            summaries.merge(e.node(), steps, PlanSummary::and);
+        } else if (event instanceof RunEvent.StepsEnded e && e.outcomes() instanceof PlanSummary steps) {
             outcomes.put(e.node(), steps);
         } else if (event instanceof RunEvent.RiskPlanned e) {
             plan(e.node(), e);
@@ -133,7 +133,9 @@ public final class PlanStream {
             return List.of();
         }
         PlannedNode node = PlannedNode.of(name, "", "", null, events);
-        NodeFacts steps = PlanSteps.facts(node, facts.remove(name));
+        PlanSummary sent = summaries.remove(name);
+        // A program can send events of its own, and a plan can fail halfway.
+        PlanSummary steps = sent != null && sent.rows() != null ? sent : StoredRows.of(node, sent);
         if (dryRun) {
             end.add(node, steps);
             return List.of();
@@ -148,7 +150,7 @@ public final class PlanStream {
 
     private void ended(RunEvent.NodeEnded event) {
         Map<String, String> declared = Objects.requireNonNullElse(places.remove(event.node()), Map.of());
-        NodeFacts steps = Objects.requireNonNullElse(outcomes.remove(event.node()), NodeFacts.NONE);
+        PlanSummary steps = Objects.requireNonNullElse(outcomes.remove(event.node()), PlanSummary.NONE);
         List<OperationEnded> done = Objects.requireNonNullElse(operations.remove(event.node()), List.of());
         boolean cutOff = event.result() == RunEvent.NodeResult.INTERRUPTED && !done.isEmpty();
         String message = event.message() == null && cutOff ? Messages.text("PlanStream.stopped") : event.message();

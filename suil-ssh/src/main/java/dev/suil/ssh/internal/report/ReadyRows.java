@@ -1,9 +1,9 @@
 package dev.suil.ssh.internal.report;
 
-import dev.suil.internal.step.ChangeFacts;
+import dev.suil.internal.step.ChangeRow;
+import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.internal.report.ChangeReport.Group;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,8 +40,8 @@ final class ReadyRows {
 
     /** The step without the module's own checks and scripts; empty if nothing else is left. */
     static Optional<ReportedStep> effect(ReportedStep step) {
-        List<ReportedChange> changes = step.changes().stream()
-                .filter(change -> !change.is(ChangeFacts.Trait.METHOD))
+        List<ChangeRow> changes = step.changes().stream()
+                .filter(change -> !change.is(ChangeSummary.Trait.METHOD))
                 .flatMap(change -> withoutLogic(change).stream())
                 .toList();
         boolean inside = step.is(StepRole.CHECK)
@@ -58,18 +58,15 @@ final class ReadyRows {
         return inside ? Optional.empty() : Optional.of(step.withChanges(changes));
     }
 
-    private static Optional<ReportedChange> withoutLogic(ReportedChange change) {
-        ShownChange shown = change.shown();
-        String diff = shown.diff();
+    private static Optional<ChangeRow> withoutLogic(ChangeRow change) {
+        String diff = change.diff();
         if (diff == null || !LOGIC.matcher(diff).find()) {
             return Optional.of(change);
         }
         String rest = LOGIC.matcher(diff).replaceAll("");
         return DiffLines.changed(rest).isEmpty()
                 ? Optional.empty()
-                : Optional.of(new ReportedChange(
-                        new ShownChange(shown.what(), null, null, rest, shown.secret(), shown.preview()),
-                        change.facts()));
+                : Optional.of(change.withLines(lines -> lines.equals(diff) ? rest : lines));
     }
 
     /** One row for a module that sets a host up, and a row for each step that a reader must still see. */
@@ -125,7 +122,7 @@ final class ReadyRows {
     }
 
     static String noun(ReportedStep step) {
-        return switch (step.facts().role()) {
+        return switch (step.summary().role()) {
             case HANDLER -> "handler";
             case FIREWALL, FIREWALL_RULE -> "firewall rule";
             case KERNEL_SETTING -> "kernel setting";

@@ -1,6 +1,6 @@
 package dev.suil.ssh.internal.report;
 
-import dev.suil.internal.step.NodeFacts;
+import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.StepInfo;
@@ -39,11 +39,11 @@ final class RepeatedPlans {
     }
 
     /** Its blocks, without the leftovers that ask for nothing. */
-    List<Block> of(PlannedNode node, NodeFacts facts, List<ReportedStep> steps) {
+    List<Block> of(PlannedNode node, PlanSummary summary, List<ReportedStep> steps) {
         List<String> nodes = List.of(node.name());
 
         ReportBlocks blocks = new ReportBlocks(layout);
-        blocks.dangers(node.name(), facts, steps, node.leftovers());
+        blocks.dangers(node.name(), summary, steps, node.leftovers());
         Map<String, List<ReportedStep>> known = new LinkedHashMap<>();
         List<ReportedStep> own = new ArrayList<>();
         for (ReportedStep step : steps) {

@@ -1,10 +1,10 @@
 package dev.suil.ssh.internal.report;
 
-import dev.suil.internal.step.FolderFacts;
 import dev.suil.internal.step.FolderNames;
-import dev.suil.internal.step.NodeFacts;
-import dev.suil.internal.step.StepFacts;
+import dev.suil.internal.step.FolderSummary;
+import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.step.StepRole;
+import dev.suil.internal.step.StepSummary;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.PlannedNode;
@@ -50,36 +50,37 @@ final class ReportBlocks {
     }
 
     /** Adds the plan of a node. */
-    void add(PlannedNode node, NodeFacts facts) {
-        List<ReportedStep> all = PlanSteps.of(node, facts, layout);
-        dangers(node.name(), facts, all, node.leftovers());
+    void add(PlannedNode node, PlanSummary summary) {
+        List<ReportedStep> all = PlanSteps.of(node, summary, layout);
+        dangers(node.name(), summary, all, node.leftovers());
         all.forEach(step -> step(List.of(node.name()), step));
-        leftovers(node.name(), facts, node.leftovers());
+        leftovers(node.name(), summary, node.leftovers());
     }
 
     /** Adds the risks and the access of a node's steps, and the leftovers that ask for something. */
-    void dangers(String node, NodeFacts facts, List<ReportedStep> steps, List<PlannedLeftover> left) {
+    void dangers(String node, PlanSummary summary, List<ReportedStep> steps, List<PlannedLeftover> left) {
         List<String> nodes = List.of(node);
-        facts.risks().forEach(text -> risk(nodes, text, true));
+        summary.risks().forEach(text -> risk(nodes, text, true));
         steps.stream().filter(step -> !step.isIdle()).forEach(step -> dangers(nodes, step, step.caveat() == null));
-        counted(left.stream().filter(LeftoverText::isUrgent).toList(), facts)
+        counted(left.stream().filter(LeftoverText::isUrgent).toList(), summary)
                 .forEach(one -> add(risks, LeftoverText.row(List.of(one), node, layout), nodes));
     }
 
     /** @param certainAccess false if its access is as uncertain as the step */
     void dangers(List<String> nodes, ReportedStep step, boolean certainAccess) {
         boolean certain = step.caveat() == null;
-        step.facts()
+        step.summary()
                 .risks()
                 .forEach(text -> risk(nodes, step.module().isEmpty() ? text : step.module() + ": " + text, certain));
-        step.facts().access().forEach(one -> access.add(one, certainAccess, nodes));
+        step.summary().access().forEach(one -> access.add(one, certainAccess, nodes));
     }
 
     /** Adds the leftovers that no step removes. One that stays on purpose is listed until an apply has done so. */
-    void leftovers(String node, NodeFacts facts, List<PlannedLeftover> left) {
-        Map<String, List<StepFacts>> bySubject =
-                left.isEmpty() ? Map.of() : facts.steps().stream().collect(Collectors.groupingBy(StepFacts::subject));
-        Set<String> noted = new HashSet<>(facts.noted());
+    void leftovers(String node, PlanSummary summary, List<PlannedLeftover> left) {
+        Map<String, List<StepSummary>> bySubject = left.isEmpty()
+                ? Map.of()
+                : summary.steps().stream().collect(Collectors.groupingBy(StepSummary::subject));
+        Set<String> noted = new HashSet<>(summary.noted());
         List<PlannedLeftover> staying = left.stream()
                 .filter(one -> !LeftoverText.isUrgent(one)
                         && bySubject.getOrDefault(one.name().strip(), List.of()).stream()
@@ -88,7 +89,7 @@ final class ReportBlocks {
                         !layout.folds() || !one.fate().equals(PlannedLeftover.KEPT) || !noted.contains(one.name()))
                 .toList();
         LoopRows.groups(
-                        counted(staying, facts),
+                        counted(staying, summary),
                         one -> one.fate().equals(PlannedLeftover.KEPT)
                                 ? Arrays.asList(one.module(), one.reason())
                                 : one,
@@ -97,17 +98,17 @@ final class ReportBlocks {
     }
 
     /** Many leftovers of a copied folder that have the same fate become one. */
-    private List<PlannedLeftover> counted(List<PlannedLeftover> all, NodeFacts facts) {
-        if (!layout.folds() || facts.copiedFolders().isEmpty()) {
+    private List<PlannedLeftover> counted(List<PlannedLeftover> all, PlanSummary summary) {
+        if (!layout.folds() || summary.copiedFolders().isEmpty()) {
             return all;
         }
         Map<String, String> names = new HashMap<>();
         LoopRows.groups(
                         all,
                         one -> Arrays.asList(one.module(), one.fate(), one.reason(), one.waits()),
-                        FolderFacts.MANY)
+                        FolderSummary.MANY)
                 .forEach(same -> names.putAll(
-                        FolderNames.of(same.stream().map(PlannedLeftover::name).toList(), facts.copiedFolders())));
+                        FolderNames.of(same.stream().map(PlannedLeftover::name).toList(), summary.copiedFolders())));
         return all.stream()
                 .map(one -> new PlannedLeftover(
                         one.module(),

@@ -79,16 +79,19 @@ public final class ReportHtml {
         page.append("<div class=\"row\"><p>")
                 .append(element("span", "mark-" + mark, row.mark().before(row.subject())))
                 .append(" " + escaped(row.text()) + element("span", "aside", row.aside()) + "</p>\n");
-        for (String diff : row.diffs()) {
+        for (Row.Diff named : row.diffs()) {
+            String diff = named.text();
+            page.append(element("p", "dim", named.heading()));
             List<String> lines = diff.lines().toList();
             boolean folded = lines.size() > DiffLines.SHORT_LINES;
             page.append(folded ? "<details>" + element("summary", "dim", DiffLines.count(diff)) : "")
                     .append("<pre>");
-            for (String line : lines) {
-                page.append(element(
-                        "span",
-                        line.startsWith("+") ? "added" : line.startsWith("-") ? "removed" : "dim",
-                        line + "\n"));
+            for (MarkedLine line : MarkedLine.of(lines)) {
+                String text = line.text();
+                page.append("<span class=\""
+                                + (text.startsWith("+") ? "added" : text.startsWith("-") ? "removed" : "dim") + "\">")
+                        .append(line.format(0, text.length(), ReportHtml::escaped, word -> element("mark", "", word)))
+                        .append("\n</span>");
             }
             page.append(folded ? "</pre></details>\n" : "</pre>\n");
         }

@@ -139,7 +139,14 @@ public final class ReportMarkdown {
                         + (row.parts().isEmpty() ? "" : ":"),
                 code(row.text()),
                 aside(row.aside()));
-        (withDiffs ? row.diffs() : List.<String>of()).forEach(diff -> diff(diff, indent + "  "));
+        for (Row.Diff diff : row.diffs()) {
+            if (!diff.heading().isEmpty()) {
+                line(indent + "  - " + code(diff.heading()));
+            }
+            if (withDiffs) {
+                diff(diff.text(), indent + (diff.heading().isEmpty() ? "  " : "    "));
+            }
+        }
         row.notes().forEach(note -> line(indent + "  - " + code(note)));
     }
 

@@ -6,6 +6,7 @@ import dev.suil.ssh.internal.text.Colours;
 import dev.suil.ssh.internal.text.Wrapping;
 import dev.suil.ssh.report.Diffs;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** A report for a terminal or a log. */
 public record ReportText(Layout layout, Colours colours) {
@@ -15,9 +16,6 @@ public record ReportText(Layout layout, Colours colours) {
 
     /** Even a wide screen gets no longer rows if their parts can go below. */
     private static final int WIDEST = 120;
-
-    /** A changed line is cut after this many characters, unless all diffs are wanted. */
-    private static final int LONGEST = 500;
 
     public String of(ChangeReport report) {
         StringBuilder text = new StringBuilder();
@@ -58,21 +56,25 @@ public record ReportText(Layout layout, Colours colours) {
         row.notes().forEach(note -> text.append(line(indent + 2, note)));
     }
 
-    private void addDiff(String diff, int indent, StringBuilder text) {
+    private void addDiff(Row.Diff diff, int indent, StringBuilder text) {
         boolean full = layout.diffs() == Diffs.FULL;
         int room = Math.max(20, layout.width() - indent - 2);
-        for (String line : full ? diff.lines().toList() : DiffLines.shortened(diff)) {
-            boolean changed = DiffLines.isChanged(line);
-            String shown = full ? line : Wrapping.cut(line, changed ? LONGEST : Math.min(room, LONGEST));
+        text.append(diff.heading().isEmpty() ? "" : line(indent, diff.heading()));
+        List<String> lines = (full ? diff.text().lines().toList() : DiffLines.shortened(diff.text()))
+                .stream()
+                        .map(line -> full || DiffLines.isChanged(line) ? line : Wrapping.cut(line, room))
+                        .toList();
+        for (MarkedLine line : colours.isOn() ? MarkedLine.of(lines) : MarkedLine.plain(lines)) {
+            UnaryOperator<String> paint = !DiffLines.isChanged(line.text())
+                    ? colours::faint
+                    : line.text().startsWith("+") ? colours::added : colours::removed;
+            int done = 0;
             // The end of a changed line can be the change, so it goes on below.
-            List<String> pieces = Wrapping.wrap(shown, room);
-            for (int i = 0; i < pieces.size(); i++) {
-                String piece = pieces.get(i);
-                String painted = !changed
-                        ? colours.faint(piece)
-                        : line.startsWith("+") ? colours.added(piece) : colours.removed(piece);
-                text.append(" ".repeat(i == 0 ? indent : indent + 2))
-                        .append(painted)
+            for (String piece : Wrapping.wrap(line.text(), room)) {
+                int start = line.text().indexOf(piece.stripTrailing(), done);
+                text.append(" ".repeat(done == 0 ? indent : indent + 2));
+                done = start + (line.text().startsWith(piece, start) ? piece : piece.stripTrailing()).length();
+                text.append(line.format(start, done, paint, word -> paint.apply(colours.highlighted(word))))
                         .append('\n');
             }
         }

@@ -1,20 +1,20 @@
 package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.secret.PlainSecretMask;
-import dev.suil.internal.step.ChangeFacts;
-import dev.suil.internal.step.StepFacts;
+import dev.suil.internal.step.ChangeRow;
+import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.StepRole;
+import dev.suil.internal.step.StepSummary;
 import dev.suil.plan.StepInfo;
 import dev.suil.plan.StepInfo.Certainty;
 import dev.suil.plan.StepInfo.Outcome;
-import dev.suil.ssh.RunEvent;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happens to one object: the stored form of a step, with the values and the words that a report shows beside it.
+ * What happens to one object: the summary of a step, with its changes and the words that a report shows beside it.
  *
  * @param caveat why it only may happen, or has not happened; null if it is certain
  * @param remarks sentences that come before the changes
@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  * @param notes lines below its row
  */
 record ReportedStep(
-        StepFacts facts,
+        StepSummary summary,
         @Nullable String title,
-        List<ReportedChange> changes,
+        List<ChangeRow> changes,
         @Nullable Caveat caveat,
         List<String> remarks,
         List<String> places,
@@ -38,50 +38,49 @@ record ReportedStep(
         }
     }
 
-    static ReportedStep of(StepFacts facts, List<RunEvent.ShownChange> changes) {
-        return new ReportedStep(
-                facts, null, ReportedChange.of(changes, facts.changes()), null, List.of(), List.of(), List.of());
+    static ReportedStep of(StepSummary summary, List<ChangeRow> changes) {
+        return new ReportedStep(summary, null, changes, null, List.of(), List.of(), List.of());
     }
 
     /** A row that belongs to no module, and stays at its place. */
     static ReportedStep sentence(StepInfo.Kind kind, String text) {
-        return of(StepFacts.of("", "", text, kind, StepRole.HANDLER), List.of());
+        return of(StepSummary.of("", "", text, kind, StepRole.HANDLER), List.of());
     }
 
-    ReportedStep withChanges(List<ReportedChange> other) {
-        return new ReportedStep(facts, title, other, caveat, remarks, places, notes);
+    ReportedStep withChanges(List<ChangeRow> other) {
+        return new ReportedStep(summary, title, other, caveat, remarks, places, notes);
     }
 
     ReportedStep withCaveat(@Nullable Caveat other) {
-        return new ReportedStep(facts, title, changes, other, remarks, places, notes);
+        return new ReportedStep(summary, title, changes, other, remarks, places, notes);
     }
 
     ReportedStep withRemarks(List<String> other) {
-        return new ReportedStep(facts, title, changes, caveat, other, places, notes);
+        return new ReportedStep(summary, title, changes, caveat, other, places, notes);
     }
 
     ReportedStep withPlaces(List<String> other) {
-        return new ReportedStep(facts, title, changes, caveat, remarks, other, notes);
+        return new ReportedStep(summary, title, changes, caveat, remarks, other, notes);
     }
 
     ReportedStep withTitle(@Nullable String other) {
-        return new ReportedStep(facts, other, changes, caveat, remarks, places, notes);
+        return new ReportedStep(summary, other, changes, caveat, remarks, places, notes);
     }
 
     ReportedStep withNotes(List<String> other) {
-        return new ReportedStep(facts, title, changes, caveat, remarks, places, other);
+        return new ReportedStep(summary, title, changes, caveat, remarks, places, other);
     }
 
     String module() {
-        return facts.module();
+        return summary.module();
     }
 
     String type() {
-        return facts.type();
+        return summary.type();
     }
 
     String name() {
-        return PlainSecretMask.ofName(facts.name());
+        return PlainSecretMask.ofName(summary.name());
     }
 
     String subject() {
@@ -89,11 +88,11 @@ record ReportedStep(
     }
 
     boolean is(StepRole role) {
-        return facts.role() == role;
+        return summary.role() == role;
     }
 
     RowMark kind() {
-        return switch (facts.kind()) {
+        return switch (summary.kind()) {
             case CREATE -> RowMark.NEW;
             case CHANGE -> RowMark.CHANGED;
             case REMOVE -> RowMark.REMOVED;
@@ -108,25 +107,25 @@ record ReportedStep(
 
     /** Whether its item is right, so that a report only counts it. */
     boolean isIdle() {
-        return facts.outcome() == null
-                ? facts.certainty() == Certainty.RECHECKED
-                : facts.outcome() == Outcome.NOT_NEEDED;
+        return summary.outcome() == null
+                ? summary.certainty() == Certainty.RECHECKED
+                : summary.outcome() == Outcome.NOT_NEEDED;
     }
 
     /** The name, without the text that follows the path of an edit. */
     String path() {
-        return Objects.requireNonNullElse(facts.path(), name());
+        return Objects.requireNonNullElse(summary.path(), name());
     }
 
     /** Whether the object goes, or something in it, such as the other files of a folder. */
     boolean removes() {
         return !isIdle()
                 && (kind() == RowMark.REMOVED
-                        || changes.stream().anyMatch(change -> change.is(ChangeFacts.Trait.REMOVAL)));
+                        || changes.stream().anyMatch(change -> change.is(ChangeSummary.Trait.REMOVAL)));
     }
 
     List<String> diffs() {
-        return changes.stream().flatMap(change -> change.lines().stream()).toList();
+        return changes.stream().flatMap(change -> DiffLines.of(change).stream()).toList();
     }
 
     /** Equal for steps that make the same difference, whatever surrounds it and wherever it is declared. */
@@ -134,7 +133,7 @@ record ReportedStep(
         return Arrays.asList(
                 module(),
                 kind(),
-                facts.subject(),
+                summary.subject(),
                 title,
                 caveat,
                 remarks,

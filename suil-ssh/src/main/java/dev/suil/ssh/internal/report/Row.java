@@ -9,16 +9,22 @@ import java.util.stream.Stream;
  *
  * @param subject such as {@code file /etc/motd}
  * @param parts what happens to it
- * @param diffs unified diffs
  * @param notes lines that follow the diffs
  * @param aside less important text, such as where it is declared
  */
-record Row(RowMark mark, String subject, List<String> parts, List<String> diffs, List<String> notes, String aside) {
+record Row(RowMark mark, String subject, List<String> parts, List<Diff> diffs, List<String> notes, String aside) {
+
+    /** @param heading says what a unified diff is about, if its row has several; else empty */
+    record Diff(String heading, String text) {
+        Diff {
+            heading = line(heading);
+            text = TerminalSanitizer.of(text);
+        }
+    }
 
     Row {
         subject = line(subject);
         parts = parts.stream().map(Row::line).toList();
-        diffs = diffs.stream().map(TerminalSanitizer::of).toList();
         notes = notes.stream().map(Row::line).toList();
         aside = line(aside);
     }

@@ -1,10 +1,10 @@
 package dev.suil.ssh.internal.report;
 
-import dev.suil.internal.plan.StepDescriptions;
-import dev.suil.internal.step.NodeFacts;
+import dev.suil.internal.plan.StepSummaries;
 import dev.suil.internal.step.NodeGroup;
-import dev.suil.internal.step.StepFacts;
+import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.step.StepRole;
+import dev.suil.internal.step.StepSummary;
 import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.StepInfo.Outcome;
@@ -65,10 +65,11 @@ public final class RunReport {
         ReportBlocks blocks = new ReportBlocks(layout);
         for (NodeRecord node :
                 nodes.stream().flatMap(name -> run.node(name).stream()).toList()) {
-            NodeFacts facts =
-                    run.outcomes(node.node()).orElse(null) instanceof NodeFacts stored ? stored : OlderSteps.of(node);
-            layout.groups().put(node.node(), Objects.requireNonNullElse(facts.group(), new NodeGroup("", node.role())));
-            add(node, facts, blocks);
+            PlanSummary summary =
+                    run.outcomes(node.node()).orElse(null) instanceof PlanSummary stored ? stored : OlderSteps.of(node);
+            layout.groups()
+                    .put(node.node(), Objects.requireNonNullElse(summary.group(), new NodeGroup("", node.role())));
+            add(node, summary, blocks);
             if (layout.verbose()) {
                 blocks.block(times(node));
             }
@@ -95,7 +96,7 @@ public final class RunReport {
                                 one.outcome().equals("done")
                                         ? List.of()
                                         : one.output().lines().map("| "::concat).toList())
-                        .withAside(StepDescriptions.shown(one.module()))));
+                        .withAside(StepSummaries.shown(one.module()))));
         return Block.of(Kind.CHANGES, Messages.text("RunReport.operations", node.node()), List.of(node.node()), rows);
     }
 
@@ -109,21 +110,21 @@ public final class RunReport {
         return message + Stream.concat(remaining, problems).map("\n"::concat).collect(Collectors.joining());
     }
 
-    private static void add(NodeRecord node, NodeFacts facts, ReportBlocks blocks) {
+    private static void add(NodeRecord node, PlanSummary summary, ReportBlocks blocks) {
         Map<String, NodeRecord.Planned> planned = new HashMap<>();
         node.planned().forEach(one -> planned.put(one.resource(), one));
-        List<ReportedStep> steps = facts.steps().stream()
+        List<ReportedStep> steps = summary.steps().stream()
                 .sorted(Comparator.comparing(step -> step.role() == StepRole.HANDLER))
                 .map(step -> step(step, planned.get(step.resource()), node.leftovers()))
                 .toList();
         steps.forEach(step -> blocks.step(List.of(node.node()), step));
         // A step that has failed, or whose outcome is unknown, may have done a part of its work.
         List<ReportedStep> made = steps.stream()
-                .filter(step -> step.facts().outcome() != Outcome.NOT_REACHED
-                        && step.facts().outcome() != Outcome.TAKEN_BACK)
+                .filter(step -> step.summary().outcome() != Outcome.NOT_REACHED
+                        && step.summary().outcome() != Outcome.TAKEN_BACK)
                 .toList();
-        blocks.dangers(node.node(), facts, made, node.leftovers());
-        blocks.leftovers(node.node(), facts, node.leftovers());
+        blocks.dangers(node.node(), summary, made, node.leftovers());
+        blocks.leftovers(node.node(), summary, node.leftovers());
         if (node.message() != null) {
             List<OperationEnded> operations = node.operations().stream()
                     .map(one -> new OperationEnded(
@@ -141,17 +142,18 @@ public final class RunReport {
                             Optional.ofNullable(one.place()).ifPresent(place -> places.put(one.resource(), place)));
             blocks.failure(
                     node.node(),
-                    new Failure(node.result(), message(node, node.message()), node.hint(), facts, places, operations));
+                    new Failure(
+                            node.result(), message(node, node.message()), node.hint(), summary, places, operations));
         }
     }
 
     /** @param shown null for a handler, and for an undecided step that was never sent */
     private static ReportedStep step(
-            StepFacts facts, NodeRecord.@Nullable Planned shown, List<PlannedLeftover> leftovers) {
-        Outcome outcome = Objects.requireNonNullElse(facts.outcome(), Outcome.UNKNOWN);
+            StepSummary summary, NodeRecord.@Nullable Planned shown, List<PlannedLeftover> leftovers) {
+        Outcome outcome = Objects.requireNonNullElse(summary.outcome(), Outcome.UNKNOWN);
         ReportedStep step = shown == null
-                ? ReportedStep.of(facts, List.of())
-                : PlanSteps.of(facts, shown.changes(), shown.place(), leftovers).withTitle(shown.title());
+                ? ReportedStep.of(summary, List.of())
+                : PlanSteps.of(StoredRows.of(summary, shown), leftovers);
         return outcome == Outcome.DONE ? step : step.withCaveat(new ReportedStep.Caveat(Failure.words(outcome), null));
     }
 }

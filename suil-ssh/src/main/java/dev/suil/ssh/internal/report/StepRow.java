@@ -1,11 +1,11 @@
 package dev.suil.ssh.internal.report;
 
-import dev.suil.internal.step.ChangeFacts.Trait;
+import dev.suil.internal.step.ChangeRow;
+import dev.suil.internal.step.ChangeSummary.Trait;
 import dev.suil.internal.step.ListChange;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.Titles;
-import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.report.Diffs;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,10 +22,12 @@ final class StepRow {
     static Row of(ReportedStep step, Layout layout) {
         List<String> parts = new ArrayList<>(step.remarks());
         Optional.ofNullable(step.caveat()).ifPresent(caveat -> parts.add(caveat.toString()));
-        List<String> diffs = new ArrayList<>();
+        List<Row.Diff> diffs = new ArrayList<>();
         List<String> paths = new ArrayList<>();
-        for (ReportedChange change : shown(step, layout)) {
-            ListChange items = change.facts().items();
+        boolean several = step.diffs().size() > 1;
+        for (ChangeRow whole : shown(step, layout)) {
+            ChangeRow change = layout.diffs() == Diffs.FULL ? whole.unfolded() : LongLines.of(whole);
+            ListChange items = change.items();
             if (items != null && change.is(Trait.PATHS)) {
                 List<String> all = items.added().isEmpty() ? items.removed() : items.added();
                 parts.add(counted(step, change.what(), all, layout));
@@ -37,21 +39,22 @@ final class StepRow {
                 continue;
             }
             // The items of a list say more than its lines, unless they are long.
-            Optional<String> lines = change.lines()
+            Optional<String> lines = DiffLines.of(change)
                     .filter(any -> showsLines(step, change, layout))
                     .filter(any -> !layout.folds() || !isShortList(change));
-            lines.ifPresent(diffs::add);
-            String diff = change.shown().diff();
-            if (diff != null && lines.isPresent() && change.facts().items() != null) {
+            String diff = change.diff();
+            boolean headed = several && diff != null;
+            lines.ifPresent(
+                    text -> diffs.add(new Row.Diff(headed ? change.what() + ": " + DiffLines.count(text) : "", text)));
+            if (headed && lines.isPresent()) {
+                continue;
+            } else if (diff != null && lines.isPresent() && change.items() != null) {
                 parts.add(change.what() + ": " + DiffLines.count(diff));
             } else if (diff == null
                     || lines.isEmpty()
                     || !change.what().equals("content")
-                    || !DiffLines.note(diff).isEmpty()
-                    || step.diffs().size() > 1) {
-                String source = change.is(Trait.COPY) && lines.isEmpty()
-                        ? change.shown().preview()
-                        : null;
+                    || !DiffLines.note(diff).isEmpty()) {
+                String source = change.is(Trait.COPY) && lines.isEmpty() ? change.preview() : null;
                 parts.add(words(step, change) + (source == null ? "" : ", " + source));
             }
         }
@@ -76,37 +79,36 @@ final class StepRow {
     }
 
     /** The changes that say more than the mark and the name of the row. */
-    static List<ReportedChange> shown(ReportedStep step, Layout layout) {
+    static List<ChangeRow> shown(ReportedStep step, Layout layout) {
         return step.changes().stream()
                 .filter(change -> !step.isIdle()
-                        && (!change.is(Trait.IMPLIED) || change.lines().isPresent()))
+                        && (!change.is(Trait.IMPLIED) || DiffLines.of(change).isPresent()))
                 .filter(change -> !layout.folds() || !change.is(Trait.BOOKKEEPING))
                 .toList();
     }
 
-    private static boolean isShortList(ReportedChange change) {
-        ListChange items = change.facts().items();
+    private static boolean isShortList(ChangeRow change) {
+        ListChange items = change.items();
         // Lines beside a value, such as the options of a key, are more than its items.
         return items != null
-                && change.shown().to() == null
+                && change.to() == null
                 && items.size() > 0
                 && items.toString().length() < 200
                 && !items.toString().contains("\n");
     }
 
-    private static String words(ReportedStep step, ReportedChange change) {
-        ShownChange shown = change.shown();
+    private static String words(ReportedStep step, ChangeRow change) {
         boolean isNew = step.kind() == RowMark.NEW
                 || step.is(StepRole.VALUES)
-                || shown.from() == null
-                        && shown.diff() == null
+                || change.from() == null
+                        && change.diff() == null
                         && (step.kind() == RowMark.REMOVED || step.kind() == RowMark.RUNS);
         if (step.kind() == RowMark.CHANGED
                 && step.caveat() != null
-                && shown.from() == null
-                && shown.to() != null
-                && change.facts().items() == null) {
-            return change.what() + ": " + shown.to(); // the old value was not read
+                && change.from() == null
+                && change.to() != null
+                && change.items() == null) {
+            return change.what() + ": " + change.to(); // the old value was not read
         }
         return isNew || step.caveat() != null && change.is(Trait.UNREAD)
                 ? ChangeWords.wanted(change)
@@ -119,14 +121,14 @@ final class StepRow {
                 .toList());
     }
 
-    private static boolean showsLines(ReportedStep step, ReportedChange change, Layout layout) {
+    private static boolean showsLines(ReportedStep step, ChangeRow change, Layout layout) {
         if (!layout.folds() || layout.diffs() == Diffs.NONE) {
             return layout.diffs() != Diffs.NONE;
         }
         boolean script = layout.isBrief(step.module())
                 && step.kind() == RowMark.NEW
                 && (step.name().endsWith(".sh")
-                        || change.lines().filter(DiffLines::isScript).isPresent());
+                        || DiffLines.of(change).filter(DiffLines::isScript).isPresent());
         return !script && !change.is(Trait.COPY) && !change.is(Trait.GENERATED);
     }
 }

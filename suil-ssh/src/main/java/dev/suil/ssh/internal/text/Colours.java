@@ -37,6 +37,11 @@ public final class Colours {
         return paint("1", text);
     }
 
+    /** For the words that differ within a line. */
+    public String highlighted(String text) {
+        return paint("7", text);
+    }
+
     /** For less important text. */
     public String faint(String text) {
         return paint("2", text);

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.suil.data.Entries;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
-import dev.suil.internal.step.NodeFacts;
+import dev.suil.internal.step.PlanSummary;
 import dev.suil.ssh.NodeRecord;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,7 +40,7 @@ final class RunFolderTest {
     @Test
     void foldersAndFilesArePrivate() throws IOException {
         RunFolder folder = create();
-        folder.write(record("a", "changed", null), NodeFacts.NONE, NOTHING);
+        folder.write(record("a", "changed", null), PlanSummary.NONE, NOTHING);
 
         try (Stream<Path> all = Files.walk(workspace.resolve(".runs"))) {
             assertThat(all)
@@ -55,9 +55,9 @@ final class RunFolderTest {
 
     @Test
     void lastLookupsComeFromTheNewestRunThatReachedTheNode() throws IOException {
-        create().write(record("a", "changed", Set.of("a")), NodeFacts.NONE, NOTHING);
-        create().write(record("a", "failed", Set.of("a", "b")), NodeFacts.NONE, NOTHING);
-        create().write(record("a", "failed", null), NodeFacts.NONE, NOTHING);
+        create().write(record("a", "changed", Set.of("a")), PlanSummary.NONE, NOTHING);
+        create().write(record("a", "failed", Set.of("a", "b")), PlanSummary.NONE, NOTHING);
+        create().write(record("a", "failed", null), PlanSummary.NONE, NOTHING);
 
         assertThat(new LastLookups(workspace).of("a")).isEqualTo(Map.of("m.peers", Set.of("a", "b")));
     }
@@ -86,9 +86,9 @@ final class RunFolderTest {
 
     @Test
     void truncatedRecordIsSkipped() throws IOException {
-        create().write(record("a", "changed", Set.of("a")), NodeFacts.NONE, NOTHING);
+        create().write(record("a", "changed", Set.of("a")), PlanSummary.NONE, NOTHING);
         RunFolder damaged = create();
-        damaged.write(record("a", "changed", Set.of("b")), NodeFacts.NONE, NOTHING);
+        damaged.write(record("a", "changed", Set.of("b")), PlanSummary.NONE, NOTHING);
         Files.writeString(damaged.path().resolve("a/record.json"), "{\"result\": ");
 
         assertThat(new LastLookups(workspace).of("a")).containsEntry("m.peers", Set.of("a"));
@@ -98,7 +98,7 @@ final class RunFolderTest {
     void damagedRecordDoesNotPreventPruning() throws IOException {
         for (String result : List.of("failed", "changed", "failed")) {
             try (RunFolder folder = create()) {
-                folder.write(record("a", result, null), NodeFacts.NONE, NOTHING);
+                folder.write(record("a", result, null), PlanSummary.NONE, NOTHING);
             }
         }
         Files.writeString(RunFolders.newestFirst(workspace).get(1).resolve("a/record.json"), "{\"result\": ");
@@ -110,9 +110,9 @@ final class RunFolderTest {
     @Test
     void failureToRecordANodeLeavesNoFiles() throws IOException {
         RunFolder folder = create();
-        folder.write(record("a", "changed", null), NodeFacts.NONE, NOTHING);
+        folder.write(record("a", "changed", null), PlanSummary.NONE, NOTHING);
 
-        assertThatThrownBy(() -> folder.write(record("a", "failed", null), NodeFacts.NONE, NOTHING))
+        assertThatThrownBy(() -> folder.write(record("a", "failed", null), PlanSummary.NONE, NOTHING))
                 .isInstanceOf(IOException.class);
         assertThat(folder.path()).isDirectoryContaining("glob:**/a").isDirectoryNotContaining("glob:**/.*");
     }

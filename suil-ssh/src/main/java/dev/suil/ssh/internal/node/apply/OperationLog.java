@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.node.apply;
 
 import dev.suil.Node;
-import dev.suil.internal.step.NodeFacts;
+import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.PathScript;
 import dev.suil.plan.PlannedHandler;
@@ -119,8 +119,8 @@ final class OperationLog {
         String where = task.titled() + (task.place() == null ? "" : " (" + task.place() + ")");
         // The name of a handler is that of its operation.
         boolean handler = task.resource().equals("handler " + task.summary());
-        NodeFacts.Failed parts =
-                handler ? new NodeFacts.Failed("handler " + reason, null) : new NodeFacts.Failed(reason, where);
+        PlanSummary.Failed parts =
+                handler ? new PlanSummary.Failed("handler " + reason, null) : new PlanSummary.Failed(reason, where);
         return new NodeFailure(code, where + ": " + reason, hint)
                 .startingWith((where + reason).contains("\n") ? null : parts);
     }

@@ -1,10 +1,10 @@
 package dev.suil.ssh.internal.node.journal;
 
-import dev.suil.internal.plan.StepDescriptions;
+import dev.suil.internal.plan.StepSummaries;
 import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.state.prune.LedgerChange;
-import dev.suil.internal.step.StepFacts;
 import dev.suil.internal.step.StepRole;
+import dev.suil.internal.step.StepSummary;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedHandler;
@@ -40,7 +40,7 @@ public final class Journal {
     private final List<HandlerRun> handlers = new ArrayList<>();
     private final List<NodeRecord.Operation> operations = new ArrayList<>();
     private final List<NodeRecord.Planned> laterSteps = new ArrayList<>();
-    private final List<StepFacts> laterFacts = new ArrayList<>();
+    private final List<StepSummary> laterSummaries = new ArrayList<>();
 
     /** What the host no longer has copies of: these entries, and this many handlers. */
     private final Set<Integer> confirmed = new HashSet<>();
@@ -157,9 +157,9 @@ public final class Journal {
     }
 
     /** Notes steps that were not in the node's plan, or were planned again, as the record shows them. */
-    public void reported(List<NodeRecord.Planned> steps, List<StepFacts> facts) {
+    public void reported(List<NodeRecord.Planned> steps, List<StepSummary> summary) {
         laterSteps.addAll(steps);
-        laterFacts.addAll(facts);
+        laterSummaries.addAll(summary);
     }
 
     /** Notes that the host will undo the apply by itself, if it can. */
@@ -173,9 +173,9 @@ public final class Journal {
      * @param planned the steps of the node's plan
      * @param stopped whether the apply has failed, or was interrupted or refused
      */
-    public List<StepFacts> outcomes(List<StepFacts> planned, boolean stopped) {
-        Map<List<String>, StepFacts> steps = new LinkedHashMap<>();
-        Stream.concat(planned.stream(), laterFacts.stream()).forEach(step -> steps.put(key(step), step));
+    public List<StepSummary> outcomes(List<StepSummary> planned, boolean stopped) {
+        Map<List<String>, StepSummary> steps = new LinkedHashMap<>();
+        Stream.concat(planned.stream(), laterSummaries.stream()).forEach(step -> steps.put(key(step), step));
         Map<List<String>, Outcome> known = new HashMap<>();
         for (JournalEntry entry : entries) {
             boolean open = awaitsUndo && !confirmed.contains(entry.number());
@@ -183,7 +183,7 @@ public final class Journal {
         }
         for (int at = 0; at < handlers.size(); at++) {
             HandlerRef name = handlers.get(at).handler().handler();
-            StepFacts step = StepFacts.handler(StepDescriptions.shown(name.module()), name.name());
+            StepSummary step = StepSummary.handler(StepSummaries.shown(name.module()), name.name());
             if (handlers.get(at).status() != ChangeStatus.SKIPPED) {
                 steps.putIfAbsent(key(step), step);
             }
@@ -200,7 +200,7 @@ public final class Journal {
                 .toList();
     }
 
-    private static List<String> key(StepFacts step) {
+    private static List<String> key(StepSummary step) {
         return step.role() == StepRole.HANDLER ? List.of(step.module(), step.name()) : List.of(step.resource());
     }
 

@@ -3,7 +3,7 @@ package dev.suil.ssh.internal.node.plan;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.Step;
-import dev.suil.internal.step.StepFacts;
+import dev.suil.internal.step.StepSummary;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.ModulePlan;
@@ -28,13 +28,13 @@ public final class LaterSteps {
     private final NodeSession session;
     private final CheckedPlan plan;
     private final Journal journal;
-    private final Map<String, StepFacts> planned = new HashMap<>();
+    private final Map<String, StepSummary> planned = new HashMap<>();
 
     public LaterSteps(NodeSession session, CheckedPlan plan, Journal journal) {
         this.session = session;
         this.plan = plan;
         this.journal = journal;
-        plan.reported().facts().steps().forEach(step -> planned.put(step.resource(), step));
+        plan.reported().summary().steps().forEach(step -> planned.put(step.resource(), step));
     }
 
     /** Call this before the journal has them. A resource that the apply has changed already has its row. */
@@ -55,7 +55,7 @@ public final class LaterSteps {
     public void decided(
             List<Desired> desired, String module, List<PlannedResource> steps, List<PlannedHandler> handlers) {
         for (PlannedResource step : steps) {
-            StepFacts before = planned.get(step.id().toString());
+            StepSummary before = planned.get(step.id().toString());
             List<AccessChange> access = Step.of(step).access();
             boolean right = before == null || before.certainty() == StepInfo.Certainty.RECHECKED;
             boolean news = right || before != null && before.access().isEmpty() && !access.isEmpty();
@@ -86,9 +86,11 @@ public final class LaterSteps {
                 steps,
                 steps,
                 session.reader().known(),
+                plan.found().probe().ledger(),
                 Message.TODAY);
-        PlanReporter.Reported reported = new PlanReporter(context, shown, Message.TODAY).steps(session.name(), steps);
-        journal.reported(reported.planned(), reported.facts().steps());
+        PlanReporter.Reported reported =
+                new PlanReporter(context, shown, Message.TODAY, changes -> {}).steps(session.name(), steps);
+        journal.reported(reported.planned(), reported.summary().steps());
     }
 
     /** Its name, and what differs. */

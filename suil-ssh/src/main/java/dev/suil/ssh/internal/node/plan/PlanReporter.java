@@ -1,19 +1,19 @@
 package dev.suil.ssh.internal.node.plan;
 
 import dev.suil.Node;
-import dev.suil.data.Origin;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.module.declare.Handlers;
 import dev.suil.internal.plan.AffectedModules;
-import dev.suil.internal.plan.StepDescriptions;
+import dev.suil.internal.plan.StepSummaries;
 import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.plan.node.PlannedFolders;
 import dev.suil.internal.resolve.NodeCommand;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.state.prune.RemovalOrder;
-import dev.suil.internal.step.NodeFacts;
+import dev.suil.internal.step.PlanRow;
+import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.step.Step;
-import dev.suil.internal.step.StepFacts;
+import dev.suil.internal.step.StepSummary;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.HandlerRef;
@@ -22,12 +22,12 @@ import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedHandler;
 import dev.suil.plan.PlannedResource;
 import dev.suil.plan.StepInfo;
-import dev.suil.resource.Operation;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.internal.node.RunContext;
 import dev.suil.ssh.internal.node.inspect.Inspection;
 import java.util.ArrayList;
@@ -35,11 +35,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Reports a node's plan. Use each instance only once. */
 public final class PlanReporter {
@@ -50,12 +50,21 @@ public final class PlanReporter {
     private final RunContext context;
     private final ShownChanges shown;
     private final UnaryOperator<String> wording;
-    private final List<StepFacts> steps = new ArrayList<>();
+    private final Consumer<List<ShownChange>> unabridged;
+    private final List<PlanRow> rows = new ArrayList<>();
     private final Map<ResourceId, Step> byId = new HashMap<>();
     private Handlers handlers = new Handlers(List.of());
 
-    /** @param wording gives the template of each message in a step */
-    PlanReporter(RunContext context, ShownChanges shown, UnaryOperator<String> wording) {
+    /**
+     * @param wording gives the template of each message in a step
+     * @param unabridged gets the changes of each step before its event, with all lines of private files
+     */
+    PlanReporter(
+            RunContext context,
+            ShownChanges shown,
+            UnaryOperator<String> wording,
+            Consumer<List<ShownChange>> unabridged) {
+        this.unabridged = unabridged;
         this.wording = wording;
         this.context = context;
         this.shown = shown;
@@ -63,8 +72,11 @@ public final class PlanReporter {
 
     /** The part of a plan that the record keeps. */
     public record Reported(
-            List<NodeRecord.Planned> planned, List<String> risks, List<PlannedLeftover> leftovers, NodeFacts facts) {
-        public static final Reported NOTHING = new Reported(List.of(), List.of(), List.of(), NodeFacts.NONE);
+            List<NodeRecord.Planned> planned,
+            List<String> risks,
+            List<PlannedLeftover> leftovers,
+            PlanSummary summary) {
+        public static final Reported NOTHING = new Reported(List.of(), List.of(), List.of(), PlanSummary.NONE);
     }
 
     /**
@@ -132,18 +144,20 @@ public final class PlanReporter {
         }
         notChecked(node, result.desired(), result.due());
         run.after(node).filter(command -> changes || afterPending).ifPresent(command -> report(node, "after", command));
-        NodeFacts facts = new NodeFacts(
-                steps,
-                behind.stream().map(Message::toString).toList(),
-                result.leftovers().noted(found.probe().memory().secrets()),
-                null,
-                null,
-                templates.get(),
-                PlannedFolders.of(result, found.probe().ledger()));
-        if (!steps.isEmpty() || !risks.isEmpty() || !leftovers.isEmpty()) {
-            context.listener().on(new RunEvent.StepsPlanned(node.name(), facts));
+        PlanSummary summary = new PlanSummary(
+                        List.of(),
+                        behind.stream().map(Message::toString).toList(),
+                        result.leftovers().noted(found.probe().memory().secrets()),
+                        null,
+                        null,
+                        templates.get(),
+                        PlannedFolders.of(result, found.probe().ledger()),
+                        null)
+                .with(rows);
+        if (!rows.isEmpty() || !risks.isEmpty() || !leftovers.isEmpty()) {
+            context.listener().on(new RunEvent.StepsPlanned(node.name(), summary));
         }
-        return new Reported(List.copyOf(planned), List.copyOf(risks), leftovers, facts);
+        return new Reported(List.copyOf(planned), List.copyOf(risks), leftovers, summary);
     }
 
     /** Reports only the risks, resources and handlers of {@code plan}. */
@@ -151,17 +165,21 @@ public final class PlanReporter {
         List<NodeRecord.Planned> planned = new ArrayList<>();
         risks(node, plan);
         plan.modules().forEach(part -> report(node, part, plan.certain(), planned));
-        if (!steps.isEmpty()) {
-            context.listener().on(new RunEvent.StepsPlanned(node, NodeFacts.of(steps)));
+        if (!rows.isEmpty()) {
+            context.listener().on(new RunEvent.StepsPlanned(node, PlanSummary.of(rows)));
         }
-        return new Reported(planned, List.of(), List.of(), NodeFacts.of(steps));
+        return new Reported(planned, List.of(), List.of(), PlanSummary.of(rows));
     }
 
     private List<String> risks(String node, NodePlan plan) {
         List<String> risks = new ArrayList<>();
         plan.modules()
-                .forEach(module -> module.resources().stream()
-                        .flatMap(resource -> Step.of(resource).risks().stream())
+                .forEach(module -> Stream.concat(
+                                module.resources().stream().flatMap(resource -> Step.of(resource).risks().stream()),
+                                module.handlers().stream()
+                                        .filter(any -> !context.settings().handlersLater())
+                                        .flatMap(handler -> StepSummaries.risks(
+                                                handler.handler().name())))
                         .map(risk -> risk.in(wording))
                         .distinct()
                         .forEach(risk -> {
@@ -209,26 +227,23 @@ public final class PlanReporter {
     private void report(String node, ModulePlan plan, Set<ResourceId> certain, List<NodeRecord.Planned> planned) {
         String module = plan.module();
         for (PlannedResource resource : plan.resources()) {
-            String id = resource.id().toString();
-            ShownChanges.Both changes = shown.of(resource);
-            @Nullable Origin place = resource.place();
-            @Nullable String title = resource.declared().title();
+            ShownChanges.Forms step = shown.of(module, resource);
+            PlanRow row = step.row();
             planned.add(new NodeRecord.Planned(
-                    module, id, place == null ? null : place.toString(), changes.recorded(), title));
-            steps.add(shown.facts(module, resource, changes));
+                    module, resource.id().toString(), row.place(), step.recorded(), row.title()));
+            rows.add(row);
             byId.put(resource.id(), Step.of(resource));
-            List<String> operations =
-                    resource.operations().stream().map(Operation::summary).toList();
+            unabridged.accept(step.unabridged());
             context.listener()
                     .on(new RunEvent.ResourcePlanned(
                             node,
                             module,
                             resource.id(),
-                            place,
-                            changes.reported(),
-                            operations,
+                            resource.place(),
+                            step.reported(),
+                            row.operations(),
                             resource.undecided(),
-                            title));
+                            row.title()));
         }
         List<PlannedHandler> due = plan.due(certain);
         due.forEach(handler -> report(node, handler, false));
@@ -241,12 +256,12 @@ public final class PlanReporter {
     private void report(String node, PlannedHandler planned, boolean undecided) {
         HandlerRef handler = planned.handler();
         if (!context.settings().handlersLater()) {
-            StepFacts step = StepDescriptions.of(
+            StepSummary step = StepSummaries.of(
                     planned, !undecided, planned.notifiedBy().stream().flatMap(id -> Stream.ofNullable(byId.get(id))));
-            steps.add(
+            rows.add(PlanRow.of(
                     handlers.isIdle(handler)
                             ? step.with(StepInfo.Certainty.RECHECKED, null).with(StepInfo.Outcome.NOT_NEEDED)
-                            : step);
+                            : step));
         }
         context.listener()
                 .on(

@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.node.plan;
 import dev.suil.Node;
 import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.plan.review.StepDigests;
+import dev.suil.internal.secret.Redactor;
 import dev.suil.internal.state.memory.Probe;
 import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.support.problem.StoredFormat;
@@ -13,6 +14,7 @@ import dev.suil.resource.Resource;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.TransportException;
@@ -24,11 +26,17 @@ import dev.suil.ssh.internal.node.SafeText;
 import dev.suil.ssh.internal.released.CorrectedRows;
 import dev.suil.ssh.internal.released.ReleasedPlan;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Compares a node's planned changes with the reviewed plan. */
@@ -42,6 +50,11 @@ final class PlanReview {
     private final List<RunEvent> reported = new ArrayList<>();
     private final Map<String, String> reviewedWording;
     private final Map<String, String> used = new HashMap<>();
+
+    /** The changes of the step that is being reported, and the lines of all steps that only such forms have. */
+    private List<ShownChange> unabridged = List.of();
+
+    private final Set<String> hiddenLines = new HashSet<>();
 
     PlanReview(NodeSession session, Node node) {
         this.session = session;
@@ -58,9 +71,48 @@ final class PlanReview {
             return context;
         }
         return context.with(event -> {
-            reported.add(session.safe().all(event)); // the reviewed plan has no secrets either
+            reported.add(session.safe().all(asReviewed(event))); // the reviewed plan has no secrets either
             context.listener().on(event);
         });
+    }
+
+    /** Notes the changes of the next step, with all lines of private files. */
+    void unabridged(List<ShownChange> changes) {
+        unabridged = changes;
+    }
+
+    private RunEvent asReviewed(RunEvent event) {
+        if (!(event instanceof RunEvent.ResourcePlanned step)
+                || !CorrectedRows.isUpTo060(context.settings().plan())
+                || step.changes().equals(unabridged)) {
+            return event;
+        }
+        Set<String> shown = changedLines(step.changes()).collect(Collectors.toSet());
+        changedLines(unabridged).filter(line -> !shown.contains(line)).forEach(hiddenLines::add);
+        return new RunEvent.ResourcePlanned(
+                step.node(),
+                step.module(),
+                step.resource(),
+                step.place(),
+                unabridged,
+                step.operations(),
+                step.undecided(),
+                step.title());
+    }
+
+    private static Stream<String> changedLines(List<ShownChange> changes) {
+        return changes.stream()
+                .flatMap(change -> Objects.toString(change.diff(), "").lines())
+                .filter(line -> line.length() > 1 && (line.startsWith("-") || line.startsWith("+")));
+    }
+
+    /** A difference can quote a line of the unabridged diff. */
+    private String withoutHiddenLines(String difference) {
+        return hiddenLines.stream()
+                .filter(difference::contains)
+                .max(Comparator.comparing(String::length))
+                .map(line -> difference.replace(line, line.charAt(0) + Redactor.MARK))
+                .orElse(difference);
     }
 
     /**
@@ -125,7 +177,8 @@ final class PlanReview {
         List<String> differences =
                 reviewed.differences(released == null ? now : released.asSaved(now, reviewed, this::wording));
         if (!differences.isEmpty()) {
-            throw refusal(plan, differences);
+            throw refusal(
+                    plan, differences.stream().map(this::withoutHiddenLines).toList());
         }
         unfinished.ifPresent(
                 part -> session.notice(NoticeCode.RETRY, Messages.text("PlanReview.resumes", part.time())));

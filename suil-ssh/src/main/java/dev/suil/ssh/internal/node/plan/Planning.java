@@ -72,8 +72,10 @@ public final class Planning {
                                 planned.plan(),
                                 planned.due(),
                                 planned.facts(),
+                                found.probe().ledger(),
                                 review::wording),
-                        review::wording)
+                        review::wording,
+                        review::unabridged)
                 .report(found, planned, review::used, consent.risks(), !work.isEmpty(), afterPending);
         Assertions assertions = new Assertions(session, found, planned);
         Assertions.Judgement judged;

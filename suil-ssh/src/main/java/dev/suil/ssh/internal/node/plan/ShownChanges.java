@@ -2,15 +2,22 @@ package dev.suil.ssh.internal.node.plan;
 
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.plan.ContentDiff;
-import dev.suil.internal.plan.StepDescriptions;
+import dev.suil.internal.plan.PrivateDiff;
+import dev.suil.internal.plan.StepSummaries;
+import dev.suil.internal.plan.node.Disclosures;
 import dev.suil.internal.plan.node.MaskedDiff;
 import dev.suil.internal.plan.node.OldSecrets;
 import dev.suil.internal.secret.PlainSecretMask;
+import dev.suil.internal.state.prune.Ledger;
 import dev.suil.internal.step.AccessChange;
+import dev.suil.internal.step.ChangeRow;
+import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.ContentChange;
+import dev.suil.internal.step.Disclosure;
+import dev.suil.internal.step.PlanRow;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepChange;
-import dev.suil.internal.step.StepFacts;
+import dev.suil.internal.step.StepSummary;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.account.AuthorizedKeyResource;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -22,6 +29,7 @@ import dev.suil.resource.Access;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Operation;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.RunEvent.ShownChange;
@@ -56,9 +64,17 @@ final class ShownChanges {
     private final boolean olderPlan;
 
     private final UnaryOperator<String> wording;
+    private final Disclosures files;
     private final Map<String, Long> spent = new HashMap<>();
 
-    record Both(List<ShownChange> reported, List<ShownChange> recorded) {}
+    /**
+     * The forms of one step.
+     *
+     * @param reported its changes for the event and the saved plan
+     * @param recorded the same with shorter diffs
+     * @param unabridged the same with all lines of private files, as plans up to 0.6.0 have them
+     */
+    record Forms(PlanRow row, List<ShownChange> reported, List<ShownChange> recorded, List<ShownChange> unabridged) {}
 
     ShownChanges(
             RunContext context,
@@ -68,9 +84,11 @@ final class ShownChanges {
             NodePlan plan,
             NodePlan due,
             Facts facts,
+            Ledger ledger,
             UnaryOperator<String> wording) {
         this.safe = safe;
         this.wording = wording;
+        this.files = new Disclosures(facts, ledger);
         this.hadSecret = ReleasedPlan.isBefore040(context.settings().plan())
                 ? hadSecret
                 : OldSecrets.withNeighbours(hadSecret, desired, plan, facts);
@@ -79,22 +97,55 @@ final class ShownChanges {
         this.allDiffs = context.settings().allDiffs() || context.settings().plan() != null;
     }
 
-    Both of(PlannedResource resource) {
+    Forms of(String module, PlannedResource resource) {
         String item = Objects.toString(resource.place(), resource.id().toString());
         boolean room = spent.getOrDefault(item, 0L) < BUDGET;
-        List<ShownChange> reported = new ArrayList<>();
+        Step step = Step.of(resource);
+        StepSummary summary = StepSummaries.of(module, step);
+        List<ChangeRow> rows = new ArrayList<>();
         List<ShownChange> recorded = new ArrayList<>();
-        for (StepChange planned : Step.of(resource).changes()) {
-            ShownChange one = shown(resource, planned, room || allDiffs);
+        List<ShownChange> unabridged = new ArrayList<>();
+        for (StepChange planned : files.changes(resource)) {
+            ShownChange whole = shown(resource, planned, room || allDiffs);
+            ChangeRow one =
+                    row(whole, planned.disclosure(), planned.aspect(), StepSummaries.of(step, planned, summary.kind()));
             String diff = one.diff() == null
                     ? null
                     : room ? ContentDiff.cut(one.diff()) : Messages.text("ShownChanges.leftOut");
             spent.merge(item, diff == null ? 0L : diff.length(), Long::sum);
-            reported.add(one);
+            rows.add(one);
             recorded.add(new ShownChange(one.what(), one.from(), one.to(), diff, one.secret()));
+            unabridged.add(whole);
         }
-        List<ShownChange> all = List.copyOf(reported);
-        return new Both(all, all.equals(recorded) ? all : List.copyOf(recorded));
+        List<ShownChange> reported = rows.stream()
+                .map(one -> new ShownChange(one.what(), one.from(), one.to(), one.diff(), one.secret(), one.preview()))
+                .toList();
+        PlanRow row = new PlanRow(
+                withSafeAccess(summary, step, rows.stream().anyMatch(ChangeRow::secret)),
+                List.copyOf(rows),
+                Objects.toString(resource.place(), null),
+                resource.declared().title(),
+                resource.operations().stream().map(Operation::summary).toList());
+        return new Forms(row, reported, reported.equals(recorded) ? reported : List.copyOf(recorded), unabridged);
+    }
+
+    private ChangeRow row(ShownChange whole, Disclosure disclosure, StepChange.Aspect aspect, ChangeSummary summary) {
+        String diff = whole.diff();
+        String preview = whole.preview();
+        boolean foreign = disclosure == Disclosure.PRIVATE_FOREIGN;
+        return new ChangeRow(
+                whole.what(),
+                whole.from(),
+                whole.to(),
+                diff == null ? null : PrivateDiff.of(diff, disclosure, wording),
+                whole.secret(),
+                // The preview of a secret has only declared lines.
+                preview == null || disclosure == Disclosure.PUBLIC
+                        ? preview
+                        : PrivateDiff.of(preview, Disclosure.PRIVATE_OWN),
+                diff != null && foreign ? PrivateDiff.of(diff, Disclosure.PRIVATE_OWN) : null,
+                aspect,
+                summary);
     }
 
     private ShownChange shown(PlannedResource resource, StepChange planned, boolean withDiff) {
@@ -143,21 +194,20 @@ final class ShownChanges {
                         bytes != null && PlainSecretMask.hasPrivateKey(new String(bytes, StandardCharsets.ISO_8859_1)));
     }
 
-    /** The stored form of the step. The lines that leave a file with a secret are not named. */
-    StepFacts facts(String module, PlannedResource resource, Both changes) {
-        StepFacts facts = StepDescriptions.of(module, Step.of(resource));
-        boolean ofLines = Step.of(resource).changes(StepChange.Aspect.CONTENT);
-        boolean hidden = ofLines && changes.reported().stream().anyMatch(ShownChange::secret);
-        return facts.withDangers(
-                facts.access().stream()
+    /** The lines that leave a file with a secret are not named. */
+    private static StepSummary withSafeAccess(StepSummary summary, Step step, boolean secret) {
+        boolean ofLines = step.changes(StepChange.Aspect.CONTENT);
+        boolean hidden = ofLines && secret;
+        return summary.withDangers(
+                summary.access().stream()
                         .map(one -> hidden && one.effect() == StepInfo.Effect.ENDS
-                                ? AccessChange.of(one.effect(), Access.Way.RIGHT, "", facts.subject())
+                                ? AccessChange.of(one.effect(), Access.Way.RIGHT, "", summary.subject())
                                 // The change of an account's password has no value to hide.
                                 : !ofLines && one.what().startsWith("password: ")
                                         ? one
                                         : one.withWhat(PlainSecretMask.of(one.what())))
                         .distinct()
                         .toList(),
-                facts.risks());
+                summary.risks());
     }
 }

@@ -9,7 +9,7 @@ import dev.suil.internal.state.memory.HostMemory;
 import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.state.prune.RemovalOrder;
 import dev.suil.internal.state.prune.Removing;
-import dev.suil.internal.step.NodeFacts;
+import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Fact;
@@ -140,7 +140,7 @@ public final class NodeRecorder {
 
     /** @param folder the folder of the run's record; null if it is not recorded */
     public void write(@Nullable RunFolder folder, NodeResult result, @Nullable NodeFailure failure) throws IOException {
-        NodeFacts outcomes = outcomes(result, failure);
+        PlanSummary outcomes = outcomes(result, failure);
         if (context.applies() && !outcomes.steps().isEmpty()) {
             session.report(new RunEvent.StepsEnded(session.name(), outcomes));
         }
@@ -160,8 +160,8 @@ public final class NodeRecorder {
         }
     }
 
-    private NodeFacts outcomes(NodeResult result, @Nullable NodeFailure failure) {
-        NodeFacts planned = plan == null ? NodeFacts.NONE : plan.reported().facts();
+    private PlanSummary outcomes(NodeResult result, @Nullable NodeFailure failure) {
+        PlanSummary planned = plan == null ? PlanSummary.NONE : plan.reported().summary();
         boolean stopped = result == NodeResult.INTERRUPTED || failure != null;
         return planned.ended(journal.outcomes(planned.steps(), stopped), failure == null ? null : failure.firstLine());
     }

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * @param leftovers the names of the leftovers in it that give no access
  * @param purged how many files and links its purge deletes; 0 if it deletes anything that was never declared
  */
-public record FolderFacts(String path, List<String> entries, List<String> leftovers, int purged) {
+public record FolderSummary(String path, List<String> entries, List<String> leftovers, int purged) {
 
     /** Fewer files that come or go are named. */
     public static final int MANY = 8;
@@ -23,17 +23,17 @@ public record FolderFacts(String path, List<String> entries, List<String> leftov
         return Stream.concat(entries.stream(), leftovers.stream().map(name -> Step.LEFTOVER + " " + name));
     }
 
-    public boolean isItself(StepFacts step) {
+    public boolean isItself(StepSummary step) {
         return isFolder(step) && step.name().equals(path);
     }
 
     /** Also for the removal of one. */
-    public static boolean isFolder(StepFacts step) {
+    public static boolean isFolder(StepSummary step) {
         return step.type().equals(DIRECTORY);
     }
 
     /** Stands for it if only its entries change. */
-    public StepFacts asStep(String module) {
-        return StepFacts.of(module, DIRECTORY, path, StepInfo.Kind.CHANGE, StepRole.FOLDER);
+    public StepSummary asStep(String module) {
+        return StepSummary.of(module, DIRECTORY, path, StepInfo.Kind.CHANGE, StepRole.FOLDER);
     }
 }

@@ -3,17 +3,18 @@ package dev.suil.internal.step;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one change of a step means. Its values are in the change at the same position of the event, plan or record.
+ * What one change of a step means. A {@link ChangeRow} has it together with its values.
  *
  * @param items null unless the values are lists
  */
-public record ChangeFacts(List<Trait> traits, @Nullable ListChange items) {
+public record ChangeSummary(List<Trait> traits, @Nullable ListChange items) {
 
-    public static final ChangeFacts PLAIN = new ChangeFacts(List.of(), null);
+    public static final ChangeSummary PLAIN = new ChangeSummary(List.of(), null);
 
     public enum Trait {
         /** It says no more than the kind and the name of its step. */
@@ -40,14 +41,25 @@ public record ChangeFacts(List<Trait> traits, @Nullable ListChange items) {
         }
     }
 
+    /** Returns a copy with {@code mask} over its items. */
+    public ChangeSummary masked(UnaryOperator<String> mask) {
+        return items == null
+                ? this
+                : new ChangeSummary(
+                        traits,
+                        new ListChange(
+                                items.added().stream().map(mask).toList(),
+                                items.removed().stream().map(mask).toList()));
+    }
+
     public boolean is(Trait trait) {
         return traits.contains(trait);
     }
 
-    public ChangeFacts with(Trait trait, boolean applies) {
+    public ChangeSummary with(Trait trait, boolean applies) {
         return !applies || is(trait)
                 ? this
-                : new ChangeFacts(
+                : new ChangeSummary(
                         Stream.concat(traits.stream(), Stream.of(trait)).toList(), items);
     }
 }

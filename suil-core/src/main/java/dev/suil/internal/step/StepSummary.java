@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param path the file of which it edits a part; null for other steps
  * @param after for a step that is only rechecked, the resource of the step that causes that
  */
-public record StepFacts(
+public record StepSummary(
         String module,
         String resource,
         String type,
@@ -22,22 +22,22 @@ public record StepFacts(
         @Nullable String path,
         Certainty certainty,
         @Nullable String after,
-        List<ChangeFacts> changes,
+        List<ChangeSummary> changes,
         List<AccessChange> access,
         List<String> risks,
         @Nullable Outcome outcome)
         implements StepInfo {
 
-    public StepFacts {
+    public StepSummary {
         changes = List.copyOf(changes);
         access = List.copyOf(access);
         risks = List.copyOf(risks);
     }
 
     /** A certain step without changes, access and risks. */
-    public static StepFacts of(String module, String type, String name, Kind kind, StepRole role) {
+    public static StepSummary of(String module, String type, String name, Kind kind, StepRole role) {
         String resource = role == StepRole.HANDLER ? "handler " + name : (type + " " + name).strip();
-        return new StepFacts(
+        return new StepSummary(
                 module,
                 resource,
                 type,
@@ -53,7 +53,7 @@ public record StepFacts(
                 null);
     }
 
-    public static StepFacts handler(String module, String name) {
+    public static StepSummary handler(String module, String name) {
         return of(module, "", name, Kind.RUN, StepRole.HANDLER);
     }
 
@@ -62,41 +62,40 @@ public record StepFacts(
         return (type + " " + name).strip();
     }
 
-    public StepFacts named(String id, @Nullable String file) {
-        return new StepFacts(
+    public StepSummary named(String id, @Nullable String file) {
+        return new StepSummary(
                 module, id, type, name, kind, role, file, certainty, after, changes, access, risks, outcome);
     }
 
-    public StepFacts with(Kind other) {
-        return new StepFacts(
+    public StepSummary with(Kind other) {
+        return new StepSummary(
                 module, resource, type, name, other, role, path, certainty, after, changes, access, risks, outcome);
     }
 
-    public StepFacts with(Certainty other, @Nullable String cause) {
-        return new StepFacts(
+    public StepSummary with(Certainty other, @Nullable String cause) {
+        return new StepSummary(
                 module, resource, type, name, kind, role, path, other, cause, changes, access, risks, outcome);
     }
 
-    public StepFacts with(Outcome other) {
-        return new StepFacts(
+    public StepSummary with(Outcome other) {
+        return new StepSummary(
                 module, resource, type, name, kind, role, path, certainty, after, changes, access, risks, other);
     }
 
-    public StepFacts withChanges(List<ChangeFacts> others) {
-        return new StepFacts(
+    public StepSummary withChanges(List<ChangeSummary> others) {
+        return new StepSummary(
                 module, resource, type, name, kind, role, path, certainty, after, others, access, risks, outcome);
     }
 
-    public StepFacts withDangers(List<AccessChange> itsAccess, List<String> itsRisks) {
-        return new StepFacts(
+    public StepSummary withDangers(List<AccessChange> itsAccess, List<String> itsRisks) {
+        return new StepSummary(
                 module, resource, type, name, kind, role, path, certainty, after, changes, itsAccess, itsRisks,
                 outcome);
     }
 
     /** Returns a copy with {@code mask} over all its text that can come from the data. */
-    public StepFacts masked(UnaryOperator<String> mask) {
-        UnaryOperator<List<String>> each = texts -> texts.stream().map(mask).toList();
-        return new StepFacts(
+    public StepSummary masked(UnaryOperator<String> mask) {
+        return new StepSummary(
                 module,
                 resource,
                 type,
@@ -106,17 +105,9 @@ public record StepFacts(
                 path,
                 certainty,
                 after,
-                changes.stream()
-                        .map(one -> one.items() == null
-                                ? one
-                                : new ChangeFacts(
-                                        one.traits(),
-                                        new ListChange(
-                                                each.apply(one.items().added()),
-                                                each.apply(one.items().removed()))))
-                        .toList(),
+                changes.stream().map(one -> one.masked(mask)).toList(),
                 access.stream().map(one -> one.withWhat(mask.apply(one.what()))).toList(),
-                each.apply(risks),
+                risks.stream().map(mask).toList(),
                 outcome);
     }
 }

@@ -1,14 +1,15 @@
 package dev.suil.internal.plan;
 
+import dev.suil.internal.declared.BuiltInHandlers;
 import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.step.AccessChange;
-import dev.suil.internal.step.ChangeFacts;
-import dev.suil.internal.step.ChangeFacts.Trait;
+import dev.suil.internal.step.ChangeSummary;
+import dev.suil.internal.step.ChangeSummary.Trait;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepChange.Aspect;
-import dev.suil.internal.step.StepFacts;
 import dev.suil.internal.step.StepRole;
+import dev.suil.internal.step.StepSummary;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -31,13 +32,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Makes the stored form of the steps and handlers of a plan. */
-public final class StepDescriptions {
+public final class StepSummaries {
 
     private static final Pattern WORD = Pattern.compile("[a-z]+");
 
-    private StepDescriptions() {}
+    private StepSummaries() {}
 
-    public static StepFacts of(String module, Step step) {
+    public static StepSummary of(String module, Step step) {
         Resource resource = step.declared().resource();
         Kind kind = kind(step.declared(), step.changes());
         ResourceId cause = step.recheckedAfter();
@@ -53,7 +54,7 @@ public final class StepDescriptions {
                                 : step.undecided() ? Certainty.UNDECIDED : Certainty.CERTAIN,
                         cause == null ? null : cause.toString())
                 .withChanges(step.changes().stream()
-                        .map(change -> describe(step, change, kind))
+                        .map(change -> of(step, change, kind))
                         .toList())
                 .withDangers(
                         access,
@@ -66,22 +67,23 @@ public final class StepDescriptions {
     }
 
     /** A certain step without changes. */
-    public static StepFacts of(String module, Resource resource, Kind kind) {
+    public static StepSummary of(String module, Resource resource, Kind kind) {
         ResourceId id = resource.id();
         Resource own = BuiltInResource.innermost(resource);
-        StepFacts facts;
+        StepSummary summary;
         if (own instanceof Removing removal) {
             String[] words = (removal.entry().name() + " ").split(" ", 2);
-            facts = StepFacts.of(removal.entry().applied().module(), words[0], words[1].strip(), kind, StepRole.OTHER);
+            summary = StepSummary.of(
+                    removal.entry().applied().module(), words[0], words[1].strip(), kind, StepRole.OTHER);
         } else if (own instanceof RestartResource) {
             // Hosts and saved plans store its id, so that cannot change.
-            facts = StepFacts.of(
-                    module, "reboot", Messages.text("StepDescriptions.afterUpgrades"), kind, StepRole.OTHER);
+            summary = StepSummary.of(
+                    module, "reboot", Messages.text("StepSummaries.afterUpgrades"), kind, StepRole.OTHER);
         } else {
             StepRole role = own instanceof BuiltInResource builtIn ? builtIn.role() : StepRole.OTHER;
-            facts = StepFacts.of(shown(module), id.type(), id.name(), kind, role);
+            summary = StepSummary.of(shown(module), id.type(), id.name(), kind, role);
         }
-        return facts.named(
+        return summary.named(
                 id.toString(), own instanceof EditResource edit ? edit.file().path() : null);
     }
 
@@ -123,13 +125,13 @@ public final class StepDescriptions {
                 : absent.equals(change.to()) ? Aspect.REMOVAL : Aspect.OTHER;
     }
 
-    private static ChangeFacts describe(Step step, StepChange change, Kind kind) {
+    public static ChangeSummary of(Step step, StepChange change, Kind kind) {
         Resource own = BuiltInResource.innermost(step.declared().resource());
         if (change.secret()) {
-            return ChangeFacts.PLAIN;
+            return ChangeSummary.PLAIN;
         }
         Aspect aspect = own instanceof BuiltInResource ? change.aspect() : ofCustomType(change);
-        ChangeFacts usual = new ChangeFacts(List.of(), change.items())
+        ChangeSummary usual = new ChangeSummary(List.of(), change.items())
                 .with(Trait.IMPLIED, isImplied(change, aspect, kind))
                 .with(Trait.REMOVAL, aspect == Aspect.REMOVAL)
                 .with(Trait.UNREAD, change.isUnread())
@@ -161,17 +163,27 @@ public final class StepDescriptions {
         };
     }
 
+    /** A certain handler. */
+    public static StepSummary handler(String module, String name) {
+        return StepSummary.handler(shown(module), name)
+                .withDangers(List.of(), risks(name).map(Message::toString).toList());
+    }
+
+    public static Stream<Message> risks(String handler) {
+        return handler.equals(BuiltInHandlers.REBOOT) ? Stream.of(Message.of("StepSummaries.reboot")) : Stream.empty();
+    }
+
     /** @param notifying the steps that notify it, of all modules */
-    public static StepFacts of(PlannedHandler handler, boolean certain, Stream<Step> notifying) {
-        StepFacts facts = StepFacts.handler(
-                shown(handler.handler().module()), handler.handler().name());
+    public static StepSummary of(PlannedHandler handler, boolean certain, Stream<Step> notifying) {
+        StepSummary summary =
+                handler(handler.handler().module(), handler.handler().name());
         if (certain) {
-            return facts;
+            return summary;
         }
         List<Step> steps = notifying.toList();
         boolean rechecked = !steps.isEmpty() && steps.stream().allMatch(step -> step.recheckedAfter() != null);
         return rechecked
-                ? facts.with(Certainty.RECHECKED, String.valueOf(steps.get(0).recheckedAfter()))
-                : facts.with(Certainty.UNDECIDED, null);
+                ? summary.with(Certainty.RECHECKED, String.valueOf(steps.get(0).recheckedAfter()))
+                : summary.with(Certainty.UNDECIDED, null);
     }
 }

@@ -1,0 +1,126 @@
+package dev.suil.internal.plan;
+
+import dev.suil.internal.step.Disclosure;
+import dev.suil.internal.support.text.Message;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Leaves out the lines of a unified diff that its {@link Disclosure} forbids. The result has no context lines. */
+public final class PrivateDiff {
+
+    private static final Pattern HEADER = Pattern.compile("@@(?: -(\\d+)(?:,\\d+)? \\+(\\d+)(?:,\\d+)? @@)?(?: (.*))?");
+
+    private final List<Line> lines = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
+    private boolean numbered;
+
+    /**
+     * @param text with its sign, and with the note about a missing newline that follows it
+     * @param old its number in the old file, or that of the next line there; {@code fresh} likewise
+     */
+    private record Line(String text, int old, int fresh) {
+
+        boolean has(char sign) {
+            return text.charAt(0) == sign;
+        }
+
+        /** Without its sign and its line end. */
+        String content() {
+            return text.substring(1).replaceFirst("(?s)\r?(\n.*)?$", "");
+        }
+    }
+
+    private PrivateDiff(String diff) {
+        int old = 0;
+        int fresh = 0;
+        for (String text : diff.split("\n", 0)) {
+            Matcher header = HEADER.matcher(text);
+            if (text.startsWith("@@") && header.matches()) {
+                numbered = header.group(1) != null;
+                old = numbered ? Math.max(1, Integer.parseInt(header.group(1))) : old + 1;
+                fresh = numbered ? Math.max(1, Integer.parseInt(header.group(2))) : fresh + 1;
+                if (header.group(3) != null) {
+                    notes.add(header.group(3));
+                }
+            } else if (text.startsWith("\\") && !lines.isEmpty()) {
+                Line last = lines.remove(lines.size() - 1);
+                lines.add(new Line(last.text() + "\n" + text, last.old(), last.fresh()));
+            } else if (!text.isEmpty()) {
+                lines.add(new Line(text, old, fresh));
+                old += text.startsWith("+") ? 0 : 1;
+                fresh += text.startsWith("-") ? 0 : 1;
+            }
+        }
+    }
+
+    public static String of(String diff, Disclosure disclosure) {
+        return of(diff, disclosure, Message.TODAY);
+    }
+
+    /** @param wording gives the template of each note */
+    public static String of(String diff, Disclosure disclosure, UnaryOperator<String> wording) {
+        if (disclosure == Disclosure.PUBLIC || !diff.startsWith("@@")) {
+            return diff;
+        }
+        PrivateDiff parsed = new PrivateDiff(diff);
+        parsed.lines.removeIf(line -> !line.has('+') && !line.has('-'));
+        int changed = parsed.lines.size();
+        if (disclosure == Disclosure.PRIVATE_FOREIGN && parsed.lines.removeIf(line -> line.has('-'))) {
+            int gone = changed - parsed.lines.size();
+            parsed.notes.add((gone == 1 ? Message.of("PrivateDiff.oldLine") : Message.of("PrivateDiff.oldLines", gone))
+                    .in(wording));
+        } else if (disclosure == Disclosure.PRIVATE_PART && parsed.removeKept()) {
+            parsed.notes.add(Message.of("PrivateDiff.kept").in(wording));
+        }
+        return parsed.text();
+    }
+
+    /** A line that only moves or gets a line end is in the diff twice, although the edit is not about it. */
+    private boolean removeKept() {
+        Map<String, Integer> gained = new HashMap<>();
+        lines.forEach(line -> gained.merge(line.content(), line.has('+') ? 1 : -1, Integer::sum));
+        List<Line> all = List.copyOf(lines);
+        lines.clear();
+        for (Line line : all) {
+            int sign = line.has('+') ? 1 : -1;
+            if (gained.getOrDefault(line.content(), 0) * sign > 0) {
+                gained.merge(line.content(), -sign, Integer::sum);
+                lines.add(line);
+            }
+        }
+        return lines.size() < all.size();
+    }
+
+    /** A hunk for each run of adjacent lines. The first has the notes. */
+    private String text() {
+        StringBuilder text = new StringBuilder();
+        String note = notes.isEmpty() ? "" : " " + String.join("; ", notes);
+        for (int from = 0, to = 0; from < lines.size(); from = to) {
+            Line first = lines.get(from);
+            int removed = 0;
+            int added = 0;
+            while (to < lines.size()
+                    && lines.get(to).old() == first.old() + removed
+                    && lines.get(to).fresh() == first.fresh() + added) {
+                removed += lines.get(to).has('-') ? 1 : 0;
+                added += lines.get(to++).has('+') ? 1 : 0;
+            }
+            text.append(numbered ? "@@ -" + range(first.old(), removed) + " +" + range(first.fresh(), added) + " " : "")
+                    .append("@@")
+                    .append(from == 0 ? note : "")
+                    .append('\n');
+            lines.subList(from, to).forEach(line -> text.append(line.text()).append('\n'));
+        }
+        return text.isEmpty() ? (numbered ? "@@ -0,0 +0,0 @@" : "@@") + note + "\n" : text.toString();
+    }
+
+    /** An empty range has the number of the line before it. */
+    private static String range(int first, int count) {
+        return (count == 0 ? first - 1 : first) + "," + count;
+    }
+}

@@ -1,0 +1,109 @@
+package dev.suil.internal.plan.node;
+
+import dev.suil.internal.resolve.Lazy;
+import dev.suil.internal.state.prune.Ledger;
+import dev.suil.internal.step.Disclosure;
+import dev.suil.internal.step.Step;
+import dev.suil.internal.step.StepChange;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.FileKey;
+import dev.suil.internal.types.base.FilePrivacy;
+import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.base.TextChange;
+import dev.suil.plan.NodePlan;
+import dev.suil.plan.PlannedResource;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Resource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Decides which lines of each changed file may be shown, by its permissions on the host. */
+public final class Disclosures {
+
+    private final Facts facts;
+    private final Lazy<Map<String, String>> written;
+
+    /** A regular file that a resource reads, at its path without links. */
+    record Found(Fact<?, ?> fact, String declared, String path, FileState state) {}
+
+    /** @param facts the host before the changes */
+    public Disclosures(Facts facts, Ledger ledger) {
+        this.facts = facts;
+        this.written = new Lazy<>(ledger::writtenFiles);
+    }
+
+    /** The folders above the changed files that {@code facts} lack, such as those behind a link. */
+    static Set<Fact<?, ?>> reads(NodePlan due, Facts facts) {
+        return due.resources().stream()
+                .filter(step -> Step.of(step).changes().stream().anyMatch(Disclosures::hasOldLines))
+                .flatMap(step -> files(step.declared().resource(), facts))
+                .filter(file -> (file.state().mode() & 04) != 0)
+                .flatMap(file -> FilePrivacy.foldersAbove(file.path()))
+                .filter(folder -> !facts.has(folder))
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean hasOldLines(StepChange change) {
+        return change.content() != null && !change.content().isNew();
+    }
+
+    static Stream<Found> files(Resource resource, Facts facts) {
+        return resource.reads().stream()
+                .flatMap(fact -> fact.key() instanceof FileKey key
+                                && facts.has(fact)
+                                && facts.get(fact) instanceof FileState file
+                                && file.isFile()
+                        ? Stream.of(new Found(
+                                fact,
+                                key.path(),
+                                Objects.requireNonNullElse(file.target(), file.realOr(key.path())),
+                                file))
+                        : Stream.empty());
+    }
+
+    /** The changes of a step, each with its {@link Disclosure}. */
+    public List<StepChange> changes(PlannedResource step) {
+        Resource resource = step.declared().resource();
+        return Step.of(step).changes().stream()
+                .map(change -> hasOldLines(change) && change.disclosure() == Disclosure.PUBLIC
+                        ? change.with(disclosure(resource, change))
+                        : change)
+                .toList();
+    }
+
+    private Disclosure disclosure(Resource resource, StepChange change) {
+        return files(resource, facts)
+                .filter(file -> file.state().content() != null && isPrivate(file))
+                .map(file -> change.content() instanceof TextChange || editsOnly(resource, file)
+                        ? Disclosure.PRIVATE_PART
+                        : isOwn(file) ? Disclosure.PRIVATE_OWN : Disclosure.PRIVATE_FOREIGN)
+                .max(Comparator.naturalOrder())
+                .orElse(Disclosure.PUBLIC);
+    }
+
+    /** A custom type shows both versions of a file, also if it manages only a part. */
+    private static boolean editsOnly(Resource resource, Found file) {
+        Resource own = BuiltInResource.innermost(resource);
+        return !(own instanceof BuiltInResource) && own.edits().contains(file.declared());
+    }
+
+    /** A folder that was missing when it was read has come during the apply, with any mode. */
+    private boolean isPrivate(Found file) {
+        return FilePrivacy.isPrivate(file.path(), file.state().mode(), facts)
+                || FilePrivacy.foldersAbove(file.path())
+                        .anyMatch(folder ->
+                                facts.has(folder) && !facts.get(folder).exists());
+    }
+
+    /** Whether the file has the content that suil gave it last. */
+    boolean isOwn(Found file) {
+        String digest = written.get().get(file.declared());
+        return digest != null && Objects.toString(file.state().sha256(), "").startsWith(digest);
+    }
+}

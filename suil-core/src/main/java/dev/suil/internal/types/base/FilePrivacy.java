@@ -1,0 +1,26 @@
+package dev.suil.internal.types.base;
+
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import java.util.stream.Stream;
+
+/** Tells from permissions whether every user of a host can read a file. */
+public final class FilePrivacy {
+
+    private FilePrivacy() {}
+
+    /** A folder whose mode is not known counts as open, unless it is a home. */
+    public static boolean isPrivate(String path, int mode, Facts facts) {
+        return (mode & 04) == 0
+                || foldersAbove(path)
+                        .anyMatch(above -> facts.has(above) && facts.get(above).isDirectory()
+                                ? (facts.get(above).mode() & 01) == 0
+                                : above.key().path().matches("/root|/home/[^/]+|/etc/ssl/private"));
+    }
+
+    /** The facts that decide, besides the mode of the file. */
+    public static Stream<Fact<FileKey, FileState>> foldersAbove(String path) {
+        return Stream.iterate(Check.parent(path), folder -> !folder.equals("/"), Check::parent)
+                .map(FilesSource::attributes);
+    }
+}
