@@ -6,10 +6,10 @@ import dev.suil.OsFacts;
 import dev.suil.Run;
 import dev.suil.SuilException;
 import dev.suil.data.Origin;
-import dev.suil.internal.check.diff.DiffJson;
 import dev.suil.internal.check.diff.NodeListing;
 import dev.suil.internal.check.diff.Side;
 import dev.suil.internal.open.WorkspaceFacade;
+import dev.suil.internal.plan.PlanJson;
 import dev.suil.resource.ResourceId;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -48,7 +48,7 @@ public record PossibleResources(String node, List<Item> items, Map<String, Strin
         @JsonProperty("fields")
         @Nullable
         Object publicFields() {
-            return DiffJson.field("", fields);
+            return PlanJson.field("", fields);
         }
     }
 

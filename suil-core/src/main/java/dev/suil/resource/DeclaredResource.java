@@ -2,7 +2,6 @@ package dev.suil.resource;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.data.Origin;
-import dev.suil.internal.check.diff.DiffJson;
 import dev.suil.internal.module.config.ItemFields;
 import dev.suil.internal.plan.PlanJson;
 import java.util.Collections;
@@ -93,7 +92,7 @@ public record DeclaredResource(
     @JsonValue
     Map<String, @Nullable Object> json() {
         Map<String, @Nullable Object> json = PlanJson.of(this);
-        json.put("fields", DiffJson.field("", fields));
+        json.put("fields", PlanJson.field("", fields));
         return json;
     }
 }

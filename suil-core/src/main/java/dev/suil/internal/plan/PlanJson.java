@@ -2,6 +2,8 @@ package dev.suil.internal.plan;
 
 import dev.suil.internal.json.JsonTrees;
 import dev.suil.internal.json.ProblemsJson;
+import dev.suil.internal.secret.PlainSecretMask;
+import dev.suil.internal.secret.Redactor;
 import dev.suil.internal.step.Disclosure;
 import dev.suil.internal.step.Step;
 import dev.suil.plan.HandlerRef;
@@ -10,9 +12,11 @@ import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedChange;
 import dev.suil.plan.PlannedHandler;
 import dev.suil.plan.PlannedResource;
+import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Operation;
+import dev.suil.resource.UnknownField;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -105,5 +109,24 @@ public final class PlanJson {
 
     private static List<String> sorted(Collection<?> items) {
         return items.stream().map(String::valueOf).sorted().toList();
+    }
+
+    /** The value of a resource's field as plain maps and lists. Content appears as its digest. */
+    public static Object field(String name, Object value) {
+        if (value instanceof UnknownField unknown) {
+            return Map.of("unknown", unknown.reason());
+        } else if (value instanceof Map<?, ?> map) {
+            Map<String, Object> entries = new LinkedHashMap<>();
+            map.forEach((key, one) ->
+                    entries.put(key.toString(), field(name.isEmpty() ? key.toString() : name + "." + key, one)));
+            return entries;
+        } else if (value instanceof List<?> items) {
+            return items.stream().map(one -> field(name, one)).toList();
+        } else if (!(value instanceof Boolean) && PlainSecretMask.hidesField(name)) {
+            return Redactor.MARK;
+        } else if (value instanceof Bytes content) {
+            return "sha256:" + content.sha256();
+        }
+        return value instanceof String text ? PlainSecretMask.of(text) : value;
     }
 }

@@ -27,6 +27,7 @@ import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -167,6 +168,10 @@ public final class StepSummaries {
     public static StepSummary handler(String module, String name) {
         return StepSummary.handler(shown(module), name)
                 .withDangers(List.of(), risks(name).map(Message::toString).toList());
+    }
+
+    public static List<StepSummary> handlers(String module, Collection<String> names) {
+        return names.stream().map(name -> handler(module, name)).toList();
     }
 
     public static Stream<Message> risks(String handler) {

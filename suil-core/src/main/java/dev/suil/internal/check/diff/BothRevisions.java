@@ -7,22 +7,14 @@ import dev.suil.internal.check.diff.CombinedModules.Item;
 import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.types.base.BuiltInResource;
-import dev.suil.internal.types.base.PathFacts;
-import dev.suil.internal.types.base.PathKey;
-import dev.suil.internal.types.base.Replaced;
 import dev.suil.internal.types.edit.EditResource;
-import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.resource.Claim;
 import dev.suil.resource.DeclaredResource;
-import dev.suil.resource.Fact;
-import dev.suil.resource.Facts;
 import dev.suil.resource.Resource;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** All modules of one node in both revisions. */
@@ -110,24 +102,5 @@ final class BothRevisions {
                         .forEach(path -> index.computeIfAbsent(path, any -> new ArrayList<>())
                                 .add(item.planned())));
         return index;
-    }
-
-    /** The declarations of the new revision whose paths lie in a folder that {@code step} replaces. */
-    List<Item> in(Replaced folder, Resource step) {
-        List<Resource> all = now.all().map(Item::planned).toList();
-        Facts facts = new AssumedHost(Facts.none())
-                .facts(all.stream()
-                        .flatMap(one -> one.reads().stream())
-                        .filter(fact -> fact.key() instanceof PathKey)
-                        .toList());
-        Set<Fact<?, ?>> replaced = new PathFacts(facts, all.stream()).in(folder, step);
-        List<Resource> earlier = all.stream()
-                .takeWhile(resource -> !resource.id().equals(step.id()))
-                .filter(resource -> DirectoryResource.outlasts(resource, step))
-                .toList();
-        return now.all()
-                .filter(one -> !earlier.contains(one.planned())
-                        && !Collections.disjoint(one.planned().reads(), replaced))
-                .toList();
     }
 }

@@ -144,8 +144,7 @@ final class Causes {
     }
 
     private static Difference placed(Difference one, Stream<Edits.Edit> edits) {
-        return DifferenceCopies.placed(
-                one, edits.map(Edits.Edit::place).distinct().toList(), List.of());
+        return Differences.placed(one, edits.map(Edits.Edit::place).distinct().toList(), List.of());
     }
 
     private static boolean shows(Edits.Edit edit, String text) {

@@ -5,17 +5,13 @@ import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.module.declare.DeclarationChecks;
 import dev.suil.internal.resolve.Lazy;
-import dev.suil.internal.types.base.FileState;
-import dev.suil.internal.types.base.FilesSource;
-import dev.suil.internal.types.base.PathAttributes;
+import dev.suil.internal.types.base.FilePrivacy;
 import dev.suil.problem.Problem;
 import dev.suil.resource.DeclaredResource;
-import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Resource;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -32,7 +28,7 @@ final class CombinedModules {
     private final List<Problem> problems;
     private final boolean broken;
     private final Map<String, List<Item>> bySubject = new LinkedHashMap<>();
-    private final Lazy<Facts> modes = new Lazy<>(this::findModes);
+    private final Lazy<Facts> modes = new Lazy<>(() -> FilePrivacy.declaredModes(all().map(Item::planned)));
 
     /**
      * @param declared as its module has it
@@ -110,18 +106,7 @@ final class CombinedModules {
         return bySubject.values().stream().flatMap(List::stream).filter(Item::certain);
     }
 
-    /** The paths whose mode is declared, each as a folder with that mode. */
     Facts modes() {
         return modes.get();
-    }
-
-    private Facts findModes() {
-        Map<Fact<?, ?>, Object> states = new HashMap<>();
-        all().flatMap(item -> PathAttributes.of(item.planned()).stream())
-                .filter(set -> set.attributes().mode() != null && set.path().startsWith("/"))
-                .forEach(set -> states.put(
-                        FilesSource.attributes(set.path()),
-                        set.attributes().predict(FileState.Type.DIRECTORY, FileState.ABSENT, "0755")));
-        return Facts.of(states);
     }
 }

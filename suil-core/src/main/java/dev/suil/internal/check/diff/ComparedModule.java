@@ -1,9 +1,13 @@
 package dev.suil.internal.check.diff;
 
 import dev.suil.internal.check.Rendered;
+import dev.suil.internal.types.base.OnceFields;
 import dev.suil.resource.DeclaredResource;
+import dev.suil.resource.Resource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -24,7 +28,7 @@ record ComparedModule(
     static ComparedModule of(String name, boolean ready, Rendered before, Rendered after) {
         Map<String, List<DeclaredResource>> old = ResourceComparison.byName(before.possible());
         Map<String, List<DeclaredResource>> now = ResourceComparison.byName(after.possible());
-        EditsWithoutEffect.pairCommands(old, now);
+        pairCommands(old, now);
         return new ComparedModule(
                 name, ready, before, after, new Traces(before, after), old, now, new ConcurrentHashMap<>());
     }
@@ -35,5 +39,25 @@ record ComparedModule(
 
     List<DeclaredResource> now(String subject) {
         return now.getOrDefault(subject, List.of());
+    }
+
+    /** The words of a command are its name. This gives an old command the name of the new one with the same conditions. */
+    private static void pairCommands(Map<String, List<DeclaredResource>> old, Map<String, List<DeclaredResource>> now) {
+        Map<String, String> gone = new HashMap<>();
+        old.forEach((name, items) -> conditions(items)
+                .filter(any -> !now.containsKey(name))
+                .ifPresent(same -> gone.putIfAbsent(same, name)));
+        now.forEach((name, items) -> conditions(items)
+                .filter(any -> !old.containsKey(name))
+                .map(gone::remove)
+                .map(old::remove)
+                .ifPresent(before -> old.put(name, before)));
+    }
+
+    private static Optional<String> conditions(List<DeclaredResource> items) {
+        Resource resource = items.get(0).resource();
+        return OnceFields.of(resource)
+                .filter(any -> resource.id().type().equals("command"))
+                .map(OnceFields::subject);
     }
 }

@@ -4,8 +4,7 @@ import dev.suil.internal.check.Rendered;
 import dev.suil.internal.module.OfflineHost;
 import dev.suil.internal.revision.FileTree;
 import dev.suil.internal.template.RecordedReads;
-import dev.suil.internal.types.folder.SourceTree;
-import dev.suil.internal.types.folder.SyncedFolder;
+import dev.suil.internal.types.folder.CopiedTree;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.ResourceId;
 import java.util.Collections;
@@ -14,6 +13,7 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,26 +39,15 @@ final class CopiedFiles {
 
     /** Makes one resource of each copied folder that has {@code sync} in the other revision, so that both compare. */
     static Rendered asSynced(Rendered module, Rendered other) {
-        Map<ResourceId, SyncedFolder> synced = new HashMap<>();
-        (module.host().copies().isEmpty() ? List.<DeclaredResource>of() : other.possible())
-                .forEach(one -> SyncedFolder.of(one.resource()).ifPresent(folder -> synced.put(folder.id(), folder)));
         Rendered joined = module;
         for (OfflineHost.Copy copy : module.host().copies()) {
-            SyncedFolder folder = synced.get(copy.resources().get(0));
-            Set<ResourceId> files = copy.resources().stream()
-                    .filter(id -> folder != null && id.name().startsWith(folder.path() + "/"))
-                    .collect(Collectors.toSet());
-            if (folder != null && !files.isEmpty()) {
-                SourceTree tree = folder.source()
-                        .replacedBy(
-                                folder.path(),
-                                module.possible().stream()
-                                        .map(DeclaredResource::resource)
-                                        .filter(one -> files.contains(one.id()))
-                                        .toList());
-                joined = joined.replacing(one -> files.contains(one.resource().id())
-                        ? null
-                        : one.resource().id().equals(folder.id()) ? ResourceFields.withFiles(one, tree) : one);
+            for (DeclaredResource one : other.possible()) {
+                Optional<CopiedTree> files = CopiedTree.of(one.resource())
+                        .filter(any ->
+                                one.resource().id().equals(copy.resources().get(0)));
+                joined = files.isEmpty()
+                        ? joined
+                        : joined.replacing(files.get().joining(copy.resources(), module.possible()));
             }
         }
         return joined;

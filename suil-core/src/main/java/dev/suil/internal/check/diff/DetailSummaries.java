@@ -8,7 +8,8 @@ import dev.suil.internal.step.ListChange;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepSummary;
-import dev.suil.internal.types.account.SshKey;
+import dev.suil.internal.types.access.FieldAccess;
+import dev.suil.internal.types.folder.CopiedTree;
 import dev.suil.internal.types.folder.SyncChanges;
 import dev.suil.plan.StepInfo.Kind;
 import dev.suil.resource.UnknownField;
@@ -39,7 +40,7 @@ final class DetailSummaries {
      */
     static Function<Difference.Detail, ChangeSummary> of(
             StepSummary step, Map<String, Object> old, Map<String, Object> now, boolean copy) {
-        List<StepChange> ofFiles = ResourceFields.ofFiles(old, now);
+        List<StepChange> ofFiles = CopiedTree.changes(old, now);
         return detail -> {
             String field = detail.what();
             for (StepChange change : ofFiles) {
@@ -64,7 +65,7 @@ final class DetailSummaries {
     private static boolean isImplied(Difference.Detail detail, StepSummary step) {
         String field = detail.what();
         String to = detail.to();
-        return field.equals(EditsWithoutEffect.DETAIL)
+        return field.equals(ResourceComparison.NO_EFFECT)
                 || step.kind() == Kind.REMOVE && (field.equals("absent") || field.equals("state"))
                 || detail.from() == null
                         && to != null
@@ -87,12 +88,7 @@ final class DetailSummaries {
 
     private static List<String> texts(@Nullable Object value) {
         return (value instanceof List<?> items ? items.stream() : Stream.ofNullable(value))
-                .map(item -> shortened(String.valueOf(item)))
+                .map(item -> FieldAccess.shortened(String.valueOf(item)))
                 .toList();
-    }
-
-    /** Only the end of an SSH key, and no password. */
-    static String shortened(String value) {
-        return PlainSecretMask.of(SshKey.find(value).map(SshKey::withOptions).orElse(value));
     }
 }

@@ -11,6 +11,7 @@ import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.internal.types.base.PredictedAccess;
+import dev.suil.internal.types.file.DirectoryPurge;
 import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.plan.StepInfo.Effect;
 import dev.suil.resource.Access;
@@ -34,7 +35,7 @@ final class Losses {
      * @param goes whether pruning removes something
      * @param stays why the rest stays
      * @param needsPruning whether only a run that prunes removes it
-     * @param cleaners the declared resources that delete it
+     * @param cleaners the purged folders that delete it
      * @param caveats how a host differs that had the access before suil
      */
     record Loss(
@@ -155,11 +156,11 @@ final class Losses {
                 List.copyOf(access),
                 mayBeFound ? List.of() : risks,
                 mayBeFound ? risks.stream().map(Message::toString).toList() : List.of(),
-                handlers.stream()
-                        .map(name -> StepSummaries.handler(module, name))
-                        .toList(),
+                StepSummaries.handlers(module, handlers),
                 own.stream()
                         .flatMap(fate -> Stream.ofNullable(fate.clearedBy()))
+                        .filter(by -> DirectoryPurge.folderOf(by.declared().resource())
+                                .isPresent())
                         .toList(),
                 caveats);
     }

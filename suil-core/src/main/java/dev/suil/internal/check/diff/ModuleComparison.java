@@ -19,7 +19,9 @@ import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.problem.ProblemCollector;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.template.RecordedReads;
+import dev.suil.internal.types.source.SharedFolders;
 import dev.suil.problem.Problem;
+import dev.suil.resource.DeclaredResource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -167,7 +169,7 @@ final class ModuleComparison {
         List<Difference> found = new ArrayList<>(outcome.differences());
         String secret = Messages.text("ModuleComparison.secret");
         if (general.isEmpty() && !moved && !values.isEmpty() && values.stream().allMatch(ValueEdit::isOfSecrets)) {
-            found.replaceAll(one -> DifferenceCopies.withDoubt(one, secret));
+            found.replaceAll(one -> Differences.withDoubt(one, secret));
         }
         String doubt = outcome.doubt();
         if (doubt == null && linked && (!general.isEmpty() || any.code().loaded() == null)) {
@@ -195,7 +197,7 @@ final class ModuleComparison {
                 || moved
                 || (any.code().isBuilt() && fleetChanged.getAsBoolean());
         if (doubt != null && inputDiffers && outcome.after().problems().isEmpty()) {
-            found.add(new Difference(
+            found.add(Differences.of(
                     kind,
                     module,
                     "module " + module,
@@ -203,11 +205,7 @@ final class ModuleComparison {
                                     outcome.module().traces().otherQuestions().stream(),
                                     showsValues ? values.stream().flatMap(ValueEdit::details) : Stream.empty())
                             .toList(),
-                    List.of(),
-                    doubt,
-                    null,
-                    List.of(),
-                    List.of()));
+                    doubt));
         }
         if (found.isEmpty()) {
             return Optional.empty();
@@ -369,9 +367,12 @@ final class ModuleComparison {
         Input any = Objects.requireNonNull(now == null ? old : now);
         Rendered was = old == null ? Rendered.NOTHING : old.render(facts);
         Rendered is = now == null ? Rendered.NOTHING : now.render(facts);
-        SharedFolders folders = new SharedFolders(List.of(was.possible(), is.possible()));
-        Rendered before = CopiedFiles.asSynced(folders.named(was), is);
-        Rendered after = CopiedFiles.asSynced(folders.named(is), was);
+        SharedFolders folders = new SharedFolders(Stream.of(was, is)
+                .map(side ->
+                        side.possible().stream().map(DeclaredResource::resource).toList())
+                .toList());
+        Rendered before = CopiedFiles.asSynced(folders.isEmpty() ? was : was.replacing(folders::named), is);
+        Rendered after = CopiedFiles.asSynced(folders.isEmpty() ? is : is.replacing(folders::named), was);
         uncompared.add((old == null ? any : old).code(), before);
         uncompared.add(any.code(), after);
         LoadedModule loaded = any.code().loaded();

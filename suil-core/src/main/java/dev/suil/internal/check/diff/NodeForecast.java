@@ -19,6 +19,7 @@ import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -84,22 +85,17 @@ final class NodeForecast {
         ModuleComparison.Input was = node.was.get(module.name());
         ModuleComparison.Input is = node.is.get(module.name());
         List<DiffStep> steps = new ArrayList<>();
-        Map<String, ObjectForecast> objects = new HashMap<>();
-        for (Difference difference : differences) {
-            String subject = difference.subject();
-            if (module.old(subject).isEmpty() && module.now(subject).isEmpty()) {
-                steps.add(OtherSteps.ofModule(module, difference));
-                continue;
-            }
-            boolean first = !objects.containsKey(subject);
-            ObjectForecast object =
-                    objects.computeIfAbsent(subject, any -> new ObjectForecast(node, module, subject, losses));
-            object.step(difference, first, is != null && isCopy(is.code(), module, subject))
-                    .ifPresent(steps::add);
-            for (DiffStep other : first ? object.affected(difference) : List.<DiffStep>of()) {
-                (other.listed() ? steps : readAgain).add(other);
-            }
-        }
+        differences.stream()
+                .collect(Collectors.groupingBy(Difference::subject, LinkedHashMap::new, Collectors.toList()))
+                .forEach((subject, found) -> {
+                    if (module.old(subject).isEmpty() && module.now(subject).isEmpty()) {
+                        found.forEach(one -> steps.add(OtherSteps.ofModule(module, one)));
+                    } else {
+                        new ObjectForecast(node, module, subject, losses)
+                                .steps(found, is != null && isCopy(is.code(), module, subject))
+                                .forEach(step -> (step.listed() ? steps : readAgain).add(step));
+                    }
+                });
         Optional<DiffStep> values = is == null
                 ? Optional.empty()
                 : new TypedValues(edits)

@@ -11,15 +11,10 @@ import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepSummary;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.access.FieldAccess;
 import dev.suil.internal.types.account.AuthorizedKeyResource;
 import dev.suil.internal.types.base.BuiltInResource;
-import dev.suil.internal.types.base.FilePrivacy;
-import dev.suil.internal.types.base.FilesSource;
-import dev.suil.internal.types.base.Replaced;
-import dev.suil.internal.types.file.DirectoryResource;
-import dev.suil.internal.types.folder.SyncedFolder;
 import dev.suil.internal.types.packages.AptForecast;
-import dev.suil.internal.types.remark.Remark;
 import dev.suil.plan.StepInfo.Certainty;
 import dev.suil.plan.StepInfo.Kind;
 import dev.suil.resource.Bytes;
@@ -34,8 +29,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What becomes of one object that a module declares in another way. The planner and pruning decide it, from the
@@ -99,66 +94,67 @@ final class ObjectForecast {
     }
 
     /**
-     * Empty if the object only moves to another module, or gets a further declaration that changes nothing.
+     * The steps for the differences of the object, and those of other items that follow from them.
      *
-     * @param first whether it is the first difference of the object, which has all its access, risks and handlers
      * @param copy whether a new file comes from a source that the commit does not touch
      */
-    Optional<DiffStep> step(Difference found, boolean first, boolean copy) {
-        boolean idle = effect.certainty() == null && !loss.goes();
-        boolean arrives = found.kind() == Difference.Kind.ADDED && !old.isEmpty();
-        boolean moves =
-                module.old(subject).isEmpty() && !old.isEmpty() && now.size() <= old.size() && found.doubt() == null;
-        DeclaredResource last = moves ? old.get(old.size() - 1).declared() : named;
-        List<Difference> moved = !moves || ResourceComparison.isSame(last, named)
-                ? List.of()
-                : new ResourceComparison(module.name(), module.isReady()).changed(last, named);
-        if (moves
-                ? moved.isEmpty()
-                : idle && (arrives || isUndeclared() && !now.isEmpty())
-                        || isUndeclared() && found.kind() == Difference.Kind.REMOVED && node.isBroken()) {
-            return Optional.empty();
+    List<DiffStep> steps(List<Difference> found, boolean copy) {
+        List<DiffStep> steps = new ArrayList<>();
+        for (Difference difference : shown(found)) {
+            // An unknown condition or field can make any difference.
+            boolean doubted = difference.doubt() != null;
+            StepSummary summary = StepSummaries.of(module.name(), named.resource(), Kind.NONE);
+            if (summary.role() != StepRole.CHECK && (!isIdle() || doubted && !isUndeclared())) {
+                boolean certain = !doubted && (loss.goes() || effect.certainty() == Certainty.CERTAIN);
+                summary = summary.with(kind()).with(certain ? Certainty.CERTAIN : Certainty.UNDECIDED, null);
+            }
+            Function<Difference.Detail, ChangeSummary> meaning =
+                    DetailSummaries.of(summary, fields(old), fields(now), copy && summary.kind() == Kind.CREATE);
+            steps.add(
+                    steps.isEmpty()
+                            ? leading(difference, summary, meaning)
+                            : DiffStep.of(difference, summary, meaning, List.of(), notes(difference, List.of())));
         }
-        Difference difference =
-                abridged(moves ? DifferenceCopies.placed(moved.get(0), found.causes(), List.of()) : found);
-        // An unknown condition or field can make any difference.
-        boolean doubted = difference.doubt() != null;
-        StepSummary plain = StepSummaries.of(module.name(), named.resource(), Kind.NONE);
-        boolean checks = plain.role() == StepRole.CHECK;
-        Kind kind = checks || idle && (!doubted || isUndeclared()) ? Kind.NONE : kind();
-        boolean certain = kind == Kind.NONE || !doubted && (loss.goes() || effect.certainty() == Certainty.CERTAIN);
-        boolean leads = first && kind != Kind.NONE;
-        List<Message> risks = first
-                ? Stream.concat(effect.risks().stream(), loss.risks().stream()).toList()
-                : List.of();
-        StepSummary summary = plain.with(kind)
-                .with(certain ? Certainty.CERTAIN : Certainty.UNDECIDED, null)
-                .withDangers(
-                        leads ? access(kind, certain) : List.of(),
-                        risks.stream().map(Message::toString).toList());
-        boolean acts = leads && !isUndeclared() && (effect.certainty() != null || doubted);
-        List<String> possible = new ArrayList<>(first ? loss.possibleRisks() : List.of());
-        possible.addAll(acts || first && checks && !isUndeclared() ? possibleRisks(risks) : List.of());
-        List<StepSummary> handlers = acts
-                ? now.stream()
-                        .filter(item -> effect.acting().contains(item.planned().id())
-                                || effect.acting().isEmpty())
-                        .flatMap(item -> item.declared().notifies().stream()
-                                .map(name -> StepSummaries.handler(item.module(), name)))
-                        .distinct()
-                        .toList()
-                : first ? loss.handlers() : List.of();
-        return Optional.of(DiffStep.of(
-                difference,
-                summary,
-                DetailSummaries.of(summary, fields(old), fields(now), copy && kind == Kind.CREATE),
-                handlers,
-                new DiffStep.Notes(
-                        named.title(),
-                        remarks(difference),
-                        possible,
-                        effect.certainty() == null && loss.needsPruning(),
-                        loss.caveats())));
+        if (!steps.isEmpty()) {
+            steps.addAll(affected(steps.get(0)));
+        }
+        return steps;
+    }
+
+    private boolean isIdle() {
+        return effect.certainty() == null && !loss.goes();
+    }
+
+    /** A declaration that moves between modules, or that joins or leaves others, is no difference in itself. */
+    private List<Difference> shown(List<Difference> found) {
+        Difference first = found.get(0);
+        Stream<Difference> shown = found.stream();
+        if (module.old(subject).isEmpty() && now.size() <= old.size() && first.doubt() == null) {
+            DeclaredResource moved = old.get(old.size() - 1).declared();
+            shown = new ResourceComparison(module.name(), module.isReady())
+                    .changed(moved, named).stream()
+                            .filter(any -> !ResourceComparison.isSame(moved, named))
+                            .map(one -> Differences.placed(one, first.causes(), List.of()));
+        } else if (isIdle() && !old.isEmpty() && !now.isEmpty()) {
+            shown = shown.filter(one -> one.kind() != Difference.Kind.ADDED && !isUndeclared());
+        } else if (isUndeclared() && node.isBroken()) {
+            shown = shown.filter(one -> one.kind() != Difference.Kind.REMOVED);
+        }
+        return shown.map(one -> Differences.withDetails(
+                        one, one.details().stream().map(this::abridged).toList()))
+                .toList();
+    }
+
+    /** Leaves out the unchanged lines of a file that the old revision makes private. */
+    private Difference.Detail abridged(Difference.Detail detail) {
+        return detail.diff() != null
+                        && old.stream()
+                                .anyMatch(
+                                        item -> BuiltInResource.innermost(item.planned()) instanceof BuiltInResource own
+                                                && own.isPrivate(detail.what(), node.old.modes(), secret ? 0600 : 0644))
+                ? new Difference.Detail(
+                        detail.what(), null, null, PrivateDiff.of(detail.diff(), Disclosure.PRIVATE_OWN))
+                : detail;
     }
 
     private Kind kind() {
@@ -167,9 +163,37 @@ final class ObjectForecast {
         } else if (StepSummaries.isAbsent(named)) {
             return Kind.REMOVE;
         }
-        return effect.runs()
-                ? Kind.RUN
-                : old.stream().map(Item::declared).allMatch(StepSummaries::isAbsent) ? Kind.CREATE : Kind.CHANGE;
+        boolean isNew = old.stream().map(Item::declared).allMatch(StepSummaries::isAbsent);
+        return effect.runs() ? Kind.RUN : isNew ? Kind.CREATE : Kind.CHANGE;
+    }
+
+    /** The first step of the object has all its access, risks and handlers. */
+    private DiffStep leading(
+            Difference difference, StepSummary summary, Function<Difference.Detail, ChangeSummary> meaning) {
+        List<Message> risks =
+                Stream.concat(effect.risks().stream(), loss.risks().stream()).toList();
+        boolean acts = summary.kind() != Kind.NONE
+                && !isUndeclared()
+                && (effect.certainty() != null || difference.doubt() != null);
+        List<StepSummary> handlers = now.stream()
+                .filter(item -> effect.acting().isEmpty()
+                        || effect.acting().contains(item.planned().id()))
+                .flatMap(item ->
+                        StepSummaries.handlers(item.module(), item.declared().notifies()).stream())
+                .distinct()
+                .toList();
+        return DiffStep.of(
+                difference,
+                summary.withDangers(
+                        summary.kind() == Kind.NONE ? List.of() : access(summary),
+                        risks.stream().map(Message::toString).toList()),
+                meaning,
+                acts ? handlers : loss.handlers(),
+                notes(
+                        difference,
+                        acts || summary.role() == StepRole.CHECK && !isUndeclared()
+                                ? possibleRisks(risks)
+                                : loss.possibleRisks()));
     }
 
     /** The lists of several declarations count as one. */
@@ -185,31 +209,44 @@ final class ObjectForecast {
         return all;
     }
 
-    private List<AccessChange> access(Kind kind, boolean certain) {
+    private List<AccessChange> access(StepSummary summary) {
         if (isUndeclared() && module.traces().mayBeRenamed(subject)) {
             return List.of();
         }
-        Optional<List<AccessChange>> declared = new DeclaredAccess(module, subject, node).of(named);
-        List<AccessChange> access = new ArrayList<>(declared.orElse(effect.access()));
-        access.addAll(declared.isPresent() && isUndeclared() ? List.of() : loss.access());
+        boolean certain = summary.certainty() == Certainty.CERTAIN;
+        FieldAccess fields = new FieldAccess(rendered(true), rendered(false));
+        Optional<List<AccessChange>> ofFields = fields.of(named.resource());
+        List<AccessChange> access = new ArrayList<>(ofFields.orElse(effect.access()));
+        access.addAll(ofFields.isPresent() && isUndeclared() ? List.of() : loss.access());
         if (access.isEmpty()
-                && kind == Kind.REMOVE
                 && !certain
                 && !node.isNew()
-                && BuiltInResource.innermost(named.resource()) instanceof BuiltInResource own
-                && !isUndeclared()) {
+                && StepSummaries.isAbsent(named)
+                && BuiltInResource.innermost(named.resource()) instanceof BuiltInResource own) {
             access.addAll(own.accessIfFound());
         }
         // The known lines of a file count, whatever its unknown ones turn out to be.
-        boolean sure = certain
-                || declared.isPresent()
-                        && !isUndeclared()
-                        && !ResourceComparison.isKnown(named)
-                        && module.traces().isUnconditional(subject);
-        access.replaceAll(one -> !sure
-                ? one.dependingOn(AccessChange.Condition.HOST)
-                : isUndeclared() && loss.needsPruning() ? one.dependingOn(AccessChange.Condition.PRUNING) : one);
+        if (!certain
+                && (ofFields.isEmpty()
+                        || fields.after().known()
+                        || !module.traces().isUnconditional(subject))) {
+            access.replaceAll(one -> one.dependingOn(AccessChange.Condition.HOST));
+        } else if (isUndeclared() && loss.needsPruning()) {
+            access.replaceAll(one -> one.dependingOn(AccessChange.Condition.PRUNING));
+        }
         return access;
+    }
+
+    private FieldAccess.Declared rendered(boolean isOld) {
+        List<DeclaredResource> items = isOld ? module.old(subject) : module.now(subject);
+        return new FieldAccess.Declared(
+                items.stream().filter(one -> !StepSummaries.isAbsent(one)).toList(),
+                items.stream().allMatch(ResourceComparison::isKnown),
+                field -> module.traces().text(subject, field, isOld),
+                () -> (isOld ? node.old : node.now)
+                        .all()
+                        .filter(item -> ResourceComparison.isKnown(item.declared()))
+                        .map(Item::planned));
     }
 
     /** What the declarations warn of, and the assumed host does not show. */
@@ -218,7 +255,7 @@ final class ObjectForecast {
         Set<Message> risks = new LinkedHashSet<>(BuiltInResource.risksOf(named.resource()));
         found.forEach(risks::remove);
         for (Item item : old) {
-            if (own instanceof BuiltInResource builtIn && (builtIn.hasStandingRisks() || own instanceof Remark)) {
+            if (own instanceof BuiltInResource builtIn && builtIn.hasStandingRisks()) {
                 BuiltInResource.risksOf(item.declared().resource()).forEach(risks::remove);
             }
             risks.removeIf(risk -> risk.is("FileResource.mayBeDirectory") && !StepSummaries.isAbsent(item.declared()));
@@ -231,10 +268,10 @@ final class ObjectForecast {
                 : risks.stream().map(Message::toString).toList();
     }
 
-    private List<String> remarks(Difference difference) {
+    private DiffStep.Notes notes(Difference difference, List<String> possibleRisks) {
         List<String> remarks = new ArrayList<>();
         difference.details().stream()
-                .filter(detail -> detail.what().equals(EditsWithoutEffect.DETAIL))
+                .filter(detail -> detail.what().equals(ResourceComparison.NO_EFFECT))
                 .forEach(detail -> remarks.add(String.valueOf(detail.to())));
         if (isUndeclared() && (loss.goes() || !loss.stays().isEmpty())) {
             remarks.add(Messages.text("ObjectForecast.undeclared"));
@@ -245,111 +282,20 @@ final class ObjectForecast {
                                     ? Messages.text("ObjectForecast.partStays", why)
                                     : Messages.text("ObjectForecast.stays", why)));
         }
-        return remarks;
+        boolean onlyPruned = effect.certainty() == null && loss.needsPruning();
+        return new DiffStep.Notes(named.title(), remarks, possibleRisks, onlyPruned, loss.caveats());
     }
 
-    /** Leaves out the unchanged lines of a file that the old revision makes private. */
-    private Difference abridged(Difference difference) {
-        return DifferenceCopies.withDetails(
-                difference,
-                difference.details().stream()
-                        .map(one -> one.diff() == null || old.isEmpty() || !isPrivate(one.what())
-                                ? one
-                                : new Difference.Detail(
-                                        one.what(),
-                                        one.from(),
-                                        one.to(),
-                                        PrivateDiff.of(one.diff(), Disclosure.PRIVATE_OWN)))
-                        .toList());
-    }
-
-    private boolean isPrivate(String detail) {
-        Facts modes = node.old.modes();
-        Resource own = BuiltInResource.innermost(old.get(0).planned());
-        return SyncedFolder.of(own)
-                .map(folder -> folder.isPrivate(detail, modes))
-                .orElseGet(() -> Stream.concat(own.fills().stream(), own.edits().stream())
-                        .anyMatch(path -> FilePrivacy.isPrivate(
-                                path,
-                                modes.has(FilesSource.attributes(path))
-                                        ? modes.get(FilesSource.attributes(path))
-                                                .mode()
-                                        : secret ? 0600 : 0644,
-                                modes)));
-    }
-
-    /** The steps of other objects that follow from its change. */
-    List<DiffStep> affected(Difference cause) {
+    private List<DiffStep> affected(DiffStep cause) {
+        AffectedSteps others = new AffectedSteps(node, cause.difference());
         List<DiffStep> steps = new ArrayList<>();
-        Replaced folder = effect.replaced();
-        if (folder != null && !node.isNew()) {
-            String why = Messages.text("NodeForecast.replaced", folder.path());
-            node.in(folder, named.resource()).forEach(item -> steps.add(readAgain(item, folder.wholly(), why, cause)));
+        Optional.ofNullable(effect.replaced())
+                .ifPresent(folder -> others.in(folder, named.resource()).forEach(steps::add));
+        if (isUndeclared()) {
+            loss.cleaners().forEach(by -> steps.add(others.purge(by)));
+        } else if (cause.summary().kind() != Kind.NONE && AptForecast.choosesVersions(named.resource())) {
+            others.upgrades().forEach(steps::add);
         }
-        if (!isUndeclared()
-                && (effect.certainty() != null || cause.doubt() != null)
-                && !node.isNew()
-                && AptForecast.choosesVersions(named.resource())) {
-            node.now
-                    .all()
-                    .filter(item -> AptForecast.wantsCandidates(item.planned()))
-                    .forEach(item -> steps.add(readAgain(item, true, Messages.text("NodeForecast.candidates"), cause)));
-        }
-        loss.cleaners().stream()
-                .filter(by -> isUndeclared()
-                        && !node.isBroken()
-                        && BuiltInResource.innermost(by.declared().resource()) instanceof DirectoryResource purged
-                        && purged.purge())
-                .forEach(by -> steps.add(other(
-                        by.module(),
-                        by.declared(),
-                        List.of(new Difference.Detail(by.path(), "present", "absent", null)),
-                        cause.doubt(),
-                        cause,
-                        cause.doubt() == null ? Certainty.CERTAIN : Certainty.UNDECIDED)));
         return steps;
-    }
-
-    /** @param likely false if the item is only read again, as in a folder whose old content stays */
-    private static DiffStep readAgain(Item item, boolean likely, String why, Difference cause) {
-        return other(
-                        item.module(),
-                        item.declared(),
-                        List.of(),
-                        why,
-                        cause,
-                        likely ? Certainty.UNDECIDED : Certainty.RECHECKED)
-                .unlisted();
-    }
-
-    private static DiffStep other(
-            String module,
-            DeclaredResource item,
-            List<Difference.Detail> details,
-            @Nullable String doubt,
-            Difference cause,
-            Certainty certainty) {
-        StepSummary plain = StepSummaries.of(module, item.resource(), Kind.CHANGE);
-        return DiffStep.of(
-                new Difference(
-                        Difference.Kind.CHANGED,
-                        module,
-                        plain.resource(),
-                        details,
-                        List.of(),
-                        doubt,
-                        null,
-                        cause.causes(),
-                        List.of()),
-                plain.with(
-                                plain.role() == StepRole.COMMAND
-                                        ? Kind.RUN
-                                        : StepSummaries.isAbsent(item) ? Kind.REMOVE : Kind.CHANGE)
-                        .with(certainty, certainty == Certainty.RECHECKED ? cause.subject() : null),
-                any -> ChangeSummary.PLAIN,
-                item.notifies().stream()
-                        .map(name -> StepSummaries.handler(module, name))
-                        .toList(),
-                new DiffStep.Notes(item.title(), List.of(), List.of(), false, Set.of()));
     }
 }

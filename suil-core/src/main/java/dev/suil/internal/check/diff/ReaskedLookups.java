@@ -42,17 +42,13 @@ final class ReaskedLookups {
                                         List.of(fact.node(), fact.path().toString()), any -> compare(fact))
                                 .stream())
                 .findFirst()
-                .map(one -> DifferenceCopies.caused(
-                        List.of(new Difference(
+                .map(one -> Differences.caused(
+                        List.of(Differences.of(
                                 Difference.Kind.CHANGED,
                                 module,
                                 "module " + module,
                                 one.details(),
-                                List.of(),
-                                Messages.text("ReaskedLookups.otherQuestion"),
-                                null,
-                                List.of(),
-                                List.of())),
+                                Messages.text("ReaskedLookups.otherQuestion"))),
                         one.causes()))
                 .orElse(List.of());
     }

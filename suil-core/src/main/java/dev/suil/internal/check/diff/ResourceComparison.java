@@ -4,8 +4,9 @@ import dev.suil.diff.Difference;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.module.config.ItemFields;
 import dev.suil.internal.plan.StepSummaries;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.RunHandlers;
-import dev.suil.internal.types.packages.PackageResource;
 import dev.suil.internal.types.prepared.PreparedResource;
 import dev.suil.internal.types.remark.Remark;
 import dev.suil.resource.DeclaredResource;
@@ -27,7 +28,11 @@ import org.jspecify.annotations.Nullable;
 /** Compares two versions of what one module declares for a host. The differences have no causes, nodes, handlers and risks yet. */
 record ResourceComparison(String module, boolean ready) {
 
-    static final List<Difference.Detail> UNDECLARED = List.of(new Difference.Detail("declared", "yes", "no", null));
+    /** The name of the detail that says which edits a host with the old data does not get. See {@link OnceFields}. */
+    static final String NO_EFFECT = "on a used host";
+
+    private static final List<Difference.Detail> UNDECLARED =
+            List.of(new Difference.Detail("declared", "yes", "no", null));
 
     List<Difference> of(ComparedModule compared, Declarations before, Declarations after) {
         List<Difference> differences = new ArrayList<>();
@@ -102,11 +107,11 @@ record ResourceComparison(String module, boolean ready) {
         if (doubt == null) {
             return List.of(whole);
         } else if (known.isEmpty()) {
-            return List.of(DifferenceCopies.doubted(whole, doubt));
+            return List.of(Differences.doubted(whole, doubt));
         }
         return List.of(
                 difference(whole.kind(), whole.subject(), known),
-                DifferenceCopies.doubted(difference(whole.kind(), whole.subject(), unknown), doubt));
+                Differences.doubted(difference(whole.kind(), whole.subject(), unknown), doubt));
     }
 
     /** A line for each resource that both versions have, and for each place among them where the handlers run. */
@@ -176,18 +181,8 @@ record ResourceComparison(String module, boolean ready) {
     /** Each package counts alone, so that a longer list is no removal of the shorter one. */
     static List<DeclaredResource> singles(List<DeclaredResource> declared) {
         return declared.stream()
-                .flatMap(one -> one.resource() instanceof PackageResource all
-                                && all.names().size() > 1
-                        ? all.names().stream().map(name -> single(one, all, name))
-                        : Stream.of(one))
+                .flatMap(one -> one.resource() instanceof BuiltInResource own ? own.singles(one) : Stream.of(one))
                 .toList();
-    }
-
-    private static DeclaredResource single(DeclaredResource declared, PackageResource all, String name) {
-        Map<String, Object> fields = new LinkedHashMap<>(declared.fields());
-        fields.put("package", List.of(name));
-        return declared.with(new PackageResource(all.manager(), List.of(name), all.wanted(), all.options()))
-                .withFields(fields);
     }
 
     List<Difference> changed(@Nullable DeclaredResource before, DeclaredResource after) {
@@ -219,8 +214,9 @@ record ResourceComparison(String module, boolean ready) {
         Difference.Kind kind =
                 goes ? Difference.Kind.REMOVED : before == null ? Difference.Kind.ADDED : Difference.Kind.CHANGED;
         if (before != null && !goes) {
-            EditsWithoutEffect.note(before, after, ready)
-                    .ifPresent(note -> details.add(new Difference.Detail(EditsWithoutEffect.DETAIL, null, note, null)));
+            OnceFields.toName(after.resource(), ready)
+                    .flatMap(fields -> fields.noEffectSince(before.resource()))
+                    .ifPresent(note -> details.add(new Difference.Detail(NO_EFFECT, null, note, null)));
         }
         return byCertainty(difference(kind, id.toString(), details), old, now);
     }
@@ -237,6 +233,6 @@ record ResourceComparison(String module, boolean ready) {
     }
 
     private Difference difference(Difference.Kind kind, String subject, List<Difference.Detail> details) {
-        return new Difference(kind, module, subject, details, List.of(), null, null, List.of(), List.of());
+        return Differences.of(kind, module, subject, details, null);
     }
 }

@@ -7,9 +7,7 @@ import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.secret.Redactor;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.folder.SourceTree;
-import dev.suil.internal.types.folder.SyncChanges;
-import dev.suil.internal.types.folder.SyncedFolder;
+import dev.suil.internal.types.folder.CopiedTree;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
 import dev.suil.resource.DeclaredResource;
@@ -40,29 +38,7 @@ final class ResourceFields {
         VALUE
     }
 
-    private static final String FILES = "files";
-
-    /** The value of the field {@link #FILES} of a synced folder. */
-    private record Copied(String path, SourceTree source) {}
-
     private ResourceFields() {}
-
-    /** How the files of a synced folder change; nothing for other resources. */
-    static List<StepChange> ofFiles(Map<String, Object> before, Map<String, Object> after) {
-        return after.get(FILES) instanceof Copied now
-                ? SyncChanges.between(
-                        now.path(),
-                        before.get(FILES) instanceof Copied old ? old.source() : SourceTree.EMPTY,
-                        now.source())
-                : List.of();
-    }
-
-    /** Gives a directory without {@code sync} the field by which a synced one is compared. */
-    static DeclaredResource withFiles(DeclaredResource directory, SourceTree files) {
-        Map<String, Object> fields = new LinkedHashMap<>(directory.fields());
-        fields.put(FILES, new Copied(directory.resource().id().name(), files));
-        return directory.withFields(fields);
-    }
 
     private static Difference.Detail detail(StepChange change) {
         Change view = change.view();
@@ -79,8 +55,7 @@ final class ResourceFields {
     static Map<String, Object> of(DeclaredResource declared) {
         Map<String, Object> fields = new LinkedHashMap<>();
         declared.fields().forEach((name, value) -> add(name, value, fields));
-        SyncedFolder.of(declared.resource())
-                .ifPresent(folder -> fields.put(FILES, new Copied(folder.path(), folder.source())));
+        CopiedTree.of(declared.resource()).ifPresent(files -> fields.put(CopiedTree.FIELD, files));
         options(declared).forEach((name, value) -> add(name, value, fields));
         return fields;
     }
@@ -149,8 +124,8 @@ final class ResourceFields {
         for (String field : names) {
             Object old = before.getOrDefault(field, Missing.VALUE);
             Object now = after.getOrDefault(field, Missing.VALUE);
-            if (now instanceof Copied || old instanceof Copied) {
-                ofFiles(before, after).forEach(change -> details.add(detail(change)));
+            if (now instanceof CopiedTree || old instanceof CopiedTree) {
+                CopiedTree.changes(before, after).forEach(change -> details.add(detail(change)));
             } else if (!old.equals(now)) {
                 details.add(detail(field, readable(field, old), readable(field, now)));
             }

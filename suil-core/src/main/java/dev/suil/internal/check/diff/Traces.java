@@ -148,7 +148,7 @@ final class Traces {
                     && judged.get(judged.size() - 1).subject().equals(subject)) {
                 continue;
             }
-            Difference full = DifferenceCopies.withDetails(
+            Difference full = Differences.withDetails(
                     one,
                     Stream.concat(
                                     own.stream(),
@@ -158,10 +158,10 @@ final class Traces {
             add(
                     judged,
                     !isCertain(one)
-                            ? DifferenceCopies.doubted(full, reason(subject))
+                            ? Differences.doubted(full, reason(subject))
                             : isReasked(reads(subject))
-                                    ? DifferenceCopies.doubted(full, Messages.text("ModuleComparison.otherQuestions"))
-                                    : unknownFields(subject).isEmpty() ? full : DifferenceCopies.withDoubt(full, null));
+                                    ? Differences.doubted(full, Messages.text("ModuleComparison.otherQuestions"))
+                                    : unknownFields(subject).isEmpty() ? full : Differences.withDoubt(full, null));
         }
         for (String subject : unchanged) {
             List<Difference.Detail> details = Stream.concat(
@@ -173,16 +173,7 @@ final class Traces {
                                             trace -> trace.fields().getOrDefault(field, ""))))
                     .toList();
             if (!details.isEmpty()) {
-                judged.add(new Difference(
-                        Difference.Kind.CHANGED,
-                        module,
-                        subject,
-                        details,
-                        List.of(),
-                        reason(subject),
-                        null,
-                        List.of(),
-                        List.of()));
+                judged.add(Differences.of(Difference.Kind.CHANGED, module, subject, details, reason(subject)));
             }
         }
         return judged;
@@ -198,7 +189,7 @@ final class Traces {
                 && now.getOrDefault(next.subject(), List.of()).size() == 1) {
             all.set(
                     all.size() - 1,
-                    DifferenceCopies.withDetails(
+                    Differences.withDetails(
                             last,
                             Stream.concat(last.details().stream(), next.details().stream())
                                     .toList()));

@@ -15,6 +15,7 @@ import dev.suil.internal.step.ListChange;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepSummary;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.access.FieldAccess;
 import dev.suil.plan.StepInfo.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -62,16 +63,8 @@ record TypedValues(Edits edits) {
             }
         });
         StepSummary summary = StepSummary.of(module, "settings", "", Kind.NONE, StepRole.VALUES);
-        Difference difference = new Difference(
-                Difference.Kind.CHANGED,
-                module,
-                summary.subject(),
-                details,
-                List.of(),
-                null,
-                null,
-                List.copyOf(places),
-                List.of());
+        Difference difference = Differences.placed(
+                Differences.of(Difference.Kind.CHANGED, module, summary.subject(), details, null), places, List.of());
         return details.isEmpty()
                 ? Optional.empty()
                 : Optional.of(DiffStep.of(
@@ -95,7 +88,7 @@ record TypedValues(Edits edits) {
 
     private static String shown(String key, Value value) {
         return value instanceof Scalar scalar
-                ? PlainSecretMask.of(key, DetailSummaries.shortened(scalar.text()))
+                ? PlainSecretMask.of(key, FieldAccess.shortened(scalar.text()))
                 : value instanceof Secret ? Redactor.MARK : "{}";
     }
 

@@ -17,6 +17,7 @@ import dev.suil.internal.types.base.RunAs;
 import dev.suil.internal.types.prepared.PreparedResource;
 import dev.suil.internal.types.source.ArchivePart;
 import dev.suil.internal.types.source.ArchiveResource;
+import dev.suil.internal.types.source.SharedFolders;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Claim;
@@ -38,7 +39,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -115,7 +115,10 @@ final class Combination {
     Combination(List<Desired> modules) {
         this.modules = modules;
         modules.forEach(module -> module.resources().forEach(item -> entries.add(new Entry(module.module(), item))));
-        Map<Entry, ArchivePart> parts = archiveParts();
+        SharedFolders folders = new SharedFolders(
+                List.of(entries.stream().map(entry -> entry.original).toList()));
+        Map<Entry, ArchivePart> parts = new LinkedHashMap<>();
+        entries.forEach(entry -> folders.part(entry.original).ifPresent(part -> parts.put(entry, part)));
         Map<Object, List<Entry>> byObject = new LinkedHashMap<>();
         for (Entry entry : entries) {
             ArchivePart part = parts.get(entry);
@@ -128,31 +131,12 @@ final class Combination {
         }
         byObject.forEach((object, same) -> combine(same, object instanceof ResourceId));
         joinMembers();
-        shareFolders(parts);
+        shareFolders(parts, folders);
         findRemovedNeeds();
     }
 
-    /** A declaration without {@code include} only adds fields to another one of the same archive. */
-    private Map<Entry, ArchivePart> archiveParts() {
-        Map<Entry, ArchiveResource> archives = new LinkedHashMap<>();
-        for (Entry entry : entries) {
-            if (entry.original instanceof ArchiveResource archive) {
-                archives.put(entry, archive);
-            }
-        }
-        Map<Entry, ArchivePart> parts = new LinkedHashMap<>();
-        archives.forEach((entry, archive) -> parts.put(
-                entry,
-                archives.values().stream()
-                        .filter(archive::isNarrowedBy)
-                        .findFirst()
-                        .orElse(archive)
-                        .part()));
-        return parts;
-    }
-
     /** Archives in one folder hold together if they include different files. */
-    private void shareFolders(Map<Entry, ArchivePart> parts) {
+    private void shareFolders(Map<Entry, ArchivePart> parts, SharedFolders shared) {
         Map<String, Map<ArchivePart, Entry>> folders = new HashMap<>();
         parts.forEach((entry, part) -> {
             Map<ArchivePart, Entry> earlier = folders.computeIfAbsent(part.path(), any -> new LinkedHashMap<>());
@@ -162,14 +146,8 @@ final class Combination {
                                 entry, first, Optional.of(Messages.text("Combination.bothInclude", name)))));
                 earlier.put(part, entry);
             }
-        });
-        parts.forEach((entry, part) -> {
-            Set<ArchivePart> all = folders.getOrDefault(part.path(), Map.of()).keySet();
-            if (all.size() > 1) {
-                UnaryOperator<Resource> sharing = archive -> ((ArchiveResource) archive).sharing(part, all);
-                entry.shown = BuiltInResource.adapting(entry.shown, sharing);
-                entry.applied = BuiltInResource.adapting(entry.applied, sharing);
-            }
+            entry.shown = shared.named(entry.shown, part);
+            entry.applied = shared.named(entry.applied, part);
         });
     }
 

@@ -8,6 +8,7 @@ import dev.suil.internal.step.Work;
 import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.text.Message;
 import dev.suil.resource.Claim;
+import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
@@ -85,6 +86,24 @@ public interface BuiltInResource extends Resource {
                     .forEach(value -> all.add(List.of(set.path(), value, set.deep())));
         }
         return all;
+    }
+
+    /**
+     * Whether the lines of one of its changes are those of a private file.
+     *
+     * @param modes the {@link FilePrivacy#declaredModes} of its node
+     * @param usual the mode of a file that has none there
+     */
+    default boolean isPrivate(String change, Facts modes, int usual) {
+        return Stream.concat(fills().stream(), edits().stream()).anyMatch(path -> {
+            Fact<FileKey, FileState> file = FilesSource.attributes(path);
+            return FilePrivacy.isPrivate(path, modes.has(file) ? modes.get(file).mode() : usual, modes);
+        });
+    }
+
+    /** A declaration for each of its objects, if it has a list of them. */
+    default Stream<DeclaredResource> singles(DeclaredResource declared) {
+        return Stream.of(declared);
     }
 
     /** Whether it makes sure that something is absent. */

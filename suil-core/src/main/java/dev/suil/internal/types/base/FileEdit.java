@@ -3,6 +3,7 @@ package dev.suil.internal.types.base;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Bytes;
 import java.util.Optional;
+import java.util.Set;
 
 /** A change to a part of a text file. The node gets its result; see {@link NewContent.Edited}. */
 public interface FileEdit {
@@ -52,4 +53,9 @@ public interface FileEdit {
 
     /** Distinguishes this edit from others of the same type in the same file. It must not contain a secret. */
     String name();
+
+    /** What it finds in a file. Another way to search can find other lines, and another place for new text cannot. */
+    default Set<Object> decisions() {
+        return Set.of(this);
+    }
 }

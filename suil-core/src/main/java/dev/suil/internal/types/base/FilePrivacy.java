@@ -2,6 +2,9 @@ package dev.suil.internal.types.base;
 
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Resource;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Tells from permissions whether every user of a host can read a file. */
@@ -22,5 +25,17 @@ public final class FilePrivacy {
     public static Stream<Fact<FileKey, FileState>> foldersAbove(String path) {
         return Stream.iterate(Check.parent(path), folder -> !folder.equals("/"), Check::parent)
                 .map(FilesSource::attributes);
+    }
+
+    /** The paths whose mode one of the resources sets, each as a folder with that mode. They stand for a host. */
+    public static Facts declaredModes(Stream<Resource> resources) {
+        Map<Fact<?, ?>, Object> states = new HashMap<>();
+        resources
+                .flatMap(resource -> PathAttributes.of(resource).stream())
+                .filter(set -> set.attributes().mode() != null && set.path().startsWith("/"))
+                .forEach(set -> states.put(
+                        FilesSource.attributes(set.path()),
+                        set.attributes().predict(FileState.Type.DIRECTORY, FileState.ABSENT, "0755")));
+        return Facts.of(states);
     }
 }

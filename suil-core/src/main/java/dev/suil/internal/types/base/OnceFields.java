@@ -147,6 +147,11 @@ public record OnceFields(
                 .filter(isSame.negate());
     }
 
+    /** Says which edits have no effect on a host that has {@code before}; empty if all have one. */
+    public Optional<String> noEffectSince(Resource before) {
+        return of(before).map(this::idleSince).filter(idle -> !idle.isEmpty()).map(this::noEffect);
+    }
+
     public String noEffect(List<String> fields) {
         Map<Optional<Message>, String> named = fields.stream()
                 .collect(Collectors.groupingBy(this::missed, LinkedHashMap::new, Collectors.joining("', '", "'", "'")));

@@ -12,6 +12,7 @@ import dev.suil.resource.ResourceType.BadResource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,5 +102,10 @@ public record BlockEdit(String marker, @Nullable Bytes content, Anchor anchor, b
     @Override
     public String name() {
         return marker;
+    }
+
+    @Override
+    public Set<Object> decisions() {
+        return Set.copyOf(List.of(marker, emptyBefore ? "empty before" : marker, emptyAfter ? "empty after" : marker));
     }
 }

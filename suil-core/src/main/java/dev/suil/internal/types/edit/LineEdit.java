@@ -9,6 +9,7 @@ import dev.suil.resource.ResourceType.BadResource;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -111,5 +112,11 @@ public record LineEdit(@Nullable String text, @Nullable String match, Search sea
     @Override
     public String name() {
         return match == null ? Objects.requireNonNull(text) : match;
+    }
+
+    @Override
+    public Set<Object> decisions() {
+        List<Object> lines = List.of(name(), match != null && search.plain(), absent);
+        return search.first() ? Set.of(lines, search) : Set.of(lines);
     }
 }

@@ -9,6 +9,8 @@ import dev.suil.internal.types.edit.IniSection.SectionBody;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Confines the edit of a line to a section, and adds a missing section at the end of the file.
@@ -88,5 +90,12 @@ public record SectionEdit(IniSection section, OneLineEdit line, boolean dropsHea
     @Override
     public String name() {
         return section.header() + " " + line.name();
+    }
+
+    @Override
+    public Set<Object> decisions() {
+        return line.decisions().stream()
+                .map(one -> List.of(section.header(), one))
+                .collect(Collectors.toSet());
     }
 }

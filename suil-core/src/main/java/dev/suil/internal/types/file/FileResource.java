@@ -453,4 +453,12 @@ public record FileResource(
     public List<AccessChange> accessIfFound() {
         return LineAccess.ofUnread(path);
     }
+
+    /** One that decides about the content also decides that the file exists, which is all that {@code force: no} asks. */
+    @Override
+    public Set<Object> decisions() {
+        Set<Object> all = BuiltInResource.super.decisions();
+        all.add(FilesSource.attributes(path));
+        return all;
+    }
 }

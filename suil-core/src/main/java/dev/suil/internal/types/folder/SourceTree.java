@@ -69,7 +69,7 @@ public final class SourceTree {
      * The tree of the resources that a {@code source} without {@code sync} has become. They do not tell which files were
      * executable, so that stays as in this tree.
      */
-    public SourceTree replacedBy(String path, List<Resource> copies) {
+    SourceTree replacedBy(String path, List<Resource> copies) {
         Map<String, Entry> others = new LinkedHashMap<>();
         for (Resource copy : copies) {
             Resource own = BuiltInResource.innermost(copy);

@@ -159,7 +159,7 @@ public final class SyncChanges {
     }
 
     /** How a host that has {@code before} changes. */
-    public static List<StepChange> between(String path, SourceTree before, SourceTree after) {
+    static List<StepChange> between(String path, SourceTree before, SourceTree after) {
         Map<String, SourceTree.Entry> old = before.entries();
         Map<String, SourceTree.Entry> now = after.entries();
         List<String> fresh =

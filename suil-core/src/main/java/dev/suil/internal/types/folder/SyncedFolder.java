@@ -266,8 +266,10 @@ public record SyncedFolder(
         return StepRole.FOLDER;
     }
 
-    /** Whether others cannot read a file of the source, as far as these facts about the folders above it tell. */
-    public boolean isPrivate(String name, Facts folders) {
-        return FilePrivacy.isPrivate(path() + "/" + name, fileMode == null ? 0644 : fileMode.of(0644, false), folders);
+    /** The change of a file has its name. */
+    @Override
+    public boolean isPrivate(String change, Facts modes, int usual) {
+        return FilePrivacy.isPrivate(
+                path() + "/" + change, fileMode == null ? usual : fileMode.of(usual, false), modes);
     }
 }

@@ -18,6 +18,7 @@ import dev.suil.internal.types.packages.PackageTransaction.Kind;
 import dev.suil.internal.types.service.SystemdUnits;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Claim;
+import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
@@ -32,6 +33,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +41,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Packages that are installed or removed in one transaction.
@@ -411,5 +414,17 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
     @Override
     public ChangeSummary describe(StepChange change, ChangeSummary usual, List<StepChange> changes) {
         return change.aspect() == Aspect.CREATION && changes.size() != names.size() ? ChangeSummary.PLAIN : usual;
+    }
+
+    @Override
+    public Stream<DeclaredResource> singles(DeclaredResource declared) {
+        return names.size() < 2
+                ? Stream.of(declared)
+                : names.stream().map(name -> {
+                    Map<String, Object> fields = new LinkedHashMap<>(declared.fields());
+                    fields.put("package", List.of(name));
+                    return declared.with(new PackageResource(manager, List.of(name), wanted, options))
+                            .withFields(fields);
+                });
     }
 }

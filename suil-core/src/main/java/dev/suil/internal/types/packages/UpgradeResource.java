@@ -93,4 +93,9 @@ record UpgradeResource(PackageManager manager, IndexFields index, boolean autore
         predicted.put(fact(), PackageUpgrades.NONE);
         return new Work(changes, operations, predicted, true);
     }
+
+    @Override
+    public Set<Object> decisions() {
+        return autoremove ? Set.of(id(), "autoremove") : Set.of(id());
+    }
 }

@@ -18,4 +18,9 @@ public sealed interface Remark extends BuiltInResource permits Assertion, Risk {
     default Footprint footprint() {
         return Footprint.NONE;
     }
+
+    @Override
+    default boolean hasStandingRisks() {
+        return true;
+    }
 }

@@ -33,6 +33,7 @@ import dev.suil.resource.ResourceId;
 import dev.suil.resource.Sh;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -260,5 +261,14 @@ public record GitResource(
     @Override
     public boolean isCreatedBy(List<StepChange> changes) {
         return StepChange.areAllNew(changes);
+    }
+
+    /** Without one of its switches, it leaves more to the host. */
+    @Override
+    public Set<Object> decisions() {
+        Set<Object> all = new HashSet<>(Set.of(List.of(url, version)));
+        Map.of("update", update, "force", force, SUBMODULES, fetch.submodules())
+                .forEach((name, on) -> all.addAll(on ? Set.of(name) : Set.of()));
+        return all;
     }
 }

@@ -187,4 +187,9 @@ public record LocaleResource(
         EditedFile file = new EditedFile(debian ? DEBIAN_DEFAULT : DEFAULT, true, null, false);
         return new LineResource(file, "LANG=" + locale, "^LANG=", Anchor.END, false);
     }
+
+    @Override
+    public Map<Fact<?, ?>, Object> presupposed() {
+        return entry().presupposed();
+    }
 }

@@ -108,4 +108,9 @@ public record TimezoneResource(@Description(single = true) String zone) implemen
         int at = target == null ? -1 : target.indexOf("/zoneinfo/");
         return target == null || at < 0 ? localtime.type().toString() : target.substring(at + "/zoneinfo/".length());
     }
+
+    @Override
+    public Map<Fact<?, ?>, Object> presupposed() {
+        return Map.of(FilesSource.attributes(DATABASE + zone), FileState.link(zone));
+    }
 }

@@ -6,10 +6,20 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Makes modified copies of differences. */
-final class DifferenceCopies {
+/** Makes differences, and modified copies of them. */
+final class Differences {
 
-    private DifferenceCopies() {}
+    private Differences() {}
+
+    /** One that has no handlers, risk, causes and nodes yet. */
+    static Difference of(
+            Difference.Kind kind,
+            String module,
+            String subject,
+            List<Difference.Detail> details,
+            @Nullable String doubt) {
+        return new Difference(kind, module, subject, details, List.of(), doubt, null, List.of(), List.of());
+    }
 
     static Difference doubted(Difference one, String doubt) {
         return one.doubt() == null ? withDoubt(one, doubt) : one;
