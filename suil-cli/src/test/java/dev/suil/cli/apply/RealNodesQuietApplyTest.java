@@ -116,9 +116,7 @@ final class RealNodesQuietApplyTest {
         String[] more = {"--node", FIRST, "--set", "tools.packages=[less, tree]"};
 
         SuilCommand.Result dry = site.suil().run(with(more, "apply", "--dry-run"));
-        assertThat(dry.out())
-                .contains("read again after this step: file /etc/nginx/conf.d/default.conf")
-                .doesNotContain("restart nginx");
+        assertThat(dry.out()).contains("tree").doesNotContain("default.conf", "restart nginx");
         assertThat(site.suil()
                         .run(with(more, "apply", "--dry-run", "--diff=full"))
                         .out())

@@ -125,14 +125,13 @@ final class ReadablePlansTest extends PruningHost {
 
     @Test
     @Tag(Tier.VERIFY)
-    void conditionsThatHoldShareALine() throws IOException {
+    void conditionsThatHoldAppearOnlyOnRequest() throws IOException {
         resources(
                 "{command: touch HOST/a, creates: HOST/a}",
                 "{command: 'keygen {{ item }}', unless: 'true', each: [a, b, c]}");
 
-        assertThat(screen(DRY_RUN))
-                .containsPattern("read again after this step: command keygen a, command keygen b,")
-                .doesNotContain("? command");
+        assertThat(screen(DRY_RUN)).contains("> command touch").doesNotContain("keygen", "again");
+        assertThat(screen(DRY_RUN + " -v")).contains("keygen c");
         assertThat(screen(DRY_RUN + " --diff full")).contains("keygen c");
     }
 

@@ -41,8 +41,11 @@ public final class PlainSecretMask {
     private static final Pattern MARKED_UP = Pattern.compile("(?:define\\(\\h*+[\"']|\\[[\"']|name=[\"']|<)([\\w.-]++)"
             + "(?:[\"'](?:\\h*+,|]\\h*+=|\\h++value=)\\h*+|>)(\"[^\"\n]*+\"|'[^'\n]*+'|[^<\n]++(?=</))");
 
-    /** A name, and the first line of its block in YAML. */
-    private static final Pattern BLOCK = Pattern.compile("(?<![\\w.-])([\\w.-]++):\\h*+[|>][-+]?\r?\n[-+]?\\h++(.++)");
+    /** A name, and the lines of its block in YAML. They are indented at least as far as the first. */
+    private static final Pattern BLOCK = Pattern.compile(
+            "(?<![\\w.-])([\\w.-]++):\\h*+[|>][-+]?\r?\n((?:[-+ ](?=\\h))?+(\\h++)\\S.*+(?:\r?\n[-+ ]?\\3.*+)*+)");
+
+    private static final Pattern BLOCK_LINE = Pattern.compile("(?m)^([-+]?\\h++)(\\S.*+)");
 
     /** A line of {@code .pgpass}. */
     private static final Pattern PGPASS =
@@ -108,7 +111,7 @@ public final class PlainSecretMask {
         }
         String named = masked(DIRECTIVE, shown.append(text, done, text.length()), PlainSecretMask::namesSecret);
         named = masked(MARKED_UP, named, PlainSecretMask::namesSecret);
-        named = masked(PGPASS, masked(BLOCK, named, PlainSecretMask::namesSecret), any -> true);
+        named = masked(PGPASS, maskedBlocks(named), any -> true);
         return IN_URL.matcher(masked(AFTER_WORDS, named, any -> true)).replaceAll("$1" + MARK);
     }
 
@@ -119,6 +122,20 @@ public final class PlainSecretMask {
                         hides.test(pair.group(1)) && isPrivate(pair.group(2))
                                 ? pair.group().substring(0, pair.start(2) - pair.start()) + MARK
                                 : pair.group()));
+    }
+
+    /** A block under another name can have such a block in it. */
+    private static String maskedBlocks(String text) {
+        StringBuilder shown = new StringBuilder();
+        int done = 0;
+        Matcher block = BLOCK.matcher(text);
+        for (int from = 0; block.find(from); from = Math.max(done, block.start(2))) {
+            if (namesSecret(block.group(1))) {
+                shown.append(text, done, block.start(2)).append(masked(BLOCK_LINE, block.group(2), any -> true));
+                done = block.end();
+            }
+        }
+        return shown.append(text, done, text.length()).toString();
     }
 
     private static boolean isPrivate(String value) {

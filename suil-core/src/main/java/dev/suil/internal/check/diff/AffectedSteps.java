@@ -80,9 +80,10 @@ record AffectedSteps(BothRevisions node, Difference cause) {
         StepSummary plain = StepSummaries.of(module, item.resource(), Kind.CHANGE);
         Kind kind =
                 plain.role() == StepRole.COMMAND ? Kind.RUN : StepSummaries.isAbsent(item) ? Kind.REMOVE : Kind.CHANGE;
-        Difference difference = Differences.of(Difference.Kind.CHANGED, module, plain.resource(), details, doubt);
+        Difference difference =
+                DifferenceCopies.plain(Difference.Kind.CHANGED, module, plain.resource(), details, doubt);
         return DiffStep.of(
-                Differences.placed(difference, cause.causes(), List.of()),
+                DifferenceCopies.placed(difference, cause.causes(), List.of()),
                 plain.with(kind).with(certainty, certainty == Certainty.RECHECKED ? cause.subject() : null),
                 any -> ChangeSummary.PLAIN,
                 StepSummaries.handlers(module, item.notifies()),

@@ -144,7 +144,8 @@ final class Causes {
     }
 
     private static Difference placed(Difference one, Stream<Edits.Edit> edits) {
-        return Differences.placed(one, edits.map(Edits.Edit::place).distinct().toList(), List.of());
+        return DifferenceCopies.placed(
+                one, edits.map(Edits.Edit::place).distinct().toList(), List.of());
     }
 
     private static boolean shows(Edits.Edit edit, String text) {

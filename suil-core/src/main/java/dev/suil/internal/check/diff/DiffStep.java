@@ -79,7 +79,7 @@ public record DiffStep(
                 .map(one -> one.module().equals(summary.module()) ? one.name() : one.module() + "/" + one.name())
                 .toList();
         return new DiffStep(
-                Differences.withEffects(difference, names, risks),
+                DifferenceCopies.withEffects(difference, names, risks),
                 summary,
                 difference.details().stream()
                         .map(one -> ChangeRow.of(one.what(), one.from(), one.to(), one.diff(), meaning.apply(one)))
@@ -111,7 +111,7 @@ public record DiffStep(
                 .map(one -> new Difference.Detail(one.what(), one.from(), one.to(), one.diff()))
                 .toList();
         return new DiffStep(
-                Differences.withDetails(difference, details),
+                DifferenceCopies.withDetails(difference, details),
                 summary.masked(mask),
                 masked,
                 handlers,

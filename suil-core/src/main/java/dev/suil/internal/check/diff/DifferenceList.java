@@ -40,12 +40,13 @@ public final class DifferenceList extends AbstractList<Difference> {
         steps.stream()
                 .filter(DiffStep::listed)
                 .map(DiffStep::difference)
-                .forEach(one -> joined.merge(Differences.placed(one, List.of(), List.of()), one, DifferenceList::both));
+                .forEach(one ->
+                        joined.merge(DifferenceCopies.placed(one, List.of(), List.of()), one, DifferenceList::both));
         this.differences = joined.values().stream().sorted(order()).toList();
     }
 
     private static Difference both(Difference one, Difference other) {
-        return Differences.placed(
+        return DifferenceCopies.placed(
                 one,
                 Stream.concat(one.causes().stream(), other.causes().stream())
                         .distinct()
@@ -84,7 +85,7 @@ public final class DifferenceList extends AbstractList<Difference> {
         return new DifferenceList(
                 steps.stream()
                         .map(step -> step.with(
-                                Differences.doubted(step.difference(), reason),
+                                DifferenceCopies.doubted(step.difference(), reason),
                                 step.summary()
                                         .with(StepInfo.Certainty.UNDECIDED, null)
                                         .withDangers(

@@ -124,7 +124,7 @@ public final class FleetComparison {
         }
         List<DiffStep> steps = new ArrayList<>();
         joined.forEach((step, where) -> steps.add(
-                step.with(Differences.placed(step.difference(), where.causes(), where.nodes()), step.summary())));
+                step.with(DifferenceCopies.placed(step.difference(), where.causes(), where.nodes()), step.summary())));
         steps.sort(Comparator.comparing(DiffStep::difference, DifferenceList.order()));
         modules.problems(problems, oldProblems);
         Set<Problem> ofNew = new LinkedHashSet<>(ModuleMistakes.ofLabels(after.directory(), after::loaded));
@@ -172,7 +172,7 @@ public final class FleetComparison {
 
     private void join(DiffStep step, String node) {
         Joined where = joined.computeIfAbsent(
-                step.with(Differences.placed(step.difference(), List.of(), List.of()), step.summary()),
+                step.with(DifferenceCopies.placed(step.difference(), List.of(), List.of()), step.summary()),
                 any -> new Joined(new LinkedHashSet<>(), new TreeSet<>()));
         where.causes().addAll(step.difference().causes());
         where.nodes().add(node);
@@ -197,7 +197,7 @@ public final class FleetComparison {
         if (old == null && before.systems().containsKey(name)) {
             Difference unknown = NodeSettings.ofNode(
                     Difference.Kind.CHANGED, "node", List.of(), Messages.text("ModuleComparison.wasBroken"));
-            return ofNode(Differences.caused(List.of(unknown), edits.ofNode(now)), null, now);
+            return ofNode(DifferenceCopies.caused(List.of(unknown), edits.ofNode(now)), null, now);
         }
         List<DiffStep> found = new ArrayList<>(
                 ofNode(old == null ? settings.alone(now, Difference.Kind.ADDED) : settings.of(old, now), old, now));

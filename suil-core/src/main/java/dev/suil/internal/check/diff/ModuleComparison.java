@@ -169,7 +169,7 @@ final class ModuleComparison {
         List<Difference> found = new ArrayList<>(outcome.differences());
         String secret = Messages.text("ModuleComparison.secret");
         if (general.isEmpty() && !moved && !values.isEmpty() && values.stream().allMatch(ValueEdit::isOfSecrets)) {
-            found.replaceAll(one -> Differences.withDoubt(one, secret));
+            found.replaceAll(one -> DifferenceCopies.withDoubt(one, secret));
         }
         String doubt = outcome.doubt();
         if (doubt == null && linked && (!general.isEmpty() || any.code().loaded() == null)) {
@@ -197,7 +197,7 @@ final class ModuleComparison {
                 || moved
                 || (any.code().isBuilt() && fleetChanged.getAsBoolean());
         if (doubt != null && inputDiffers && outcome.after().problems().isEmpty()) {
-            found.add(Differences.of(
+            found.add(DifferenceCopies.plain(
                     kind,
                     module,
                     "module " + module,

@@ -36,7 +36,7 @@ record NodeSettings(Side before, Side after, Edits edits) {
         List<Difference> found = new ArrayList<>();
         List<Difference.Detail> details = ResourceFields.details(fields(old, before), fields(now, after));
         if (!details.isEmpty()) {
-            found.addAll(Differences.caused(
+            found.addAll(DifferenceCopies.caused(
                     List.of(ofNode(Difference.Kind.CHANGED, "node", details, null)), edits.ofNode(now)));
         }
         for (ValueEdit edit : ValueEdit.between(KeyPath.of("deployment"), old.deployment(), now.deployment())) {
@@ -53,7 +53,7 @@ record NodeSettings(Side before, Side after, Edits edits) {
                             shown.what().substring(shown.what().indexOf('.') + 1), shown.from(), shown.to(), null);
             if (!reordered) {
                 String doubt = edit.isOfSecrets() ? Messages.text("ModuleComparison.secret") : null;
-                found.addAll(Differences.caused(
+                found.addAll(DifferenceCopies.caused(
                         List.of(ofNode(Difference.Kind.CHANGED, "deployment", List.of(detail), doubt)),
                         edits.of(edit, now)));
             }
@@ -64,7 +64,7 @@ record NodeSettings(Side before, Side after, Edits edits) {
     /** A node that only one of the workspaces has. */
     List<Difference> alone(Node node, Difference.Kind kind) {
         List<Difference.Detail> details = kind == Difference.Kind.ADDED ? ofNew(node) : List.of();
-        return Differences.caused(List.of(ofNode(kind, "node", details, null)), edits.ofNode(node));
+        return DifferenceCopies.caused(List.of(ofNode(kind, "node", details, null)), edits.ofNode(node));
     }
 
     /** The step of one of these differences. A new node's connection is shown as far as the commit has written it. */
@@ -151,7 +151,7 @@ record NodeSettings(Side before, Side after, Edits edits) {
         List<Difference.Detail> details = ResourceFields.details(phases(before), phases(after));
         return details.isEmpty()
                 ? List.of()
-                : Differences.caused(
+                : DifferenceCopies.caused(
                         List.of(ofNode(Difference.Kind.CHANGED, "phases", details, null)),
                         edits.file(CommonFile.FILE).stream().toList());
     }
@@ -187,7 +187,7 @@ record NodeSettings(Side before, Side after, Edits edits) {
                 changed.stream().flatMap(file -> edits.file(file).stream()).toList();
         return causes.isEmpty()
                 ? List.of()
-                : Differences.caused(
+                : DifferenceCopies.caused(
                         List.of(ofNode(
                                 Difference.Kind.CHANGED, "OS layers", List.of(), Messages.text("Side.osUnknown"))),
                         causes);
@@ -199,6 +199,6 @@ record NodeSettings(Side before, Side after, Edits edits) {
 
     static Difference ofNode(
             Difference.Kind kind, String subject, List<Difference.Detail> details, @Nullable String doubt) {
-        return Differences.of(kind, "", subject, details, doubt);
+        return DifferenceCopies.plain(kind, "", subject, details, doubt);
     }
 }

@@ -2,11 +2,9 @@ package dev.suil.internal.check.diff;
 
 import dev.suil.diff.Difference;
 import dev.suil.internal.check.diff.CombinedModules.Item;
-import dev.suil.internal.plan.PrivateDiff;
 import dev.suil.internal.plan.StepSummaries;
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.ChangeSummary;
-import dev.suil.internal.step.Disclosure;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepSummary;
 import dev.suil.internal.support.text.Message;
@@ -134,27 +132,13 @@ final class ObjectForecast {
             shown = new ResourceComparison(module.name(), module.isReady())
                     .changed(moved, named).stream()
                             .filter(any -> !ResourceComparison.isSame(moved, named))
-                            .map(one -> Differences.placed(one, first.causes(), List.of()));
+                            .map(one -> DifferenceCopies.placed(one, first.causes(), List.of()));
         } else if (isIdle() && !old.isEmpty() && !now.isEmpty()) {
             shown = shown.filter(one -> one.kind() != Difference.Kind.ADDED && !isUndeclared());
         } else if (isUndeclared() && node.isBroken()) {
             shown = shown.filter(one -> one.kind() != Difference.Kind.REMOVED);
         }
-        return shown.map(one -> Differences.withDetails(
-                        one, one.details().stream().map(this::abridged).toList()))
-                .toList();
-    }
-
-    /** Leaves out the unchanged lines of a file that the old revision makes private. */
-    private Difference.Detail abridged(Difference.Detail detail) {
-        return detail.diff() != null
-                        && old.stream()
-                                .anyMatch(
-                                        item -> BuiltInResource.innermost(item.planned()) instanceof BuiltInResource own
-                                                && own.isPrivate(detail.what(), node.old.modes(), secret ? 0600 : 0644))
-                ? new Difference.Detail(
-                        detail.what(), null, null, PrivateDiff.of(detail.diff(), Disclosure.PRIVATE_OWN))
-                : detail;
+        return shown.toList();
     }
 
     private Kind kind() {

@@ -42,8 +42,8 @@ final class ReaskedLookups {
                                         List.of(fact.node(), fact.path().toString()), any -> compare(fact))
                                 .stream())
                 .findFirst()
-                .map(one -> Differences.caused(
-                        List.of(Differences.of(
+                .map(one -> DifferenceCopies.caused(
+                        List.of(DifferenceCopies.plain(
                                 Difference.Kind.CHANGED,
                                 module,
                                 "module " + module,

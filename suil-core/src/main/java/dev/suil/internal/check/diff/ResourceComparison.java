@@ -107,11 +107,11 @@ record ResourceComparison(String module, boolean ready) {
         if (doubt == null) {
             return List.of(whole);
         } else if (known.isEmpty()) {
-            return List.of(Differences.doubted(whole, doubt));
+            return List.of(DifferenceCopies.doubted(whole, doubt));
         }
         return List.of(
                 difference(whole.kind(), whole.subject(), known),
-                Differences.doubted(difference(whole.kind(), whole.subject(), unknown), doubt));
+                DifferenceCopies.doubted(difference(whole.kind(), whole.subject(), unknown), doubt));
     }
 
     /** A line for each resource that both versions have, and for each place among them where the handlers run. */
@@ -233,6 +233,6 @@ record ResourceComparison(String module, boolean ready) {
     }
 
     private Difference difference(Difference.Kind kind, String subject, List<Difference.Detail> details) {
-        return Differences.of(kind, module, subject, details, null);
+        return DifferenceCopies.plain(kind, module, subject, details, null);
     }
 }

@@ -148,7 +148,7 @@ final class Traces {
                     && judged.get(judged.size() - 1).subject().equals(subject)) {
                 continue;
             }
-            Difference full = Differences.withDetails(
+            Difference full = DifferenceCopies.withDetails(
                     one,
                     Stream.concat(
                                     own.stream(),
@@ -158,10 +158,10 @@ final class Traces {
             add(
                     judged,
                     !isCertain(one)
-                            ? Differences.doubted(full, reason(subject))
+                            ? DifferenceCopies.doubted(full, reason(subject))
                             : isReasked(reads(subject))
-                                    ? Differences.doubted(full, Messages.text("ModuleComparison.otherQuestions"))
-                                    : unknownFields(subject).isEmpty() ? full : Differences.withDoubt(full, null));
+                                    ? DifferenceCopies.doubted(full, Messages.text("ModuleComparison.otherQuestions"))
+                                    : unknownFields(subject).isEmpty() ? full : DifferenceCopies.withDoubt(full, null));
         }
         for (String subject : unchanged) {
             List<Difference.Detail> details = Stream.concat(
@@ -173,7 +173,7 @@ final class Traces {
                                             trace -> trace.fields().getOrDefault(field, ""))))
                     .toList();
             if (!details.isEmpty()) {
-                judged.add(Differences.of(Difference.Kind.CHANGED, module, subject, details, reason(subject)));
+                judged.add(DifferenceCopies.plain(Difference.Kind.CHANGED, module, subject, details, reason(subject)));
             }
         }
         return judged;
@@ -189,7 +189,7 @@ final class Traces {
                 && now.getOrDefault(next.subject(), List.of()).size() == 1) {
             all.set(
                     all.size() - 1,
-                    Differences.withDetails(
+                    DifferenceCopies.withDetails(
                             last,
                             Stream.concat(last.details().stream(), next.details().stream())
                                     .toList()));

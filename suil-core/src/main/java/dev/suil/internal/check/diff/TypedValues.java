@@ -63,8 +63,10 @@ record TypedValues(Edits edits) {
             }
         });
         StepSummary summary = StepSummary.of(module, "settings", "", Kind.NONE, StepRole.VALUES);
-        Difference difference = Differences.placed(
-                Differences.of(Difference.Kind.CHANGED, module, summary.subject(), details, null), places, List.of());
+        Difference difference = DifferenceCopies.placed(
+                DifferenceCopies.plain(Difference.Kind.CHANGED, module, summary.subject(), details, null),
+                places,
+                List.of());
         return details.isEmpty()
                 ? Optional.empty()
                 : Optional.of(DiffStep.of(

@@ -88,7 +88,8 @@ final class LostKeys {
         return PlanEdits.withRisks(
                 step,
                 lost.getOrDefault(step.id(), List.of()).stream()
-                        .filter(file -> Precious.holdsPrivateKey(file.path(), text(file.state()))
+                        .filter(file -> Precious.holdsPrivateKey(file.path(), "")
+                                || Precious.hasKeyLine(text(file.state()))
                                 || file.state().content() == null && facts.get(KeySearch.in(file.path())))
                         .map(file -> Message.of("LostKeys.risk", file.declared()))
                         .toList());

@@ -88,19 +88,6 @@ public interface BuiltInResource extends Resource {
         return all;
     }
 
-    /**
-     * Whether the lines of one of its changes are those of a private file.
-     *
-     * @param modes the {@link FilePrivacy#declaredModes} of its node
-     * @param usual the mode of a file that has none there
-     */
-    default boolean isPrivate(String change, Facts modes, int usual) {
-        return Stream.concat(fills().stream(), edits().stream()).anyMatch(path -> {
-            Fact<FileKey, FileState> file = FilesSource.attributes(path);
-            return FilePrivacy.isPrivate(path, modes.has(file) ? modes.get(file).mode() : usual, modes);
-        });
-    }
-
     /** A declaration for each of its objects, if it has a list of them. */
     default Stream<DeclaredResource> singles(DeclaredResource declared) {
         return Stream.of(declared);

@@ -373,8 +373,8 @@ public record FileResource(
             predicted.putAll(content.predict(path));
         }
         List<Message> risks = new ArrayList<>(FileRisks.ofMode(at, before, then));
-        if (secret && content() != null && (rewrite.isPresent() || before.mode() != then.mode())) {
-            risks.addAll(OpenSecret.in(at, then, facts));
+        if (content() != null && (rewrite.isPresent() || before.mode() != then.mode())) {
+            risks.addAll(secret ? OpenSecret.in(at, then, facts) : FileRisks.ofOpenKey(at, then, facts));
         }
         Downloads.Old old = writes && facts.has(Downloads.of(id())) ? facts.get(Downloads.of(id())) : null;
         if (old != null && before.exists() && !old.isOwn()) {

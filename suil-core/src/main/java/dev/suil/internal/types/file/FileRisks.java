@@ -1,8 +1,12 @@
 package dev.suil.internal.types.file;
 
 import dev.suil.internal.support.text.Message;
+import dev.suil.internal.types.base.FilePrivacy;
 import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.removal.Precious;
 import dev.suil.resource.Bytes;
+import dev.suil.resource.Facts;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -40,5 +44,15 @@ final class FileRisks {
             risks.add(Message.of("FileRisks.lostBit", path, "setgid", before.modeText()));
         }
         return risks;
+    }
+
+    /** The risk of a private key that the workspace has unencrypted, in a file that every user can read. */
+    static List<Message> ofOpenKey(String path, FileState file, Facts facts) {
+        Bytes content = file.content();
+        return content != null
+                        && Precious.hasKeyLine(new String(content.toArray(), StandardCharsets.ISO_8859_1))
+                        && !FilePrivacy.isPrivate(path, file.mode(), facts)
+                ? List.of(Message.of("OpenSecret.key", path, file.modeText()))
+                : List.of();
     }
 }

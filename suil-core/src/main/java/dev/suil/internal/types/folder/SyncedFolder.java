@@ -9,7 +9,6 @@ import dev.suil.internal.support.text.Message;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.FileKey;
-import dev.suil.internal.types.base.FilePrivacy;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.LineAccess;
@@ -264,12 +263,5 @@ public record SyncedFolder(
     @Override
     public StepRole role() {
         return StepRole.FOLDER;
-    }
-
-    /** The change of a file has its name. */
-    @Override
-    public boolean isPrivate(String change, Facts modes, int usual) {
-        return FilePrivacy.isPrivate(
-                path() + "/" + change, fileMode == null ? usual : fileMode.of(usual, false), modes);
     }
 }

@@ -22,7 +22,16 @@ public final class Precious {
     public static final List<String> KEY =
             List.of("PRIVATE KEY-----", "PRIVATE KEY BLOCK-----", "AGE-SECRET-KEY-", "PuTTY-User-Key-File-");
 
+    private static final Pattern KEY_START = Pattern.compile(
+            "(?m)^\\h*+(-----BEGIN [A-Z ]*PRIVATE KEY( BLOCK)?-----\\h*+\r?$|AGE-SECRET-KEY-1|PuTTY-User-Key-File-\\d:)");
+
     private Precious() {}
+
+    /** Stricter than {@link #holdsPrivateKey}, for a warning: a script or a manual can mention the marks. */
+    public static boolean hasKeyLine(String content) {
+        return KEY.stream().anyMatch(content::contains)
+                && KEY_START.matcher(content).find();
+    }
 
     /** Whether {@code text}, which is all or a part of the file, mounts or unlocks a file system. */
     public static boolean mounts(String path, String text) {

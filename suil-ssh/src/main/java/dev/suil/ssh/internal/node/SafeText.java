@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +34,7 @@ public final class SafeText {
 
     private final List<Revealer> revealers;
     private final @Nullable String sudoPassword;
-    private final Map<String, String> replacements;
+    private volatile Map<String, String> replacements;
     private final boolean inPaths;
     private int known = -1;
     private Redactor redactor = Redactor.none();
@@ -59,6 +60,19 @@ public final class SafeText {
         Map<String, String> all = new LinkedHashMap<>(texts);
         all.putAll(replacements);
         return new SafeText(revealers, sudoPassword, all, inPaths);
+    }
+
+    /** Masks the unencrypted passwords in these names of resources from now on, such as that of a line. */
+    public synchronized void maskNames(Stream<String> names) {
+        Map<String, String> all = new LinkedHashMap<>();
+        names.forEach(name -> {
+            String masked = PlainSecretMask.ofName(name);
+            if (!masked.equals(name)) {
+                all.put(redactor().redact(name), redactor().redact(masked));
+            }
+        });
+        all.putAll(replacements);
+        replacements = all;
     }
 
     /** Returns a copy that replaces within paths too, as the plans of 0.6.0 have it. */

@@ -39,7 +39,7 @@ public record CorrectedRows(SavedPlan plan, NodePlan planned, UnaryOperator<Stri
 
     /** Returns {@code now} without these risks, and without the upgrades that a new pin or source of apt may bring. */
     public PlannedNode asSaved(PlannedNode today, PlannedNode saved) {
-        PlannedNode now = isUpTo060(plan) ? withAccountsAsSaved(withoutRisksOfLoss(today), saved) : today;
+        PlannedNode now = isUpTo060(plan) ? withAccountsAsSaved(withoutRebootsAndKeys(today), saved) : today;
         if (!isOlder(plan)) {
             return isUpTo060(plan) ? withoutRiskOfDownloads(now) : now;
         }
@@ -130,10 +130,14 @@ public record CorrectedRows(SavedPlan plan, NodePlan planned, UnaryOperator<Stri
         return isUpTo060(plan) ? MovedSteps.asToday(saved, now, result) : saved;
     }
 
-    /** No release up to 0.6.0 named a reboot or a lost private key as a risk. */
-    private PlannedNode withoutRisksOfLoss(PlannedNode now) {
+    /** No release up to 0.6.0 named a reboot, or a private key that is lost or readable, as a risk. */
+    private PlannedNode withoutRebootsAndKeys(PlannedNode now) {
         List<String> risks = new ArrayList<>(now.risks());
-        ReleasedPlan.risks(planned.modules(), step -> true, risk -> risk.is("LostKeys.risk"), wording)
+        ReleasedPlan.risks(
+                        planned.modules(),
+                        step -> true,
+                        risk -> risk.is("LostKeys.risk") || risk.is("OpenSecret.key"),
+                        wording)
                 .forEach(risks::remove);
         planned.modules()
                 .forEach(module -> module.handlers().stream()

@@ -23,12 +23,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each step of a plan is a row of its report, or is counted in a fold. Risks, removals and access are always rows. */
+/** Each step of a plan is a row of its report, or is counted in a fold, unless it is only read again. Risks, removals and access are always rows. */
 final class ReportLawTest {
 
     private static final List<String> MODULES = List.of("own", "shop", "nginx", "hardening", "logs", "chrony");
     private static final Pattern FOLD = Pattern.compile(
-            "(?m)^ +and (\\d+) \\w+ (?:like|with|whose)|~ file \\S+  (\\d+) edits|(\\d+) steps? (?:not needed|checked again)|(\\d+) checks? of the module");
+            "(?m)^ +and (\\d+) \\w+ (?:like|with|whose)|~ file \\S+  (\\d+) edits|(\\d+) steps? not needed|(\\d+) checks? of the module");
     private static final Pattern SUMMARY = Pattern.compile("(?m)^ +[+~] (?:nginx|hardening|logs|chrony|setup)  (.*)");
 
     @TempDir
@@ -68,7 +68,10 @@ final class ReportLawTest {
         String full = report.text();
         assertThat(steps).allMatch(step -> isRow(full, step.resource()), "a row with --diff full");
         String rows = SUMMARY.matcher(text).replaceAll("");
-        assertThat(steps.stream().filter(step -> !isRow(rows, step.resource())).count())
+        assertThat(steps.stream()
+                        .filter(step -> !isRow(rows, step.resource()))
+                        .filter(step -> !"holds".equals(step.changes().get(0).preview()))
+                        .count())
                 .as(text)
                 .isEqualTo(counted(text));
         assertThat(text).startsWith("Risks on ").containsOnlyOnce(risk);

@@ -222,7 +222,8 @@ final class PlanReview {
         planned.desired()
                 .forEach(module -> module.resources()
                         .forEach(item -> declared.putIfAbsent(
-                                item.id().toString(), item.declared().resource())));
+                                session.safe().all(item.id()).toString(),
+                                item.declared().resource())));
         List<String> lacking = plan.node(node.name()).filter(saved -> saved.address() != null).stream()
                 .flatMap(saved -> saved.resources().stream())
                 .filter(step -> !step.resource().startsWith(Removing.TYPE + " ")) // nothing declares a leftover

@@ -49,8 +49,16 @@ public final class Planning {
     }
 
     public CheckedPlan plan(Inspection found) throws NodeFailure, TransportException {
+        session.safe()
+                .maskNames(found.declared().desired().stream()
+                        .flatMap(module -> module.resources().stream())
+                        .map(item -> item.id().name()));
         NodePlanner planner = new NodePlanner(found.scope(), found.declared());
         NodePlanner.Result planned = session.timeline().step(Step.QUEUE, () -> ask(planner, found));
+        // The name of a leftover starts with its type.
+        session.safe()
+                .maskNames(planned.plan().leftovers().stream()
+                        .map(one -> one.name().substring(one.name().indexOf(' ') + 1)));
         new LeftoverCache(context.source().state(), context.facts().nameOf(session.name()))
                 .write(new LeftoverCache.Expected(planned.leftovers().expected(), planned.dependencies()));
         NodePlan work = !context.settings().handlersLater()

@@ -7,12 +7,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Makes differences, and modified copies of them. */
-final class Differences {
+final class DifferenceCopies {
 
-    private Differences() {}
+    private DifferenceCopies() {}
 
     /** One that has no handlers, risk, causes and nodes yet. */
-    static Difference of(
+    static Difference plain(
             Difference.Kind kind,
             String module,
             String subject,
