@@ -35,7 +35,7 @@ final class Warmup {
             Path workspace = ExampleWorkspace.copyTo(scratch.resolve("example"));
             knowOs(workspace);
             Map<String, String> env = new HashMap<>(System.getenv()); // as in a real launch
-            env.keySet().removeIf(name -> name.startsWith("SUIL_"));
+            env.keySet().removeIf(name -> name.startsWith("SUIL_") || name.startsWith("GIT_"));
             env.put("SUIL_CACHE_DIR", scratch.resolve("cache").toString());
             ProcessContext quiet = new ProcessContext(
                     InputStream.nullInputStream(),
@@ -116,6 +116,31 @@ final class Warmup {
         write(workspace.resolve("modules.yaml"), "modules: {base: {builtin: true}, nginx: {builtin: true}}");
         knowOs(workspace);
         int ignored = Main.run(List.of("test"), quiet.in(workspace));
+        diff(workspace, quiet.in(workspace));
+    }
+
+    /** Compares an edit with a commit. Without Git, only the classes of that command are missing. */
+    private static void diff(Path workspace, ProcessContext quiet) throws IOException {
+        Path role = workspace.resolve("data/roles/ready.yaml");
+        write(role, "modules: [base, nginx]\nnginx: {sites: {a.example.com: {proxy: '127.0.0.1:1'}}}");
+        write(workspace.resolve("data/nodes/unread.yaml"), "role: ready");
+        try {
+            for (String words :
+                    List.of("init -q", "add -A", "-c user.name=suil -c user.email=suil@example.com commit -qm old")) {
+                ProcessBuilder git = new ProcessBuilder(("git " + words).split(" ", -1)).directory(workspace.toFile());
+                // Neither the user's repository nor their hooks and keys may take part.
+                git.environment().keySet().removeIf(name -> !name.equals("PATH"));
+                git.environment().put("GIT_CONFIG_NOSYSTEM", "1");
+                git.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
+                if (git.start().onExit().join().exitValue() != 0) {
+                    return;
+                }
+            }
+        } catch (IOException e) {
+            return;
+        }
+        write(role, "modules: [base, nginx]\nnginx: {sites: {a.example.com: {proxy: '127.0.0.1:2'}}}");
+        int ignored = Main.run(List.of("diff"), quiet);
     }
 
     private static void write(Path file, String text) throws IOException {

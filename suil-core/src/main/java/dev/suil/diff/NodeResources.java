@@ -36,6 +36,6 @@ public record NodeResources(
      * @throws SuilException if the data or a module is invalid
      */
     public static List<NodeResources> of(OpenWorkspace workspace, Run run, @Nullable OsFacts os) {
-        return new NodeListing(new Side(WorkspaceFacade.layered(workspace), run, os, Map.of())).certain();
+        return new NodeListing(new Side(WorkspaceFacade.layered(workspace), run, os, null)).certain();
     }
 }

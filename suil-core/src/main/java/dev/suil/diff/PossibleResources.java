@@ -59,6 +59,6 @@ public record PossibleResources(String node, List<Item> items, Map<String, Strin
      * @throws SuilException if the data or a module is invalid
      */
     public static List<PossibleResources> of(OpenWorkspace workspace, Run run, @Nullable OsFacts os) {
-        return new NodeListing(new Side(WorkspaceFacade.layered(workspace), run, os, Map.of())).possible();
+        return new NodeListing(new Side(WorkspaceFacade.layered(workspace), run, os, null)).possible();
     }
 }

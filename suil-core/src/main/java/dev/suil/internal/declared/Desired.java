@@ -184,7 +184,7 @@ public record Desired(
     private static boolean asksTheSame(Resource open, Resource closed) {
         return open instanceof Risk one && closed instanceof Risk other
                 ? Objects.equals(one.question(), other.question())
-                : open.reads().equals(closed.reads());
+                : open.equals(closed) || open.reads().equals(closed.reads());
     }
 
     /** The message contains only the public rendering. */

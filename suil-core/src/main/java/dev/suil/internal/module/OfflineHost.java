@@ -135,7 +135,9 @@ public final class OfflineHost extends AbstractMap<String, Object> implements Un
     public List<DeclaredResource> without(Predicate<Trace> leftOut, List<DeclaredResource> declared) {
         Set<DeclaredResource> gone = Collections.newSetFromMap(new IdentityHashMap<>());
         traces.stream().filter(leftOut).forEach(trace -> gone.addAll(trace.resources()));
-        return declared.stream().filter(one -> !gone.contains(one)).toList();
+        return gone.isEmpty()
+                ? declared
+                : declared.stream().filter(one -> !gone.contains(one)).toList();
     }
 
     Map<String, Object> withUnknowns() {

@@ -30,7 +30,7 @@ record AffectedSteps(BothRevisions node, Difference cause) {
 
     /** The items whose paths lie in a folder that {@code step} replaces. If the old content stays, they are only read again. */
     Stream<DiffStep> in(Replaced folder, Resource step) {
-        List<Resource> all = node.now.all().map(CombinedModules.Item::planned).toList();
+        List<Resource> all = node.now.all().map(ModuleItems.Item::planned).toList();
         Facts facts = new AssumedHost(Facts.none())
                 .facts(all.stream()
                         .flatMap(one -> one.reads().stream())

@@ -56,7 +56,10 @@ final class AssumedHost {
             return Optional.empty();
         }
         try {
-            return Optional.of(BuiltInResource.workOf(resource, before(resource).with(assuming), false));
+            return Optional.of(BuiltInResource.workOf(
+                    resource instanceof BuiltInResource outer ? outer.unvalidated() : resource,
+                    before(resource).with(assuming),
+                    false));
         } catch (PlanException | FactException | SuilException | IllegalArgumentException e) {
             return Optional.empty();
         }

@@ -3,7 +3,7 @@ package dev.suil.internal.check.diff;
 import dev.suil.Node;
 import dev.suil.data.Mapping;
 import dev.suil.data.Secret;
-import dev.suil.internal.check.diff.CombinedModules.Item;
+import dev.suil.internal.check.diff.ModuleItems.Item;
 import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.types.base.BuiltInResource;

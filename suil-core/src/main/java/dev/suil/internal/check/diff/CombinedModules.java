@@ -1,7 +1,6 @@
 package dev.suil.internal.check.diff;
 
-import dev.suil.internal.check.Rendered;
-import dev.suil.internal.declared.Declarations;
+import dev.suil.internal.check.diff.ModuleItems.Item;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.module.declare.DeclarationChecks;
 import dev.suil.internal.resolve.Lazy;
@@ -10,90 +9,89 @@ import dev.suil.problem.Problem;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Resource;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** What all modules of a node declare in one revision, combined as for the planner. Thread-safe. */
+/** What all modules of a node declare in one revision. They are combined as for the planner, once an item needs that. */
 final class CombinedModules {
 
-    private final List<Desired> desired = new ArrayList<>();
-    private final List<Problem> problems;
-    private final boolean broken;
-    private final Map<String, List<Item>> bySubject = new LinkedHashMap<>();
+    private final Lazy<List<ModuleItems>> modules;
+    private final Lazy<DeclarationChecks.Checked> checked = new Lazy<>(() -> DeclarationChecks.check(built()));
+    private final Lazy<Map<DeclaredResource, Resource>> adapted = new Lazy<>(this::adapt);
     private final Lazy<Facts> modes = new Lazy<>(() -> FilePrivacy.declaredModes(all().map(Item::planned)));
+    private boolean combined;
 
-    /**
-     * @param declared as its module has it
-     * @param planned its resource, adapted to the other declarations
-     * @param certain whether each host gets it
-     */
-    record Item(String module, DeclaredResource declared, Resource planned, boolean certain) {}
-
-    CombinedModules(Map<String, Rendered> modules) {
-        List<Desired> built = new ArrayList<>();
-        modules.forEach((name, module) -> built.add(desired(name, module, ResourceComparison.singles(module.built()))));
-        DeclarationChecks.Checked checked = DeclarationChecks.check(built);
-        this.problems = checked.problems();
-        this.broken =
-                modules.values().stream().anyMatch(module -> !module.problems().isEmpty());
-        for (Desired combined : checked.modules()) {
-            Rendered module = Objects.requireNonNull(modules.get(combined.module()));
-            Iterator<Desired.Item> adapted = combined.resources().iterator();
-            Set<DeclaredResource> known = identities(module.built());
-            Set<DeclaredResource> certain = identities(module.certain());
-            List<DeclaredResource> own = new ArrayList<>();
-            for (DeclaredResource whole : module.possible()) {
-                for (DeclaredResource one : ResourceComparison.singles(List.of(whole))) {
-                    Resource planned = known.contains(whole) ? adapted.next().applied() : one.resource();
-                    bySubject
-                            .computeIfAbsent(one.resource().id().toString(), any -> new ArrayList<>())
-                            .add(new Item(combined.module(), one, planned, certain.contains(whole)));
-                    if (certain.contains(whole)) {
-                        own.add(one.with(planned));
-                    }
-                }
-            }
-            desired.add(desired(combined.module(), module, own));
-        }
+    CombinedModules(Supplier<List<ModuleItems>> modules) {
+        this.modules = new Lazy<>(modules);
     }
 
-    private static Set<DeclaredResource> identities(List<DeclaredResource> items) {
-        Set<DeclaredResource> all = Collections.newSetFromMap(new IdentityHashMap<>());
-        all.addAll(items);
-        return all;
+    /** The modules as they are declared, without what is unknown. */
+    List<Desired> built() {
+        return modules.get().stream().map(module -> module.built).toList();
     }
 
-    static Desired desired(String name, Rendered module, List<DeclaredResource> items) {
-        Declarations whole = module.declarations();
-        return Desired.open(name, new Declarations(items, whole == null ? Map.of() : whole.handlers()));
+    private Map<DeclaredResource, Resource> adapt() {
+        combined = true;
+        Map<DeclaredResource, Resource> resources = new IdentityHashMap<>();
+        Iterator<Resource> results = Desired.resources(checked.get().modules()).iterator();
+        built().forEach(module -> module.resources().forEach(item -> resources.put(item.declared(), results.next())));
+        return resources;
+    }
+
+    private Item combined(Item item) {
+        boolean alone = !combined
+                && DeclarationChecks.objects(item.planned())
+                        .allMatch(object -> modules.get().stream()
+                                        .mapToInt(module -> module.objects.getOrDefault(object, 0))
+                                        .sum()
+                                < 2);
+        return alone
+                ? item
+                : new Item(
+                        item.module(),
+                        item.declared(),
+                        adapted.get().getOrDefault(item.declared(), item.planned()),
+                        item.certain());
     }
 
     /** What each host gets. */
     List<Desired> desired() {
-        return desired;
+        return modules.get().stream()
+                .map(module -> module.with(certain(module)))
+                .toList();
+    }
+
+    boolean isCombined() {
+        return combined;
     }
 
     boolean isBroken() {
-        return broken;
+        return modules.get().stream()
+                .anyMatch(module -> !module.rendered.problems().isEmpty());
     }
 
-    /** Why the declarations cannot hold together. */
-    List<Problem> problems() {
-        return problems;
+    /**
+     * Why the declarations cannot hold together.
+     *
+     * @param seen the outlines of other nodes. An equal one needs no check, unless its edited objects are shared
+     */
+    List<Problem> problems(Set<List<Integer>> seen) {
+        List<Integer> outline =
+                modules.get().stream().map(module -> module.outline).toList();
+        return seen.add(outline) || combined ? checked.get().problems() : List.of();
     }
 
     /** The declarations of an object: all that {@code module} may have, and the certain ones of the others. */
     List<Item> of(String subject, String module) {
-        return bySubject.getOrDefault(subject, List.of()).stream()
+        return modules.get().stream()
+                .flatMap(one -> one.bySubject.getOrDefault(subject, List.of()).stream())
                 .filter(item -> item.certain() || item.module().equals(module))
+                .map(this::combined)
                 .toList();
     }
 
@@ -103,7 +101,11 @@ final class CombinedModules {
 
     /** The certain declarations. */
     Stream<Item> all() {
-        return bySubject.values().stream().flatMap(List::stream).filter(Item::certain);
+        return modules.get().stream().flatMap(this::certain);
+    }
+
+    private Stream<Item> certain(ModuleItems module) {
+        return module.items.stream().filter(Item::certain).map(this::combined);
     }
 
     Facts modes() {

@@ -2,9 +2,11 @@ package dev.suil.internal.check.diff;
 
 import dev.suil.internal.check.Rendered;
 import dev.suil.internal.types.base.OnceFields;
+import dev.suil.internal.types.base.RunHandlers;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Resource;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,19 +20,36 @@ import java.util.concurrent.ConcurrentHashMap;
 record ComparedModule(
         String name,
         boolean isReady,
-        Rendered before,
-        Rendered after,
+        ModuleItems was,
+        ModuleItems is,
         Traces traces,
         Map<String, List<DeclaredResource>> old,
         Map<String, List<DeclaredResource>> now,
         Map<List<?>, EditEffect> effects) {
 
     static ComparedModule of(String name, boolean ready, Rendered before, Rendered after) {
-        Map<String, List<DeclaredResource>> old = ResourceComparison.byName(before.possible());
-        Map<String, List<DeclaredResource>> now = ResourceComparison.byName(after.possible());
+        ModuleItems was = new ModuleItems(name, before);
+        ModuleItems is = new ModuleItems(name, after);
+        Map<String, List<DeclaredResource>> old = byName(was);
+        Map<String, List<DeclaredResource>> now = byName(is);
         pairCommands(old, now);
-        return new ComparedModule(
-                name, ready, before, after, new Traces(before, after), old, now, new ConcurrentHashMap<>());
+        return new ComparedModule(name, ready, was, is, new Traces(before, after), old, now, new ConcurrentHashMap<>());
+    }
+
+    private static Map<String, List<DeclaredResource>> byName(ModuleItems module) {
+        Map<String, List<DeclaredResource>> all = new LinkedHashMap<>();
+        module.bySubject.forEach((name, items) ->
+                all.put(name, items.stream().map(ModuleItems.Item::declared).toList()));
+        all.values().removeIf(items -> items.get(0).resource() instanceof RunHandlers);
+        return all;
+    }
+
+    Rendered before() {
+        return was.rendered;
+    }
+
+    Rendered after() {
+        return is.rendered;
     }
 
     List<DeclaredResource> old(String subject) {

@@ -34,7 +34,6 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -61,7 +60,12 @@ public final class FleetComparison {
     /** The warnings about the order of handlers, by node. */
     private final Map<String, List<Problem>> disorder = new ConcurrentSkipListMap<>();
 
-    /** The first node with each set of conflicts between its declarations. */
+    /** The modules of each node that has a difference in one. */
+    private final Map<String, Set<String>> edited = new ConcurrentHashMap<>();
+
+    private final Set<List<Integer>> outlines = ConcurrentHashMap.newKeySet();
+
+    /** A node with each set of conflicts between its declarations. */
     private final Map<List<Problem>, String> suspects = new ConcurrentHashMap<>();
 
     private volatile @Nullable Boolean fleetChanged;
@@ -90,8 +94,8 @@ public final class FleetComparison {
         }
         // Nobody asks for the warnings of the old workspace.
         LayeredWorkspace.Search none = (data, any, nodes, overrides) -> List.of();
-        Side now = new Side(after, run, os, Map.of());
-        return new FleetComparison(new Side(before.searching(none), run, os, now.systems()), now, unseen).compare(run);
+        Side now = new Side(after, run, os, null);
+        return new FleetComparison(new Side(before.searching(none), run, os, now), now, unseen).compare(run);
     }
 
     private WorkspaceDiff compare(Run run) {
@@ -142,7 +146,7 @@ public final class FleetComparison {
         ofNew.addAll(uncompared.warnings());
         List<Problem> warnings = new ArrayList<>(oldProblems.list());
         warnings.addAll(ofNew);
-        Set<String> changed = new HashSet<>(suspects.values());
+        Set<String> changed = new HashSet<>(edited.keySet());
         steps.forEach(step -> changed.addAll(step.difference().nodes()));
         // The sample finds an error. All nodes say who has it.
         List<Problem> refusals = (validated.problems().isEmpty() ? validated : after.validate(changed))
@@ -156,7 +160,7 @@ public final class FleetComparison {
                 all.size(), new DifferenceList(steps, groups, ofNew, refusals), problems.list(), warnings);
     }
 
-    /** The nodes that {@code validate} gets: one for each edit in each role, and one for each set of conflicts. */
+    /** The nodes that {@code validate} gets: one for each edit among the same modules, and one for each set of conflicts. */
     private Set<String> sample(List<DiffStep> steps) {
         Map<Object, String> first = new HashMap<>(suspects);
         steps.forEach(step -> step.difference()
@@ -165,7 +169,7 @@ public final class FleetComparison {
                         List.of(
                                 step.summary().module(),
                                 step.difference().causes(),
-                                Optional.ofNullable(groups.get(node))),
+                                edited.getOrDefault(node, Set.of())),
                         node)));
         return Set.copyOf(first.values());
     }
@@ -247,8 +251,13 @@ public final class FleetComparison {
             BothRevisions both = modules.both(now, was, is, results, facts.get());
             found.addAll(NodeForecast.of(results, both, edits));
             disorder.put(now.name(), NodeForecast.warnings(found, both));
-            if (!both.now.problems().isEmpty()) {
-                suspects.merge(both.now.problems(), now.name(), BinaryOperator.minBy(String::compareTo));
+            edited.put(now.name(), Set.copyOf(is.keySet()));
+            // New values alone cause a conflict only in an object that several items declare.
+            boolean values = results.stream()
+                    .allMatch(one -> one.module().was().outline == one.module().is().outline);
+            List<Problem> conflicts = values && !both.now.isCombined() ? List.of() : both.now.problems(outlines);
+            if (!conflicts.isEmpty()) {
+                suspects.putIfAbsent(conflicts, now.name());
             }
         }
         was.keySet()

@@ -15,7 +15,6 @@ import dev.suil.internal.types.file.DirectoryPurge;
 import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.plan.StepInfo.Effect;
 import dev.suil.resource.Access;
-import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.ResourceId;
@@ -65,17 +64,16 @@ final class Losses {
         List<Desired> old = new ArrayList<>();
         for (ModuleComparison.Result result : modules) {
             ComparedModule module = result.module();
-            List<DeclaredResource> losing = result.differences().stream()
+            List<ModuleItems.Item> losing = result.differences().stream()
                     .map(Difference::subject)
                     .distinct()
                     .filter(subject -> !module.old(subject).isEmpty()
                             && AssumedLeftovers.losesClaims(module.old(subject), module.now(subject)))
                     .flatMap(subject -> node.old(module, subject).stream())
                     .filter(item -> item.module().equals(module.name()))
-                    .map(item -> item.declared().with(item.planned()))
                     .toList();
-            losing.forEach(one -> given.computeIfAbsent(one.resource().id(), id -> host.apply(one.resource())));
-            old.add(CombinedModules.desired(module.name(), module.before(), losing));
+            losing.forEach(one -> given.computeIfAbsent(one.planned().id(), id -> host.apply(one.planned())));
+            old.add(module.was().with(losing.stream()));
         }
         if (!given.isEmpty()) {
             AssumedLeftovers.of(old, node.now.desired(), Side.context(node.node), this::answers)
@@ -92,8 +90,8 @@ final class Losses {
     }
 
     /** @param declarations the old ones of an object, in all modules */
-    Loss of(String module, List<CombinedModules.Item> declarations, boolean undeclared) {
-        List<CombinedModules.Item> old = declarations.stream()
+    Loss of(String module, List<ModuleItems.Item> declarations, boolean undeclared) {
+        List<ModuleItems.Item> old = declarations.stream()
                 .filter(item -> item.module().equals(module))
                 .toList();
         List<AssumedLeftovers.Fate> own = old.stream()

@@ -12,6 +12,7 @@ import dev.suil.internal.types.prepared.PreparedType;
 import dev.suil.internal.workspace.Edition;
 import dev.suil.internal.workspace.ModuleHomes;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -32,8 +33,7 @@ record ModuleCode(
         Edition edition) {
 
     static ModuleCode of(ModuleHomes homes, ModuleLoader.Loaded modules, String code) {
-        ModuleFolder folder =
-                homes.find(code, new Problems()).map(ModuleFolder::of).orElse(null);
+        ModuleFolder folder = folder(homes, code).orElse(null);
         boolean broken = modules.broken().contains(code);
         LoadedModule loaded = broken ? null : modules.modules().get(code);
         Set<Class<?>> types = loaded == null ? Set.of() : loaded.usedTypes();
@@ -47,6 +47,14 @@ record ModuleCode(
                                         .anyMatch(type -> type.getClassLoader() != ModuleCode.class.getClassLoader())),
                 types.stream().anyMatch(PreparedType.class::isAssignableFrom),
                 homes.edition());
+    }
+
+    static Optional<ModuleFolder> folder(ModuleHomes homes, String code) {
+        return homes.find(code, new Problems()).map(ModuleFolder::of);
+    }
+
+    boolean isReady() {
+        return loaded != null && loaded.isReady();
     }
 
     /** Saved answers can be outdated, so they count as unknown if the module fails with them. */

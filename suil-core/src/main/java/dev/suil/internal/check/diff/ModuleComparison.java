@@ -13,7 +13,6 @@ import dev.suil.internal.check.SavedFacts;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleFolder;
-import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.support.data.BareWords;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.problem.ProblemCollector;
@@ -24,7 +23,6 @@ import dev.suil.problem.Problem;
 import dev.suil.resource.DeclaredResource;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -41,17 +40,15 @@ import org.jspecify.annotations.Nullable;
 /** Compares one module on one node. Nodes share the work if all that it read is equal. Thread-safe. */
 final class ModuleComparison {
     /** How many results are kept for other nodes. */
-    private static final int KEPT = 256;
-
-    private static final int KEPT_NODES = 32;
+    private static final int KEPT = 64;
 
     private final Edits edits;
     private final UnseenInput unseen;
     private final UncomparedFolders uncompared;
 
     private final Map<List<Object>, Shared<Outcome>> outcomes = new ConcurrentHashMap<>();
-    private final Map<List<Object>, Shared<Rendered>> renderings = new ConcurrentHashMap<>();
-    private final Map<List<Object>, Lazy<CombinedModules>> combinations = new ConcurrentHashMap<>();
+    private final Map<List<Object>, Shared<ModuleItems>> renderings = new ConcurrentHashMap<>();
+    private final Set<Integer> asked = ConcurrentHashMap.newKeySet();
     private final Map<String, List<Problem>> problems = new ConcurrentSkipListMap<>();
     private final Map<String, List<Problem>> oldProblems = new ConcurrentSkipListMap<>();
     private @Nullable List<Edits.Edit> elsewhere;
@@ -286,42 +283,30 @@ final class ModuleComparison {
             Node node, Map<String, Input> was, Map<String, Input> is, List<Result> results, SavedFacts facts) {
         Map<String, ComparedModule> compared = new HashMap<>();
         results.forEach(result -> compared.put(result.module().name(), result.module()));
-        Map<String, Rendered> after = new LinkedHashMap<>();
-        is.forEach((name, input) -> after.put(
-                name,
-                compared.containsKey(name)
-                        ? compared.get(name).after()
-                        : shared(
-                                renderings,
-                                input.key(),
-                                reads -> reads.values(node, name, facts),
-                                () -> input.render(facts),
-                                NodeReads::of)));
-        Map<String, Rendered> before = new LinkedHashMap<>();
-        was.keySet()
-                .forEach(name -> before.put(
-                        name,
-                        compared.containsKey(name)
-                                ? compared.get(name).before()
-                                : after.getOrDefault(name, Rendered.NOTHING)));
-        return new BothRevisions(node, was, is, combined(before), combined(after));
+        Map<String, ModuleItems> same = new HashMap<>();
+        BiFunction<Map<String, Input>, Function<ComparedModule, ModuleItems>, CombinedModules> revision =
+                (inputs, side) -> new CombinedModules(() -> inputs.keySet().stream()
+                        .map(name -> compared.containsKey(name)
+                                ? side.apply(compared.get(name))
+                                : same.computeIfAbsent(name, any -> items(name, is.get(name), facts)))
+                        .toList());
+        return new BothRevisions(
+                node, was, is, revision.apply(was, ComparedModule::was), revision.apply(is, ComparedModule::is));
     }
 
-    /** Each rendering has its own reads, which are equal only to themselves. */
-    private CombinedModules combined(Map<String, Rendered> modules) {
-        if (combinations.size() >= KEPT_NODES) {
-            combinations.clear();
-        }
-        List<Object> key = List.of(
-                List.copyOf(modules.keySet()),
-                modules.values().stream().map(Rendered::reads).toList());
-        return combinations
-                .computeIfAbsent(key, any -> new Lazy<>(() -> new CombinedModules(modules)))
-                .get();
+    private ModuleItems items(String module, @Nullable Input input, SavedFacts facts) {
+        return input == null
+                ? new ModuleItems(module, Rendered.NOTHING)
+                : shared(
+                        renderings,
+                        input.key(),
+                        reads -> reads.values(input.node(), module, facts),
+                        () -> new ModuleItems(module, input.render(facts)),
+                        items -> NodeReads.of(items.rendered));
     }
 
     /** @param readBy returns null for a result that must not be shared */
-    private static <T> T shared(
+    private <T> T shared(
             Map<List<Object>, Shared<T>> known,
             List<Object> key,
             Function<NodeReads, String> values,
@@ -337,7 +322,8 @@ final class ModuleComparison {
         }
         T result = compute.get();
         NodeReads reads = readBy.apply(result);
-        if (reads != null) {
+        // Where each node has input of its own, keeping the results would only cost memory.
+        if (reads != null && (!asked.add(key.hashCode()) || known.size() < KEPT)) {
             if (known.size() >= KEPT) {
                 known.clear();
             }
@@ -375,8 +361,7 @@ final class ModuleComparison {
         Rendered after = CopiedFiles.asSynced(folders.isEmpty() ? is : is.replacing(folders::named), was);
         uncompared.add((old == null ? any : old).code(), before);
         uncompared.add(any.code(), after);
-        LoadedModule loaded = any.code().loaded();
-        ComparedModule compared = ComparedModule.of(module, loaded != null && loaded.isReady(), before, after);
+        ComparedModule compared = ComparedModule.of(module, any.code().isReady(), before, after);
         Traces traces = compared.traces();
         boolean wasBroken =
                 !before.problems().isEmpty() || (old != null && old.code().broken());

@@ -3,7 +3,6 @@ package dev.suil.internal.check.diff;
 import dev.suil.diff.Difference;
 import dev.suil.internal.check.diff.DiffStep.Scope;
 import dev.suil.internal.declared.BuiltInHandlers;
-import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.declare.Handlers;
 import dev.suil.internal.plan.FormerOrder;
 import dev.suil.internal.resolve.Lazy;
@@ -44,7 +43,7 @@ final class NodeForecast {
         this.node = node;
         this.edits = edits;
         this.losses = new Losses(modules, node);
-        this.handlers = new Lazy<>(() -> new Handlers(node.now.desired()));
+        this.handlers = new Lazy<>(() -> new Handlers(node.now.built()));
     }
 
     static List<DiffStep> of(List<ModuleComparison.Result> modules, BothRevisions node, Edits edits) {
@@ -63,22 +62,21 @@ final class NodeForecast {
 
     /** The warnings of {@link FormerOrder} for the handlers of these steps. */
     static List<Problem> warnings(List<DiffStep> steps, BothRevisions node) {
-        Predicate<String> isReady = module -> Optional.ofNullable(node.is.get(module))
-                .map(input -> input.code().loaded())
-                .filter(LoadedModule::isReady)
-                .isPresent();
+        Predicate<String> isReady = module ->
+                node.is.containsKey(module) && node.is.get(module).code().isReady();
         List<DiffStep> notifying = steps.stream()
                 .filter(step -> !step.handlers().isEmpty() && step.summary().certainty() != Certainty.RECHECKED)
                 .toList();
+        if (node.isNew()
+                || notifying.stream()
+                        .allMatch(step -> isReady.test(step.summary().module()))) {
+            return List.of();
+        }
         Set<ResourceId> changing = notifying.stream()
                 .flatMap(step -> node.now.of(step.difference().subject(), "").stream())
                 .map(item -> item.planned().id())
                 .collect(Collectors.toSet());
-        return node.isNew()
-                        || notifying.stream()
-                                .allMatch(step -> isReady.test(step.summary().module()))
-                ? List.of()
-                : FormerOrder.warnings(node.now.desired(), changing, module -> isReady.test(module.module()));
+        return FormerOrder.warnings(node.now.desired(), changing, module -> isReady.test(module.module()));
     }
 
     private List<DiffStep> steps(ComparedModule module, List<Difference> differences) {
@@ -91,8 +89,8 @@ final class NodeForecast {
                     if (module.old(subject).isEmpty() && module.now(subject).isEmpty()) {
                         found.forEach(one -> steps.add(OtherSteps.ofModule(module, one)));
                     } else {
-                        new ObjectForecast(node, module, subject, losses)
-                                .steps(found, is != null && isCopy(is.code(), module, subject))
+                        new ObjectForecast(node, module, found, losses)
+                                .steps(is != null && isCopy(is.code(), module, subject))
                                 .forEach(step -> (step.listed() ? steps : readAgain).add(step));
                     }
                 });
@@ -115,6 +113,8 @@ final class NodeForecast {
         Predicate<String> written =
                 is != null && node.isNew() ? edits.written(is.code(), module.traces()) : any -> true;
         Scope own = is == null ? Scope.DROPPED_MODULE : was == null ? Scope.NEW_MODULE : Scope.OWN;
+        // The other modules are declared only for a service of which this one says nothing.
+        Handlers ofModule = new Handlers(List.of(module.is().built));
         List<DiffStep> shown = new ArrayList<>();
         for (DiffStep step : steps) {
             DiffStep masked = passwords.isEmpty() && variables.isEmpty()
@@ -123,7 +123,7 @@ final class NodeForecast {
             shown.add((named ? masked : withPassword(masked))
                     .in(
                             written.test(step.difference().subject()) ? own : Scope.NEW_NODE,
-                            needed(step.handlers(), certain)));
+                            needed(step.handlers(), certain, ofModule)));
         }
         values.ifPresent(step -> shown.add(step.in(node.isNew() ? Scope.NEW_NODE : own, List.of())));
         return shown;
@@ -137,10 +137,11 @@ final class NodeForecast {
     }
 
     /** A handler runs once, a restart does the work of a reload, and a stopped service needs neither. */
-    private List<StepSummary> needed(List<StepSummary> notified, Set<String> certain) {
+    private List<StepSummary> needed(List<StepSummary> notified, Set<String> certain, Handlers own) {
         return notified.stream()
                 .filter(one -> BuiltInHandlers.service(one.name()) == null
-                        || !handlers.get().isIdle(new HandlerRef(one.module(), one.name())))
+                        || !(own.knowsState(one.name()) ? own : handlers.get())
+                                .isIdle(new HandlerRef(one.module(), one.name())))
                 .filter(one -> certain.stream()
                         .noneMatch(other -> !other.equals(one.name()) && BuiltInHandlers.covers(other, one.name())))
                 .map(one -> certain.contains(one.name()) ? one.with(Certainty.CERTAIN, null) : one)

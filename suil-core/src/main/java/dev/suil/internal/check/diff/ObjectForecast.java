@@ -1,7 +1,7 @@
 package dev.suil.internal.check.diff;
 
 import dev.suil.diff.Difference;
-import dev.suil.internal.check.diff.CombinedModules.Item;
+import dev.suil.internal.check.diff.ModuleItems.Item;
 import dev.suil.internal.plan.StepSummaries;
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.ChangeSummary;
@@ -38,6 +38,7 @@ final class ObjectForecast {
 
     private final BothRevisions node;
     private final ComparedModule module;
+    private final List<Difference> found;
     private final String subject;
     private final List<Item> old;
     private final List<Item> now;
@@ -48,12 +49,21 @@ final class ObjectForecast {
     /** The declaration that gives the rows their name and title. */
     private final DeclaredResource named;
 
-    ObjectForecast(BothRevisions node, ComparedModule module, String subject, Losses losses) {
+    ObjectForecast(BothRevisions node, ComparedModule module, List<Difference> found, Losses losses) {
         this.node = node;
         this.module = module;
-        this.subject = subject;
-        this.old = node.old(module, subject);
-        this.now = node.now.of(subject, module.name());
+        this.found = found;
+        this.subject = found.get(0).subject();
+        // No other module has a say in the content of a file, so those need not be declared for it.
+        boolean alone = module.is().bySubject.getOrDefault(subject, List.of()).stream()
+                        .anyMatch(item -> !item.planned().fills().isEmpty())
+                && module.old(subject).size() == 1
+                && module.now(subject).size() == 1
+                && found.stream()
+                        .flatMap(one -> one.details().stream())
+                        .allMatch(one -> one.what().equals("content"));
+        this.old = alone ? module.was().bySubject.getOrDefault(subject, List.of()) : node.old(module, subject);
+        this.now = alone ? module.is().bySubject.getOrDefault(subject, List.of()) : node.now.of(subject, module.name());
         this.named = module.now(subject).stream()
                 .filter(one -> module.old(subject).stream().noneMatch(other -> ResourceComparison.isSame(other, one)))
                 .findFirst()
@@ -96,9 +106,9 @@ final class ObjectForecast {
      *
      * @param copy whether a new file comes from a source that the commit does not touch
      */
-    List<DiffStep> steps(List<Difference> found, boolean copy) {
+    List<DiffStep> steps(boolean copy) {
         List<DiffStep> steps = new ArrayList<>();
-        for (Difference difference : shown(found)) {
+        for (Difference difference : shown()) {
             // An unknown condition or field can make any difference.
             boolean doubted = difference.doubt() != null;
             StepSummary summary = StepSummaries.of(module.name(), named.resource(), Kind.NONE);
@@ -124,7 +134,7 @@ final class ObjectForecast {
     }
 
     /** A declaration that moves between modules, or that joins or leaves others, is no difference in itself. */
-    private List<Difference> shown(List<Difference> found) {
+    private List<Difference> shown() {
         Difference first = found.get(0);
         Stream<Difference> shown = found.stream();
         if (module.old(subject).isEmpty() && now.size() <= old.size() && first.doubt() == null) {

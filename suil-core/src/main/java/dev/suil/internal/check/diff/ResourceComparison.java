@@ -171,18 +171,9 @@ record ResourceComparison(String module, boolean ready) {
         return false;
     }
 
-    static Map<String, List<DeclaredResource>> byName(List<DeclaredResource> declared) {
-        return singles(declared).stream()
-                .filter(one -> !(one.resource() instanceof RunHandlers))
-                .collect(Collectors.groupingBy(
-                        one -> one.resource().id().toString(), LinkedHashMap::new, Collectors.toList()));
-    }
-
     /** Each package counts alone, so that a longer list is no removal of the shorter one. */
-    static List<DeclaredResource> singles(List<DeclaredResource> declared) {
-        return declared.stream()
-                .flatMap(one -> one.resource() instanceof BuiltInResource own ? own.singles(one) : Stream.of(one))
-                .toList();
+    static List<DeclaredResource> singles(DeclaredResource declared) {
+        return declared.resource() instanceof BuiltInResource own ? own.singles(declared) : List.of(declared);
     }
 
     List<Difference> changed(@Nullable DeclaredResource before, DeclaredResource after) {

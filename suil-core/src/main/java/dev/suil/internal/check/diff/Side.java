@@ -12,9 +12,11 @@ import dev.suil.internal.check.Rendered;
 import dev.suil.internal.check.SavedFacts;
 import dev.suil.internal.check.WholeWorkspace;
 import dev.suil.internal.module.LoadedModule;
+import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.ModuleSupport;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.resolve.LayeredWorkspace;
+import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.problem.Problem;
 import dev.suil.resource.NodeContext;
 import java.util.ArrayList;
@@ -54,9 +56,10 @@ public final class Side {
 
     /**
      * @param os for nodes without a saved OS; null to assume one
-     * @param others the OS of nodes, which wins over what this workspace has saved
+     * @param other the other revision, if it exists already. Its OS of a node wins, and its ready modules serve both
      */
-    public Side(LayeredWorkspace workspace, Run run, @Nullable OsFacts os, Map<String, OsFacts> others) {
+    public Side(LayeredWorkspace workspace, Run run, @Nullable OsFacts os, @Nullable Side other) {
+        Map<String, OsFacts> others = other == null ? Map.of() : other.systems;
         this.workspace = workspace;
         this.facts = new SavedFacts.Reader(workspace);
         for (String node : workspace.nodeNames()) {
@@ -74,6 +77,16 @@ public final class Side {
         }
         directory = workspace.resolveLeniently(run, systems);
         problems.addAll(directory.problems());
+        ModuleHomes homes = workspace.moduleHomes();
+        (other == null ? Map.<String, ModuleCode>of() : other.modules).forEach((code, module) -> {
+            if (module.isReady()
+                    && module.edition() == homes.edition()
+                    && ModuleCode.folder(homes, code)
+                            .filter(ModuleFolder::ready)
+                            .isPresent()) {
+                modules.put(code, module);
+            }
+        });
         problems.addAll(load(directory.nodes()));
         read = List.copyOf(workspace.data().revision().paths());
     }
@@ -84,6 +97,7 @@ public final class Side {
         if (modules.keySet().containsAll(codes)) {
             return List.of();
         }
+        codes.removeIf(code -> modules.containsKey(code) && modules.get(code).isReady());
         ModuleLoader.Loaded loaded = new ModuleLoader(workspace)
                 .forJob(directory.run().job() != null)
                 .load(codes, true);

@@ -65,7 +65,10 @@ final class Traces {
         for (OfflineHost.Trace trace : rendered.host().traces()) {
             Set<String> subjects = trace.handler() != null
                     ? Set.of("handler " + trace.handler())
-                    : ResourceComparison.byName(trace.resources()).keySet();
+                    : trace.resources().stream()
+                            .flatMap(one -> ResourceComparison.singles(one).stream())
+                            .map(one -> one.resource().id().toString())
+                            .collect(Collectors.toCollection(LinkedHashSet::new));
             subjects.forEach(subject ->
                     traces.computeIfAbsent(subject, any -> new ArrayList<>()).add(trace));
         }

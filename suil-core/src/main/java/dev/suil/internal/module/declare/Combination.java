@@ -244,6 +244,18 @@ final class Combination {
                 first ? entry.applied : new Addition(entry.applied, id));
     }
 
+    /** A list of members holds together with the groups of any user. */
+    static Stream<Object> objects(Resource resource) {
+        Resource own = plain(resource);
+        Stream<Object> members =
+                own instanceof UserResource || own instanceof GroupWithMembers ? Stream.of("members") : Stream.empty();
+        Stream<Object> folder =
+                own instanceof ArchiveResource archive ? Stream.of("archives in " + archive.path()) : Stream.empty();
+        return Stream.of(Stream.<Object>of(resource.id()), claims(own).<Object>map(Claim::toString), members, folder)
+                .flatMap(one -> one)
+                .distinct();
+    }
+
     private static Stream<Claim> claims(Resource resource) {
         try {
             return resource.footprint().claims().stream();

@@ -7,8 +7,10 @@ import dev.suil.internal.types.edit.EditResource;
 import dev.suil.internal.types.service.UnitFiles;
 import dev.suil.problem.Problem;
 import dev.suil.resource.DeclaredResource;
+import dev.suil.resource.Resource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Checks the declarations from all of a node's modules together. */
 public final class DeclarationChecks {
@@ -22,6 +24,11 @@ public final class DeclarationChecks {
 
     /** @param modules what to plan: declarations of one object are adapted to each other */
     public record Checked(List<Desired> modules, List<Problem> problems) {}
+
+    /** What a resource is about. Only declarations that have one of these in common are adapted to each other. */
+    public static Stream<Object> objects(Resource resource) {
+        return Combination.objects(resource);
+    }
 
     /** Combines the declarations of all modules, and finds their {@link #problems}. */
     public static Checked check(List<Desired> modules) {

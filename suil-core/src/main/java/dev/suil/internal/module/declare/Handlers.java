@@ -104,6 +104,11 @@ public final class Handlers {
                 && isStopped(BuiltInHandlers.service(handler.name()));
     }
 
+    /** Whether these modules say if the service of a built-in handler must run. */
+    public boolean knowsState(String handler) {
+        return running.containsKey(BuiltInHandlers.service(handler));
+    }
+
     /** Whether the data wants a service stopped, as on a standby. Its handlers must not start it. */
     private boolean isStopped(@Nullable String service) {
         return Boolean.FALSE.equals(running.get(service));

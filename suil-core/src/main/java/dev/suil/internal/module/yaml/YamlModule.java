@@ -236,7 +236,8 @@ record YamlModule(
     @Override
     public List<Problem> check(Mapping configuration) {
         List<Problem> problems = new ArrayList<>(rules.problems(configuration));
-        problems.addAll(unknownNames(configuration));
+        // The names in a ready module are tested, and the search would compile all its templates.
+        problems.addAll(folder.ready() ? definitions.check(configuration) : unknownNames(configuration));
         return problems;
     }
 

@@ -88,9 +88,14 @@ public interface BuiltInResource extends Resource {
         return all;
     }
 
+    /** Returns a copy that plans the same changes without checking them. The script of a check can be long. */
+    default Resource unvalidated() {
+        return this;
+    }
+
     /** A declaration for each of its objects, if it has a list of them. */
-    default Stream<DeclaredResource> singles(DeclaredResource declared) {
-        return Stream.of(declared);
+    default List<DeclaredResource> singles(DeclaredResource declared) {
+        return List.of(declared);
     }
 
     /** Whether it makes sure that something is absent. */

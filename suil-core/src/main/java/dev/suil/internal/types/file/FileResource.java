@@ -461,4 +461,9 @@ public record FileResource(
         all.add(FilesSource.attributes(path));
         return all;
     }
+
+    @Override
+    public Resource unvalidated() {
+        return new FileResource(path, wanted, attributes, absent, null, secret, existing);
+    }
 }

@@ -41,7 +41,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * Packages that are installed or removed in one transaction.
@@ -417,14 +416,16 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
     }
 
     @Override
-    public Stream<DeclaredResource> singles(DeclaredResource declared) {
+    public List<DeclaredResource> singles(DeclaredResource declared) {
         return names.size() < 2
-                ? Stream.of(declared)
-                : names.stream().map(name -> {
-                    Map<String, Object> fields = new LinkedHashMap<>(declared.fields());
-                    fields.put("package", List.of(name));
-                    return declared.with(new PackageResource(manager, List.of(name), wanted, options))
-                            .withFields(fields);
-                });
+                ? List.of(declared)
+                : names.stream()
+                        .map(name -> {
+                            Map<String, Object> fields = new LinkedHashMap<>(declared.fields());
+                            fields.put("package", List.of(name));
+                            return declared.with(new PackageResource(manager, List.of(name), wanted, options))
+                                    .withFields(fields);
+                        })
+                        .toList();
     }
 }

@@ -49,29 +49,27 @@ public final class RevisionCopies implements AutoCloseable {
 
     /** @throws SuilException if Git does not have the revision */
     public String commit(String revision) {
-        String shallow = required("rev-parse", "--is-shallow-repository");
         try {
             return git.run(workspace, "rev-parse", "--verify", "--end-of-options", revision + "^{commit}")
                     .strip();
         } catch (GitException e) {
-            throw missing(Messages.text("RevisionCopies.unknown", revision), shallow);
+            throw missing(Messages.text("RevisionCopies.unknown", revision));
         }
     }
 
     /** The last commit that both revisions have. */
     public String base(String one, String other) {
-        String shallow = required("rev-parse", "--is-shallow-repository");
         try {
             return git.run(workspace, "merge-base", commit(one), commit(other)).strip();
         } catch (GitException e) {
-            throw missing(Messages.text("RevisionCopies.noBase", one, other), shallow);
+            throw missing(Messages.text("RevisionCopies.noBase", one, other));
         }
     }
 
-    private static SuilException missing(String message, String shallow) {
+    private SuilException missing(String message) {
         return Rejections.usage(
                 message,
-                shallow.equals("true")
+                required("rev-parse", "--is-shallow-repository").equals("true")
                         ? Messages.text("RevisionCopies.shallowHint")
                         : Messages.text("RevisionCopies.unknownHint"));
     }
