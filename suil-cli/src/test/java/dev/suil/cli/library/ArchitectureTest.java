@@ -17,6 +17,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.suil.OpenWorkspace;
 import dev.suil.internal.module.config.TypeRecord;
+import dev.suil.resource.Resource;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -217,6 +218,19 @@ final class ArchitectureTest {
                         .distinct())
                 .as("internal classes in the command line; what other programs need too belongs in the API")
                 .hasSizeBetween(1, 30);
+    }
+
+    @ArchTest
+    static void fewPlacesOutsideTheTypesAskForTheClassOfAResource(JavaClasses classes) {
+        assertThat(classes.stream()
+                        .filter(type -> !topLevelPackage(type).equals("types"))
+                        .flatMap(type -> type.getInstanceofChecks().stream())
+                        .filter(check -> topLevelPackage(check.getRawType()).equals("types")
+                                && check.getRawType().isAssignableTo(Resource.class)
+                                && !check.getRawType().isInterface())
+                        .map(check -> check.getSourceCodeLocation().toString()))
+                .as("checks for a concrete class; give BuiltInResource a method instead, and lower this number")
+                .hasSizeBetween(1, 94);
     }
 
     @ArchTest

@@ -95,6 +95,7 @@ public final class ReadmeRole {
         assertThat(plan.exit()).as(plan.all()).isZero();
         String applied = site.apply("--role", "web").all();
         if (pasts.isEmpty()) {
+            assertThat(plan.all()).contains("/etc/nginx/sites-enabled/default");
             assertThat(applied.lines()).as(applied).hasSizeLessThanOrEqualTo(45);
         }
         nodes.outside(host, FROM_OUTSIDE);

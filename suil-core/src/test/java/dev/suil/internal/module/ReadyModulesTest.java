@@ -7,6 +7,7 @@ import dev.suil.OpenWorkspace;
 import dev.suil.Run;
 import dev.suil.Suil;
 import dev.suil.WorkspaceOptions;
+import dev.suil.data.Mapping;
 import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
@@ -79,17 +80,16 @@ class ReadyModulesTest {
         OpenWorkspace.Checked checked = workspace.check();
         assertThat(checked.problems()).isEmpty();
         assertThat(checked.warnings()).isEmpty();
-        // A run does not search a ready module for misspelt names.
-        LoadedModule loaded = new ModuleLoader(WorkspaceFacade.layered(workspace))
+        // suil searches only a workspace's own modules for misspelt names.
+        Mapping configuration =
+                workspace.resolve(Run.all()).nodes().get(0).config(module).orElseThrow();
+        Files.delete(folder.resolve("modules.yaml"));
+        Files.createSymbolicLink(folder.resolve("modules"), MODULES.toAbsolutePath());
+        LoadedModule own = new ModuleLoader(WorkspaceFacade.layered(Suil.open(folder)))
                 .loadAll(List.of(module))
                 .get(module);
-        assertThat(loaded.check(workspace
-                        .resolve(Run.all())
-                        .nodes()
-                        .get(0)
-                        .config(module)
-                        .orElseThrow()))
-                .isEmpty();
+        assertThat(own.isReady()).isFalse();
+        assertThat(own.check(configuration)).isEmpty();
     }
 
     @ParameterizedTest

@@ -30,6 +30,8 @@ final class PlainSecretMaskTest {
                 "+mariadb -p's3cr3t' -e 'select 1'",
                 " db.example.com:5432:*:shop:s3cr3t",
                 "+password: |\n+  s3cr3t",
+                "+password: |\n+  first\n+  s3cr3t\n+port: 1",
+                " config: |\n   password: |\n     first\n-    s3cr3t",
                 "+url: postgres://shop:s3cr3t@db/shop"
             })
     void hidesAPasswordOnce(String line) {

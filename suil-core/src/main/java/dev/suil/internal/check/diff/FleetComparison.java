@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -67,6 +68,9 @@ public final class FleetComparison {
 
     /** A node with each set of conflicts between its declarations. */
     private final Map<List<Problem>, String> suspects = new ConcurrentHashMap<>();
+
+    /** The conflicts on nodes whose OS is unknown, where {@code validate} does not combine the modules. */
+    private final Set<Problem> onAssumedOs = new ConcurrentSkipListSet<>(Comparator.comparing(Problem::toString));
 
     private volatile @Nullable Boolean fleetChanged;
 
@@ -136,8 +140,7 @@ public final class FleetComparison {
         validated.warnings().stream()
                 .filter(warning -> edits.touches(warning.place()) || edits.touches(warning.other()))
                 // An error at the same place says more, as validate has it.
-                .filter(warning ->
-                        problems.list().stream().noneMatch(error -> Objects.equals(error.place(), warning.place())))
+                .filter(warning -> isElsewhere(warning, problems.list()))
                 .filter(warning -> ofNew.stream()
                         .noneMatch(known -> known.message().equals(warning.message())
                                 && Objects.equals(known.place(), warning.place())))
@@ -149,15 +152,21 @@ public final class FleetComparison {
         Set<String> changed = new HashSet<>(edited.keySet());
         steps.forEach(step -> changed.addAll(step.difference().nodes()));
         // The sample finds an error. All nodes say who has it.
-        List<Problem> refusals = (validated.problems().isEmpty() ? validated : after.validate(changed))
+        List<Problem> errors = (validated.problems().isEmpty() ? validated : after.validate(changed))
                 .problems().stream()
                         .filter(error -> edits.touches(error.place()) || changed.contains(error.node()))
-                        .filter(error -> problems.list().stream()
-                                .noneMatch(known -> Objects.equals(known.place(), error.place())))
                         .toList();
+        List<Problem> refusals = Stream.concat(
+                        errors.stream(), onAssumedOs.stream().filter(error -> isElsewhere(error, errors)))
+                .filter(error -> isElsewhere(error, problems.list()))
+                .toList();
         warnings.addAll(refusals);
         return new WorkspaceDiff(
                 all.size(), new DifferenceList(steps, groups, ofNew, refusals), problems.list(), warnings);
+    }
+
+    private static boolean isElsewhere(Problem problem, List<Problem> known) {
+        return known.stream().noneMatch(other -> Objects.equals(other.place(), problem.place()));
     }
 
     /** The nodes that {@code validate} gets: one for each edit among the same modules, and one for each set of conflicts. */
@@ -256,7 +265,9 @@ public final class FleetComparison {
             boolean values = results.stream()
                     .allMatch(one -> one.module().was().outline == one.module().is().outline);
             List<Problem> conflicts = values && !both.now.isCombined() ? List.of() : both.now.problems(outlines);
-            if (!conflicts.isEmpty()) {
+            if (!conflicts.isEmpty() && after.workspace().savedOs(now.name()).isEmpty()) {
+                onAssumedOs.addAll(both.now.certain(conflicts));
+            } else if (!conflicts.isEmpty()) {
                 suspects.putIfAbsent(conflicts, now.name());
             }
         }

@@ -126,7 +126,7 @@ final class AccessRows {
                 keys == 0
                         ? Messages.text("AccessRows.account", who)
                         : Messages.text("AccessRows.login", who, Messages.count(keys, "key")));
-        of(Way.GROUP, along).forEach(group -> words.add(Messages.text("AccessRows.inGroup", group)));
+        of(Way.GROUP, along).stream().sorted().forEach(group -> words.add(Messages.text("AccessRows.inGroup", group)));
         of(Way.SUDO, along)
                 .forEach(rule -> words.add(Messages.text(
                         "AccessRows.withSudo", rule.substring(who.length()).strip())));

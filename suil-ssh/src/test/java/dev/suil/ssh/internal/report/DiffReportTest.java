@@ -2,32 +2,23 @@ package dev.suil.ssh.internal.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.OsFacts;
-import dev.suil.Run;
-import dev.suil.Suil;
 import dev.suil.diff.Difference;
 import dev.suil.diff.WorkspaceDiff;
 import dev.suil.ssh.report.Diffs;
 import dev.suil.ssh.report.Report;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What a reviewer sees of everyday commits to a workspace with ready modules. */
-final class DiffReportTest {
+final class DiffReportTest extends TwoRevisions {
 
     private static final String KEY =
             "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIMXrQTb4zjlL4NnbE3hLaXwq1mOvBkDq8Yy8mN6nWQ0B ann@laptop";
     private static final String ROLE =
             "modules: [base, nginx]\nnginx: {sites: {www.example.com: {proxy: '127.0.0.1:8080'}}}";
-
-    @TempDir
-    Path folder;
 
     @BeforeEach
     void workspace() throws IOException {
@@ -187,13 +178,82 @@ final class DiffReportTest {
         assertThat(report().text()).contains("- bob no longer logs in\n").doesNotContain("--prune");
     }
 
+    @Test
+    void firstNodeOfANewRoleShowsOnlyTheItemsThatTheCommitAdds() throws IOException {
+        both("modules/known/module.yaml", "resources: [{file: /etc/known, content: old}]");
+        write(
+                "new",
+                "modules/fresh/module.yaml",
+                "resources: [{file: /etc/fresh, content: typed}, {user: ann, groups: sudo}]");
+        write("new", "data/roles/db.yaml", "modules: [base, known, fresh]");
+        write("new", "data/nodes/db-01.yaml", "role: db");
+
+        String text = Report.of(diff(), "edit").withDiffs(Diffs.SHORT).text();
+
+        assertThat(text.lines()).as(text).hasSizeLessThanOrEqualTo(25);
+        assertThat(text)
+                .contains("+ node db-01, role db", "+ file /etc/fresh", "+typed", "+ account ann, in the group sudo")
+                .doesNotContain("/etc/known", "sysctl", "maybe");
+    }
+
+    @Test
+    void itemsThatValidateRefusesAreNamedOnlyForNodesThatChange() throws IOException {
+        both("data/roles/web.yaml", "modules: [m, n]");
+        both("modules/m/module.yaml", "resources: [{file: /etc/a, content: one}]");
+        write("old", "modules/n/module.yaml", "resources: [{file: /etc/b, content: two}]");
+        write("new", "modules/n/module.yaml", "resources: [{file: /etc/a, content: two}]");
+
+        assertThat(report().text()).contains("An apply would refuse this", "1 error would stop an apply");
+        both("facts/web-01/suil.yaml", "family: debian\nrelease: '12'\ndistribution: debian\narch: x86_64");
+        assertThat(report().text()).containsOnlyOnce("An apply would refuse this");
+
+        both("modules/n/module.yaml", "resources: [{file: /etc/a, content: two}]");
+        assertThat(report().text()).doesNotContain("refuse");
+    }
+
+    @Test
+    void itemsThatNoHostGetsTogetherAreNotRefused() throws IOException {
+        both("data/roles/web.yaml", "modules: [m]");
+        write("old", "modules/m/module.yaml", "resources: []");
+        write("new", "modules/m/module.yaml", """
+                facts: {kind: {command: cat /etc/kind}}
+                resources:
+                  - {file: /etc/a, content: one, when: "facts.kind == 'a'"}
+                  - {file: /etc/a, content: two, when: "facts.kind != 'a'"}""");
+
+        assertThat(report().text()).contains("? file /etc/a").doesNotContain("refuse");
+    }
+
+    @Test
+    void rebootIsARiskOnlyIfTheCommitCausesIt() throws IOException {
+        both("data/roles/web.yaml", "modules: [m]");
+        String files = "resources: [{file: /etc/a, content: %s, notify: reboot}, {file: /etc/b, content: %s}]";
+        write("old", "modules/m/module.yaml", files.formatted("old", "old"));
+
+        write("new", "modules/m/module.yaml", files.formatted("new", "old"));
+        assertThat(report().text()).startsWith("Risks on web-01\n").contains("the host reboots");
+
+        write("new", "modules/m/module.yaml", files.formatted("old", "new"));
+        assertThat(report().text()).doesNotContain("Risks", "reboot");
+    }
+
+    @Test
+    void folderThatOnlyGetsOrLosesSyncKeepsItsFiles() throws IOException {
+        both("data/roles/web.yaml", "modules: [m]");
+        both("modules/m/files/site/index.html", "welcome");
+        both("modules/m/files/site/css/main.css", "body {}");
+        for (boolean sync : List.of(true, false)) {
+            String folder = "resources: [{directory: /srv/www, source: site, sync: %s}]";
+            write("old", "modules/m/module.yaml", folder.formatted(!sync));
+            write("new", "modules/m/module.yaml", folder.formatted(sync));
+
+            assertThat(report().text()).doesNotContain("Removals", "- file", "+ file", " new", " removed");
+        }
+    }
+
     /** The usual report. That with all diffs must have a row for each difference, and both must have each risk. */
     private Report report() {
-        WorkspaceDiff diff = WorkspaceDiff.of(
-                Suil.open(folder.resolve("old")),
-                Suil.open(folder.resolve("new")),
-                Run.all(),
-                OsFacts.named("debian/12").orElseThrow());
+        WorkspaceDiff diff = diff();
         assertThat(diff.problems()).isEmpty();
         Report report = Report.of(diff, "edit").withWorkspace(folder.resolve("new"));
         String full = report.text();
@@ -206,16 +266,5 @@ final class DiffReportTest {
             }
         }
         return report.withDiffs(Diffs.SHORT);
-    }
-
-    private void both(String name, String text) throws IOException {
-        write("old", name, text);
-        write("new", name, text);
-    }
-
-    private void write(String side, String name, String text) throws IOException {
-        Path file = folder.resolve(side).resolve(name);
-        Files.createDirectories(file.getParent());
-        Files.writeString(file, text + "\n");
     }
 }

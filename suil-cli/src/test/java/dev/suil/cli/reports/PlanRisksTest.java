@@ -1,0 +1,66 @@
+package dev.suil.cli.reports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.suil.cli.testing.PruningHost;
+import dev.suil.testing.Tier;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A dry run names a reboot, and a private key that is lost or that all can read. */
+@Tag(Tier.VERIFY)
+final class PlanRisksTest extends PruningHost {
+
+    private static final String DRY_RUN = "apply --all --dry-run";
+
+    @Test
+    void rebootIsARiskIfItIsDue() throws IOException {
+        resources("{file: HOST/a, content: new, notify: reboot}", "{file: HOST/b, content: new}");
+        assertThat(suil(0, DRY_RUN)).containsPattern("^Risks on a .*the host reboots");
+
+        Files.writeString(host.resolve("a"), "new");
+        assertThat(suil(0, DRY_RUN)).contains("+ file HOST/b").doesNotContain("Risks");
+    }
+
+    @Test
+    void keyOfTheHostThatIsOverwrittenOrDeletedIsARisk() throws IOException {
+        for (String name : List.of("replaced", "deleted", "edited", "closed")) {
+            Files.writeString(host.resolve(name), key("found"));
+        }
+        Files.writeString(host.resolve("plain"), "no key\n");
+        resources(
+                "{file: HOST/replaced, content: other}",
+                "{file: HOST/deleted, absent: yes}",
+                "{line: HOST/edited, text: '# for the shop'}",
+                "{file: HOST/closed, mode: '0600'}",
+                "{file: HOST/plain, content: other}");
+
+        assertThat(suil(0, DRY_RUN))
+                .contains("HOST/replaced holds a private key", "HOST/deleted holds a private key")
+                .doesNotContain("edited holds", "closed holds", "plain holds");
+    }
+
+    @Test
+    void keyFromTheWorkspaceIsARiskOnlyIfAllCanReadIt() throws IOException {
+        for (Path open : List.of(folder, host)) {
+            Files.setPosixFilePermissions(open, PosixFilePermissions.fromString("rwxr-xr-x"));
+        }
+        write("modules/m/files/tls", key("first"));
+        resources("{file: HOST/tls, source: tls}");
+        assertThat(suil(0, DRY_RUN)).contains("HOST/tls holds a private key, and every user of the host can read it");
+
+        resources("{file: HOST/tls, source: tls, mode: '0600'}");
+        assertThat(apply()).doesNotContain("Risks");
+        write("modules/m/files/tls", key("rotated"));
+        assertThat(apply()).contains("~ file HOST/tls").doesNotContain("Risks");
+    }
+
+    private static String key(String body) {
+        return "-----BEGIN PRIVATE KEY-----\n" + body.repeat(12) + "\n-----END PRIVATE KEY-----\n";
+    }
+}
