@@ -1,5 +1,5 @@
 # Prints what a host has, one thing on each line: its kind, its name and its state, with tabs between them.
-# It does not use suil, and leaves out suil's own state.
+# It does not use suil, and leaves out suil's own state, except its lists of copied files.
 # shellcheck shell=sh
 exec 2>/dev/null
 cd / || exit
@@ -27,6 +27,10 @@ awk -F : '$3 == 0 || $3 >= 900 && $3 < 60000 { print $1, $3, $6, $7 }' /etc/pass
   for group in $(id -Gn "$name"); do [ "$group" = "$name" ] || printf 'member\t%s %s\t\n' "$name" "$group"; done
   cat "$home/.ssh/authorized_keys" "$home/.ssh/authorized_keys2" |
     sed -n "/^ *#/d; s/\(.*ssh-[^ ]* [^ ]*\).*/key\t$name \1\t/p"
+done
+awk -F : '/^law/ { for (i = split($4, names, ","); i > 0; i--) print "member\t" names[i] " " $1 "\t" }' /etc/group
+for list in /var/lib/suil/folders/*; do
+  sed -n "1s/^of  \(.*\)/listed\t\1\t$(md5sum <"$list")/p" "$list"
 done
 # Only the accounts that a rule or a group names can have rights, and sudo takes long to answer for each.
 for name in $({ cat /etc/sudoers /etc/sudoers.d/* | awk '{ print $1 }'; id -un 1000; getent group sudo | cut -d : -f 4 | tr , '\n'

@@ -83,8 +83,10 @@ record HostChanges(List<Change> all) {
         return all.stream().anyMatch(change -> isOf(row, change, true));
     }
 
+    /** A list of copied files needs no row, but can be all that a row changes. */
     List<Change> without(List<PrintedRows.Row> rows) {
         return all.stream()
+                .filter(change -> !change.kind().equals("listed"))
                 .filter(change -> rows.stream().noneMatch(row -> isOf(row, change, false)))
                 .toList();
     }

@@ -156,7 +156,7 @@ final class NodeForecast {
                 || step.changes().stream()
                         .flatMap(one -> Stream.concat(
                                 Stream.ofNullable(one.to()),
-                                Objects.toString(one.diff(), "").lines().filter(line -> line.startsWith("+"))))
+                                Objects.toString(one.diff(), "").lines().filter(NodeForecast::isNewSetting)))
                         .anyMatch(text -> text.contains(PlainSecretMask.MARK));
         if (!adds || summary.kind() == Kind.REMOVE || step.difference().kind() == Difference.Kind.REMOVED) {
             return step;
@@ -164,5 +164,10 @@ final class NodeForecast {
         List<String> risks = new ArrayList<>(summary.risks());
         risks.add(Messages.text("NodeForecast.password", summary.type() + " " + name));
         return step.with(step.difference(), summary.withDangers(summary.access(), risks));
+    }
+
+    /** The comments of a package's configuration have examples of passwords. */
+    private static boolean isNewSetting(String line) {
+        return line.startsWith("+") && !line.matches("(?s)\\+\\h*(#|;|//).*");
     }
 }

@@ -165,6 +165,19 @@ final class DiffReportTest extends TwoRevisions {
     }
 
     @Test
+    void passwordInACommentIsHiddenButNoRisk() throws IOException {
+        both("data/roles/web.yaml", "modules: [m]");
+        both("modules/m/module.yaml", "resources: [{file: /etc/m, source: m}]");
+        write("old", "modules/m/files/m", "port = 1");
+
+        write("new", "modules/m/files/m", "port = 1\n#password = supersecret");
+        assertThat(report().text()).contains("+#password = [unencrypted]").doesNotContain("Risks");
+
+        write("new", "modules/m/files/m", "port = 1\npassword = supersecret");
+        assertThat(report().text()).startsWith("Risks on web-01\n  m: unencrypted password in file /etc/m");
+    }
+
+    @Test
     void removalSaysIfItNeedsPruning() throws IOException {
         both("data/roles/web.yaml", "modules: [m]");
         write("old", "modules/m/module.yaml", "resources: [{user: bob}, {postgresql_database: shop}]");
