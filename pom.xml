@@ -309,6 +309,7 @@
               <jqwik.database>${project.build.directory}/jqwik-${surefire.forkNumber}</jqwik.database>
               <jqwik.reporting.onlyfailures>true</jqwik.reporting.onlyfailures>
               <java.util.logging.config.file>${project.basedir}/../suil-core/src/test/resources/logging.properties</java.util.logging.config.file>
+              <junit.jupiter.tempdir.factory.default>dev.suil.testing.ReachableFolders</junit.jupiter.tempdir.factory.default>
               <suil.record>${suil.record}</suil.record>
             </systemPropertyVariables>
           </configuration>

@@ -139,6 +139,14 @@ final class RealNodesAccountsEndTest {
     }
 
     @Test
+    void lockingAnAccountWithoutAPasswordChangesNoAccess() {
+        nodes.shell(HOST, "useradd -m -s /bin/sh zed");
+        resources("  - {user: zed, password: '*'}\n");
+
+        assertThat(apply()).contains("~ user zed").doesNotContain("Access");
+    }
+
+    @Test
     void foundAccountLosesOnlyWhatSuilGave() {
         nodes.shell(HOST, """
                 useradd -m -s /bin/sh -G staff -p "$(openssl passwd -6 old)" bob

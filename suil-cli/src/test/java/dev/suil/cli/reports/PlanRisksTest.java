@@ -6,8 +6,6 @@ import dev.suil.cli.testing.PruningHost;
 import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,9 +45,6 @@ final class PlanRisksTest extends PruningHost {
 
     @Test
     void keyFromTheWorkspaceIsARiskOnlyIfAllCanReadIt() throws IOException {
-        for (Path open : List.of(folder, host)) {
-            Files.setPosixFilePermissions(open, PosixFilePermissions.fromString("rwxr-xr-x"));
-        }
         write("modules/m/files/tls", key("first"));
         resources("{file: HOST/tls, source: tls}");
         assertThat(suil(0, DRY_RUN)).contains("HOST/tls holds a private key, and every user of the host can read it");
@@ -58,6 +53,20 @@ final class PlanRisksTest extends PruningHost {
         assertThat(apply()).doesNotContain("Risks");
         write("modules/m/files/tls", key("rotated"));
         assertThat(apply()).contains("~ file HOST/tls").doesNotContain("Risks");
+    }
+
+    @Test
+    void fileBehindALinkIsNotCalledUnchanged() throws IOException {
+        Files.createSymbolicLink(host.resolve("link"), Files.writeString(host.resolve("real"), "found"));
+        Files.createSymbolicLink(host.resolve("right"), Files.writeString(host.resolve("same"), "new"));
+        resources("{file: HOST/link, follow: yes, content: new}", "{file: HOST/right, follow: yes, content: new}");
+        apply();
+
+        resources();
+
+        assertThat(prune())
+                .containsPattern("HOST/link [^)]*cannot take back its changes")
+                .containsPattern("HOST/right [^)]*as suil found it");
     }
 
     private static String key(String body) {

@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -28,13 +27,6 @@ final class PrivateFilesTest extends PruningHost {
 
     /** It looks like no password, so only the permissions can hide it. */
     private final String marker = "marker" + Long.toString(new Random(Sample.seed()).nextLong() >>> 1, 36);
-
-    @BeforeEach
-    void everyUserCanReachTheHost() throws IOException {
-        for (Path open : List.of(folder, host)) {
-            mode(open, "rwxr-xr-x");
-        }
-    }
 
     @Test
     void editsShowOnlyTheirOwnLines() throws IOException {
@@ -63,6 +55,31 @@ final class PrivateFilesTest extends PruningHost {
         resources();
         applyHidesTheMarker(" --prune");
         assertThat(host.resolve("block")).content().contains(marker).doesNotContain("in a block");
+    }
+
+    @Test
+    void outputOfAFailedValidationHasOnlyTheEditedLines() throws IOException {
+        resources("{line: HOST/app, match: ^port, text: port two, validate: 'cat %s; false'}");
+        file("app", "port 1\nname " + marker + "\n", "rw-------");
+
+        assertThat(suil(1, "apply --all --confirm -v"))
+                .contains("| port two", "[a line of a private file]")
+                .doesNotContain(marker);
+        assertThat(filesWithTheMarker(workspace())).isEmpty();
+
+        mode(host.resolve("app"), "rw-r--r--");
+        assertThat(suil(1, "apply --all --confirm")).contains("| name " + marker);
+    }
+
+    @Test
+    void copyThatTheHostMadeIsNotContentOfTheWorkspace() throws IOException {
+        file("app", marker + "\n", "rw-------");
+        resources("{file: HOST/copy, url: 'file://HOST/app', mode: '0600'}");
+        apply();
+
+        resources("{file: HOST/copy, content: declared, mode: '0600'}");
+
+        applyHidesTheMarker("");
     }
 
     @Test

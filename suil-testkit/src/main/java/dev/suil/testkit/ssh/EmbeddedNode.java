@@ -6,6 +6,7 @@ import dev.suil.internal.workspace.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyPair;
 import java.security.PublicKey;
 import java.util.ArrayList;
@@ -48,6 +49,10 @@ public final class EmbeddedNode implements AutoCloseable {
         ownRoot = builder.root == null;
         root = builder.root == null ? Files.createTempDirectory("suil-node") : builder.root.toAbsolutePath();
         Files.createDirectories(root.resolve("home"));
+        if (ownRoot) {
+            // Otherwise reports would treat each file as private.
+            Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwx--x--x"));
+        }
         // outside the root: these files belong to the client, not to the node
         keys = Files.createTempDirectory("suil-node-keys");
         key = keys.resolve("id_ed25519");

@@ -24,6 +24,7 @@ final class BothRevisions {
     private static final int MOST_RELATED = 50;
 
     final Node node;
+    private final boolean isNew;
     final Map<String, ModuleComparison.Input> was;
     final Map<String, ModuleComparison.Input> is;
     final CombinedModules old;
@@ -33,11 +34,13 @@ final class BothRevisions {
 
     BothRevisions(
             Node node,
+            boolean isNew,
             Map<String, ModuleComparison.Input> was,
             Map<String, ModuleComparison.Input> is,
             CombinedModules old,
             CombinedModules now) {
         this.node = node;
+        this.isNew = isNew;
         this.was = was;
         this.is = is;
         this.old = old;
@@ -51,7 +54,7 @@ final class BothRevisions {
     }
 
     boolean isNew() {
-        return was.isEmpty();
+        return isNew;
     }
 
     /** The old declarations of a subject. A command can have had another name. */

@@ -257,7 +257,7 @@ public final class FleetComparison {
         }
         List<DiffStep> found = new ArrayList<>();
         if (!results.isEmpty()) {
-            BothRevisions both = modules.both(now, was, is, results, facts.get());
+            BothRevisions both = modules.both(now, old == null, was, is, results, facts.get());
             found.addAll(NodeForecast.of(results, both, edits));
             disorder.put(now.name(), NodeForecast.warnings(found, both));
             edited.put(now.name(), Set.copyOf(is.keySet()));

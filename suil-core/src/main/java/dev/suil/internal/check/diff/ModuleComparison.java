@@ -280,7 +280,12 @@ final class ModuleComparison {
 
     /** What all modules of a node declare in both revisions. Those without a difference are the same in both. */
     BothRevisions both(
-            Node node, Map<String, Input> was, Map<String, Input> is, List<Result> results, SavedFacts facts) {
+            Node node,
+            boolean isNew,
+            Map<String, Input> was,
+            Map<String, Input> is,
+            List<Result> results,
+            SavedFacts facts) {
         Map<String, ComparedModule> compared = new HashMap<>();
         results.forEach(result -> compared.put(result.module().name(), result.module()));
         Map<String, ModuleItems> same = new HashMap<>();
@@ -291,7 +296,7 @@ final class ModuleComparison {
                                 : same.computeIfAbsent(name, any -> items(name, is.get(name), facts)))
                         .toList());
         return new BothRevisions(
-                node, was, is, revision.apply(was, ComparedModule::was), revision.apply(is, ComparedModule::is));
+                node, isNew, was, is, revision.apply(was, ComparedModule::was), revision.apply(is, ComparedModule::is));
     }
 
     private ModuleItems items(String module, @Nullable Input input, SavedFacts facts) {

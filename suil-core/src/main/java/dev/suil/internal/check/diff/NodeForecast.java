@@ -98,7 +98,9 @@ final class NodeForecast {
                 ? Optional.empty()
                 : new TypedValues(edits)
                         .of(module.name(), was == null ? null : was.configuration(), is.configuration());
-        boolean named = values.filter(step -> !step.summary().risks().isEmpty()).isPresent();
+        // A ready module gets a password only from its data. Its scripts merely speak of one.
+        boolean named = module.isReady()
+                || values.filter(step -> !step.summary().risks().isEmpty()).isPresent();
         Set<String> passwords = new HashSet<>();
         Map<String, String> variables = new HashMap<>();
         node.configurations(module.name()).forEach(configuration -> {

@@ -73,13 +73,14 @@ final class ObjectForecast {
         List<Resource> related = old.isEmpty() ? node.related(named.resource()) : List.of();
         List<Resource> before = planned(old);
         List<Resource> after = isUndeclared() ? List.of() : planned(now);
-        // The folders decide whether others can read a secret.
-        this.effect = secret
-                ? EditEffect.of(before, after, related, new AssumedHost(node.now.modes()))
-                : module.effects()
-                        .computeIfAbsent(
-                                List.of(before, after, related),
-                                any -> EditEffect.of(before, after, related, new AssumedHost(Facts.none())));
+        EditEffect shared = module.effects()
+                .computeIfAbsent(
+                        List.of(before, after, related),
+                        any -> EditEffect.of(before, after, related, new AssumedHost(Facts.none())));
+        // The node's folders can take a risk away, such as that others read a secret.
+        this.effect = !secret && shared.risks().stream().noneMatch(risk -> risk.is("OpenSecret.key"))
+                ? shared
+                : EditEffect.of(before, after, related, new AssumedHost(node.now.modes()));
     }
 
     private boolean isUndeclared() {
@@ -215,7 +216,7 @@ final class ObjectForecast {
         if (access.isEmpty()
                 && !certain
                 && !node.isNew()
-                && StepSummaries.isAbsent(named)
+                && (StepSummaries.isAbsent(named) || summary.role() == StepRole.EDIT)
                 && BuiltInResource.innermost(named.resource()) instanceof BuiltInResource own) {
             access.addAll(own.accessIfFound());
         }

@@ -12,10 +12,12 @@ import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.TextChange;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedResource;
+import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Resource;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,15 +29,22 @@ import java.util.stream.Stream;
 public final class Disclosures {
 
     private final Facts facts;
-    private final Lazy<Map<String, String>> written;
+    private final Lazy<Map<String, String>> declared;
 
     /** A regular file that a resource reads, at its path without links. */
-    record Found(Fact<?, ?> fact, String declared, String path, FileState state) {}
+    record Found(Fact<?, ?> fact, String declared, String path, FileState state) {
+
+        /** @param digests the start of a digest for each declared path */
+        boolean hasDigestIn(Map<String, String> digests) {
+            String digest = digests.get(declared);
+            return digest != null && Objects.toString(state.sha256(), "").startsWith(digest);
+        }
+    }
 
     /** @param facts the host before the changes */
     public Disclosures(Facts facts, Ledger ledger) {
         this.facts = facts;
-        this.written = new Lazy<>(ledger::writtenFiles);
+        this.declared = new Lazy<>(ledger::declaredFiles);
     }
 
     /** The folders above the changed files that {@code facts} lack, such as those behind a link. */
@@ -77,12 +86,21 @@ public final class Disclosures {
                 .toList();
     }
 
+    /** The content of each private file that a step reads, by its path. */
+    public Map<String, Bytes> privateContents(PlannedResource step) {
+        Map<String, Bytes> contents = new HashMap<>();
+        files(step.declared().resource(), facts)
+                .filter(this::isPrivate)
+                .forEach(file -> file.state().bytes().ifPresent(content -> contents.put(file.path(), content)));
+        return contents;
+    }
+
     private Disclosure disclosure(Resource resource, StepChange change) {
         return files(resource, facts)
                 .filter(file -> file.state().content() != null && isPrivate(file))
                 .map(file -> change.content() instanceof TextChange || editsOnly(resource, file)
                         ? Disclosure.PRIVATE_PART
-                        : isOwn(file) ? Disclosure.PRIVATE_OWN : Disclosure.PRIVATE_FOREIGN)
+                        : file.hasDigestIn(declared.get()) ? Disclosure.PRIVATE_OWN : Disclosure.PRIVATE_FOREIGN)
                 .max(Comparator.naturalOrder())
                 .orElse(Disclosure.PUBLIC);
     }
@@ -99,11 +117,5 @@ public final class Disclosures {
                 || FilePrivacy.foldersAbove(file.path())
                         .anyMatch(folder ->
                                 facts.has(folder) && !facts.get(folder).exists());
-    }
-
-    /** Whether the file has the content that suil gave it last. */
-    boolean isOwn(Found file) {
-        String digest = written.get().get(file.declared());
-        return digest != null && Objects.toString(file.state().sha256(), "").startsWith(digest);
     }
 }

@@ -1,6 +1,7 @@
 package dev.suil.internal.plan.node;
 
 import dev.suil.internal.plan.DueChange;
+import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.state.prune.Ledger;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.types.base.FileState;
@@ -29,7 +30,7 @@ final class LostKeys {
 
     /** @param facts the host before the changes */
     LostKeys(List<DueChange> changes, Facts facts, Ledger ledger) {
-        Disclosures files = new Disclosures(facts, ledger);
+        Lazy<Map<String, String>> written = new Lazy<>(ledger::writtenFiles);
         for (DueChange change : changes) {
             Resource resource = change.item().declared().resource();
             List<Disclosures.Found> own = Disclosures.files(resource, facts)
@@ -38,7 +39,7 @@ final class LostKeys {
                             && change.work().predicted().get(file.fact()) instanceof FileState then
                             && resource.fills().contains(file.declared())
                             && (then.isFile()
-                                    ? isOverwritten(file.state(), then) && !files.isOwn(file)
+                                    ? isOverwritten(file.state(), then) && !file.hasDigestIn(written.get())
                                     : then.type() != FileState.Type.UNKNOWN))
                     .toList();
             if (!own.isEmpty()) {

@@ -1,6 +1,7 @@
 package dev.suil.internal.state.prune;
 
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.resource.NodeContext;
 import dev.suil.resource.Removal;
 import java.util.HashMap;
@@ -8,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -162,9 +164,19 @@ public record Ledger(
 
     /** The start of the digest of each file whose content suil is known to have written, by path. */
     public Map<String, String> writtenFiles() {
+        return writtenFiles(any -> true);
+    }
+
+    /** Those of the {@link #writtenFiles} whose content came from the workspace, and not from a download or a copy. */
+    public Map<String, String> declaredFiles() {
+        return writtenFiles(
+                removal -> !FileRemoval.of(removal.arguments()).written().isEmpty());
+    }
+
+    private Map<String, String> writtenFiles(Predicate<Removal> which) {
         Map<String, String> digests = new HashMap<>();
         for (LedgerEntry entry : entries) {
-            if (entry.removal().kind().equals("file") && !entry.written().isEmpty()) {
+            if (entry.removal().kind().equals("file") && !entry.written().isEmpty() && which.test(entry.removal())) {
                 digests.put(entry.removal().arguments().get(0), entry.written());
             }
         }

@@ -3,7 +3,6 @@ package dev.suil.internal.state.prune;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
-import dev.suil.internal.types.removal.ScriptedObject;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Facts;
 import dev.suil.resource.PlanException;
@@ -62,7 +61,7 @@ record Verdicts(Circumstances run, PruneGuards guards, Map<String, ResourceId> n
         Optional<String> holdReason = obstacle.or(() -> guards.of(candidate));
         if (entry.provenance() == LedgerEntry.Provenance.FOUND
                 || entry.provenance() == LedgerEntry.Provenance.CHANGED && note.equals(past.found())) {
-            String found = removable instanceof ScriptedObject && entry.provenance() == LedgerEntry.Provenance.CHANGED
+            String found = removable.hasUnseenChanges(note) && entry.provenance() == LedgerEntry.Provenance.CHANGED
                     ? Messages.text("Leftovers.changeStays")
                     : Messages.text("Leftovers.asFound");
             if (holdReason.isPresent()

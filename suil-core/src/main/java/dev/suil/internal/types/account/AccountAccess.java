@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The access that the changes of an account and of its key files give and end. */
@@ -36,14 +37,18 @@ public final class AccountAccess {
                     isRoot(after) ? Effect.BEGINS : Effect.ENDS, Way.RIGHT, name, Messages.text("AccountAccess.root")));
         }
         String old = before.passwordDigest();
-        if (old != null && after.passwordDigest() != null && !old.equals(after.passwordDigest())) {
+        String fresh = after.passwordDigest();
+        if (old != null && fresh != null && !old.equals(fresh) && !(isNone(old) && isNone(fresh))) {
             found.add(AccessChange.changed(
-                    name,
-                    "password",
-                    "another",
-                    Bytes.of("*").sha256().equals(after.passwordDigest()) ? "none" : Message.of("Change.asDeclared")));
+                    name, "password", "another", isNone(fresh) ? "none" : Message.of("Change.asDeclared")));
         }
         return found;
+    }
+
+    /** Whether it is the digest of an entry in {@code /etc/shadow} that no password matches. */
+    private static boolean isNone(String digest) {
+        return Stream.of("*", "!", "!!", "!*")
+                .anyMatch(none -> Bytes.of(none).sha256().equals(digest));
     }
 
     public static boolean isShell(@Nullable String shell) {

@@ -65,7 +65,7 @@ public interface BuiltInResource extends Resource {
         return PredictedAccess.of(facts, work);
     }
 
-    /** The access that it ends on a host that has what it removes. A diff asks this, because it has no host. */
+    /** The access that it ends or changes on a host that has what it looks for. A diff asks this, because it has no host. */
     default List<AccessChange> accessIfFound() {
         return List.of();
     }

@@ -15,6 +15,7 @@ import dev.suil.internal.types.base.Partial;
 import dev.suil.internal.types.base.PredictedAccess;
 import dev.suil.internal.types.base.TextFile;
 import dev.suil.internal.types.file.FileRemoval;
+import dev.suil.plan.StepInfo;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
@@ -153,6 +154,13 @@ public interface EditResource extends BuiltInResource, Partial {
         return edit().decisions().stream()
                 .map(one -> List.of(file().path(), one))
                 .collect(Collectors.toSet());
+    }
+
+    @Override
+    default List<AccessChange> accessIfFound() {
+        return LineAccess.ofUnread(file().path()).stream()
+                .map(one -> AccessChange.of(StepInfo.Effect.CHANGES, one.way(), one.who(), one.what()))
+                .toList();
     }
 
     @Override

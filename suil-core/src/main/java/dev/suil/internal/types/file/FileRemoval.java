@@ -161,6 +161,11 @@ public record FileRemoval(String path, Part part, String written, List<String> m
     }
 
     @Override
+    public boolean hasUnseenChanges(String note) {
+        return part == Part.TARGET && note.startsWith(FileState.Type.LINK.name());
+    }
+
+    @Override
     public boolean exists(Facts facts) {
         FileState.Type type = facts.get(state()).type();
         return type == FileState.Type.FILE || type == FileState.Type.LINK && part == Part.TARGET;

@@ -116,6 +116,11 @@ public interface Removable {
         return PredictedAccess.of(facts, work);
     }
 
+    /** Whether suil can have changed it although its {@link #note} is the one that suil found. */
+    default boolean hasUnseenChanges(String note) {
+        return false;
+    }
+
     /** Whether it stays listed after pruning even if it is as suil found it, because it gives access or holds data. */
     default boolean staysListed() {
         return givesAccess();

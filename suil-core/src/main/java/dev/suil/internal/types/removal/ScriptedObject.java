@@ -94,6 +94,11 @@ public record ScriptedObject(
     }
 
     @Override
+    public boolean hasUnseenChanges(String note) {
+        return true;
+    }
+
+    @Override
     public Optional<String> note(Facts facts) {
         ExistsAnswers.Reply reply = facts.get(exists());
         if (reply.status() == 0) {

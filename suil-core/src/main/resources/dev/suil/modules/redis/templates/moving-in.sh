@@ -8,7 +8,7 @@ is_managed || LC_ALL=C awk -v file=/etc/redis/redis.conf -v declared=" $declared
     for (i = 1; i <= names; i++) {
       name = order[i]
       if (name != "port" && index(declared, " " name " ") || name == "user" && times[name] == 1 && config[name] ~ /^default /) continue
-      if (name in usual ? config[name] != usual[name] : name ~ /^(requirepass|user|aclfile|replicaof|slaveof|include|loadmodule|rename-command|tls-port|cluster-enabled|maxmemory.*)$/)
+      if (name in usual ? config[name] != usual[name] : name ~ /^(requirepass|user|aclfile|replicaof|slaveof|masterauth|masteruser|include|loadmodule|rename-command|tls-port|cluster-enabled|maxmemory.*)$/)
         print name
     }
   }'

@@ -8,16 +8,21 @@ import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.support.problem.KeptCauses;
 import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.problem.TerminalSanitizer;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.resource.Bytes;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.RunListener;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +37,10 @@ public final class SafeText {
     private static final Set<String> WORDS = Set.of(
             "node", "module", "phase", "role", "place", "when", "outcome", "result", "time", "by", "machine", "commit");
 
+    /** A shorter line, such as {@code fi}, is also a part of other words. */
+    private static final int SHORTEST_LINE = 6;
+
+    private final Map<String, Bytes> privateFiles = new ConcurrentHashMap<>();
     private final List<Revealer> revealers;
     private final @Nullable String sudoPassword;
     private volatile Map<String, String> replacements;
@@ -98,6 +107,27 @@ public final class SafeText {
     /** Sanitizes command output, even if it is truncated in the middle of a secret. */
     public String ofOutput(String output) {
         return TerminalSanitizer.of(replaced(redactor().redactCut(output)));
+    }
+
+    /** From now on, {@link #ofFailure} hides the lines of these files. */
+    public void hideInFailures(Map<String, Bytes> files) {
+        files.forEach(privateFiles::putIfAbsent);
+    }
+
+    /** Like {@link #ofOutput}, for a program that has failed. It may quote a private file that suil has edited. */
+    public String ofFailure(String output) {
+        List<String> quoted = privateFiles.values().stream()
+                .flatMap(content -> new String(content.toArray(), StandardCharsets.UTF_8).lines())
+                .map(String::strip)
+                .filter(line -> line.length() >= SHORTEST_LINE && output.contains(line))
+                .sorted(Comparator.comparingInt(String::length).reversed())
+                .toList();
+        // Secrets go first, because a line can be a part of one.
+        String safe = ofOutput(output);
+        for (String line : quoted) {
+            safe = safe.replace(of(line), Messages.text("SafeText.privateLine"));
+        }
+        return safe;
     }
 
     /** Returns a sanitized copy of {@code text}, or null if {@code text} is null. */

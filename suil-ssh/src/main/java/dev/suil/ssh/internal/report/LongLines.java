@@ -8,10 +8,12 @@ import dev.suil.internal.support.text.Messages;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Cuts long lines and values around their differences, and shows the white space that is the only difference. */
 final class LongLines {
@@ -50,9 +52,15 @@ final class LongLines {
 
     private static List<String> of(List<String> lines) {
         Set<Integer> onlySpace = new HashSet<>();
-        WordDiff.runs(lines).stream()
-                .filter(run -> isInvisible(lines.subList(run.start(), run.end())))
-                .forEach(run -> IntStream.range(run.start(), run.end()).forEach(onlySpace::add));
+        for (Span run : WordDiff.runs(lines)) {
+            List<Integer> all = IntStream.range(run.start(), run.end()).boxed().toList();
+            Map<String, List<Integer>> alike = all.stream()
+                    .collect(Collectors.groupingBy(
+                            at -> SPACE.matcher(lines.get(at).substring(1)).replaceAll("")));
+            Stream.concat(Stream.of(all), alike.values().stream())
+                    .filter(some -> isInvisible(some.stream().map(lines::get).toList()))
+                    .forEach(onlySpace::addAll);
+        }
         if (onlySpace.isEmpty() && lines.stream().allMatch(line -> line.length() <= LONG)) {
             return lines;
         }

@@ -210,6 +210,57 @@ final class DiffReportTest extends TwoRevisions {
     }
 
     @Test
+    void firstModuleOfANodeThatExistsShowsItsAccess() throws IOException {
+        write("old", "data/roles/web.yaml", "modules: []");
+        write(
+                "new",
+                "data/roles/web.yaml",
+                "modules: [users]\nusers: {accounts: {ann: {sudo: yes, keys: ['" + KEY + "']}}}");
+
+        assertThat(report().text()).startsWith("Access on web-01\n  + ann logs in with 1 key, with sudo");
+    }
+
+    @Test
+    void scriptsOfReadyModulesAreNoUnencryptedPasswords() throws IOException {
+        write("old", "data/roles/web.yaml", "modules: []");
+        String role = "modules: [base, redis, postgresql, mariadb, nginx]";
+        write("new", "data/roles/web.yaml", role);
+        assertThat(Report.of(diff(), "edit").text()).doesNotContain("unencrypted password");
+
+        write("new", "data/roles/web.yaml", role + "\nredis: {password: plain-one1}");
+        assertThat(Report.of(diff(), "edit").text()).containsOnlyOnce("unencrypted password");
+    }
+
+    @Test
+    void privateKeyIsARiskUnlessItsFolderIsClosed() throws IOException {
+        both("data/roles/web.yaml", "modules: [m]");
+        both(
+                "modules/m/files/tls",
+                "-----BEGIN PRIVATE KEY-----\n" + "abcd".repeat(16) + "\n-----END PRIVATE KEY-----");
+        write("old", "modules/m/module.yaml", "resources: []");
+        String items = "resources: [{directory: /srv/tls, mode: '%s'}, {file: /srv/tls/key, source: tls}]";
+
+        write("new", "modules/m/module.yaml", items.formatted("0755"));
+        assertThat(report().text()).contains("holds a private key");
+
+        write("new", "modules/m/module.yaml", items.formatted("0700"));
+        assertThat(report().text()).doesNotContain("holds a private key");
+    }
+
+    @Test
+    void replacementInSudoRulesMayChangeAccess() throws IOException {
+        both("data/roles/web.yaml", "modules: [m]");
+        write("old", "modules/m/module.yaml", "resources: []");
+        String item = "resources: [{replace: %s, match: alice, text: bob}]";
+
+        write("new", "modules/m/module.yaml", item.formatted("/etc/sudoers.d/admins"));
+        assertThat(report().text()).startsWith("Access on web-01\n  ? maybe: ~ /etc/sudoers.d/admins\n");
+
+        write("new", "modules/m/module.yaml", item.formatted("/etc/motd"));
+        assertThat(report().text()).doesNotContain("Access");
+    }
+
+    @Test
     void itemsThatValidateRefusesAreNamedOnlyForNodesThatChange() throws IOException {
         both("data/roles/web.yaml", "modules: [m, n]");
         both("modules/m/module.yaml", "resources: [{file: /etc/a, content: one}]");

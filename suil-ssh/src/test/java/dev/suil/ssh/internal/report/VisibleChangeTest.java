@@ -91,6 +91,12 @@ final class VisibleChangeTest extends TwoRevisions {
     }
 
     @Test
+    void whiteSpaceIsMarkedOnlyInTheLinesWhereNothingElseDiffers() throws IOException {
+        assertThat(report("a = 1\nc=1", "a = 1 \nc = 2").text()).contains("+a = 1·\n", "+c = 2\n");
+        assertThat(report("a = 1\nc=1", "  a = 1\nc=2").text()).contains("+  a = 1\n");
+    }
+
+    @Test
     void lineThatIsReplacedHasNoHighlight() throws IOException {
         assertThat(report("PermitRootLogin yes", "MaxSessions 4").html()).doesNotContain("<mark>");
     }

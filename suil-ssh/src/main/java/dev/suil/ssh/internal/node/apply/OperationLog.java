@@ -76,7 +76,7 @@ final class OperationLog {
         if (isRejected(outcome)) {
             output = STAGE.matcher(output.replace(PathScript.REJECTED, "")).replaceAll("");
         }
-        return safe.ofOutput(output.strip());
+        return outcome.status() == 0 ? safe.ofOutput(output.strip()) : safe.ofFailure(output.strip());
     }
 
     private static boolean isRejected(Outcome outcome) {

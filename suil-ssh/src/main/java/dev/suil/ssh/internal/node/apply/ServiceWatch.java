@@ -161,7 +161,7 @@ public record ServiceWatch(NodeSession session, CheckedPlan plan, OperationRunne
     /** The message of a crash after {@code step}, with the unit's log. */
     public NodeFailure cause(String step, Crash crash) {
         String log = session.safe()
-                .ofOutput(String.join("\n", SystemdLines.telling(crash.log())))
+                .ofFailure(String.join("\n", SystemdLines.telling(crash.log())))
                 .lines()
                 .map(line -> "\n  | " + line)
                 .collect(Collectors.joining());

@@ -106,6 +106,9 @@ final class ShownChanges {
         List<ShownChange> recorded = new ArrayList<>();
         List<ShownChange> unabridged = new ArrayList<>();
         for (StepChange planned : files.changes(resource)) {
+            if (planned.disclosure() == Disclosure.PRIVATE_PART) {
+                safe.hideInFailures(files.privateContents(resource));
+            }
             ShownChange whole = shown(resource, planned, room || allDiffs);
             ChangeRow one =
                     row(whole, planned.disclosure(), planned.aspect(), StepSummaries.of(step, planned, summary.kind()));
