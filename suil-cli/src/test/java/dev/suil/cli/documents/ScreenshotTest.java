@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ScreenshotTest {
 
     private static final Path PICTURE = Pages.DOCS.resolve("screenshot.svg");
+    private static final Pattern HIGHLIGHTED = Pattern.compile("\u001B\\[7m(.*?)\u001B\\[0m");
     private static final Pattern COLOURED = Pattern.compile("\u001B\\[([0-9;]+)m(.*?)\u001B\\[0m");
     private static final int LINE_HEIGHT = 17;
 
@@ -87,13 +88,14 @@ final class ScreenshotTest {
         for (String line :
                 screen.replace("&", "&amp;").replace("<", "&lt;").lines().toList()) {
             y += line.isEmpty() ? LINE_HEIGHT / 2 : LINE_HEIGHT;
-            String spans = COLOURED.matcher(line).replaceAll("<tspan class=\"c$1\">$2</tspan>");
+            String marked = HIGHLIGHTED.matcher(line).replaceAll("<tspan class=\"c7\">$1</tspan>");
+            String spans = COLOURED.matcher(marked).replaceAll("<tspan class=\"c$1\">$2</tspan>");
             rows.append("<text x=\"16\" y=\"" + y + "\" xml:space=\"preserve\">" + spans + "</text>\n");
         }
         assertThat(rows).doesNotContain("\u001B");
         return """
                 <svg xmlns="http://www.w3.org/2000/svg" width="720" height="%s" font-family="monospace" font-size="13" fill="#e6edf3">
-                <style>.c1{font-weight:bold} .c2{fill:#9198a1} .c31{fill:#ff7b72} .c32{fill:#56d364} .c33{fill:#e3b341} .c36{fill:#79c0ff}</style>
+                <style>.c1{font-weight:bold} .c2{fill:#9198a1} .c7{font-weight:bold;text-decoration:underline} .c31{fill:#ff7b72} .c32{fill:#56d364} .c33{fill:#e3b341} .c36{fill:#79c0ff}</style>
                 <rect width="100%%" height="100%%" rx="8" fill="#161b22"/>
                 %s</svg>
                 """.formatted(y + LINE_HEIGHT, rows);

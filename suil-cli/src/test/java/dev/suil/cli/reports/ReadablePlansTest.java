@@ -21,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -152,6 +153,8 @@ final class ReadablePlansTest extends PruningHost {
         assertThat(screen(APPLY)).contains("+# BEGIN", "+dsn ***", "+# END").doesNotContain("hunter", "second line");
 
         Files.writeString(host.resolve("a"), "by-hand-hunter\n", StandardOpenOption.APPEND);
+        // A private file would show no line around the change.
+        Files.setPosixFilePermissions(host.resolve("a"), PosixFilePermissions.fromString("rw-r--r--"));
         secret("rotated-hunter");
         for (String login : List.of("login {{ word }}", "anonymous")) {
             resources("{file: HOST/a, content: \"host db\\n" + login + "\\nquery new\\n\"}", block);

@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The Access rows of a diff do not depend on how the fields of an object are spread over items and modules. */
 final class SplitItemsTest extends TwoRevisions {
@@ -80,6 +81,29 @@ final class SplitItemsTest extends TwoRevisions {
                     .as("%s %s", before, old)
                     .isEmpty();
         }
+    }
+
+    /** The edit of a file that has one item takes a shorter way, without the other modules. */
+    @ParameterizedTest
+    @ValueSource(strings = {"/etc/sudoers.d/admins", "/etc/ssh/sshd_config", "/etc/motd"})
+    void newContentReadsTheSameWithASecondItem(String path) throws IOException {
+        both("data/common.yaml", "edition: 2");
+        both("data/roles/web.yaml", "modules: [m, n]");
+        both("data/nodes/web-01.yaml", "role: web");
+        String item = "resources: [{file: %s, source: text, notify: reload ssh}%s]";
+        write("old", "modules/m/files/text", "AllowUsers ann\nann ALL=ALL");
+        write("new", "modules/m/files/text", "AllowUsers bob\nbob ALL=ALL");
+        List<String> reports = new ArrayList<>();
+        for (String other : List.of("", "{file: " + path + ", mode: '0440', notify: restart cron}")) {
+            both("modules/n/module.yaml", "resources: [" + other + "]");
+            for (String second : List.of("", ", {file: " + path + ", owner: root}")) {
+                both("modules/m/module.yaml", item.formatted(path, second));
+                reports.add(Report.of(diff(), "edit").text());
+            }
+        }
+
+        assertThat(reports).containsOnly(reports.get(0));
+        assertThat(reports.get(0)).contains("+bob ALL=ALL", "> reload ssh");
     }
 
     private List<String> access(List<List<String>> old, Split before, List<List<String>> fresh, Split after)
