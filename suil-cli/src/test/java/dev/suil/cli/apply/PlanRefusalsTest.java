@@ -30,15 +30,15 @@ final class PlanRefusalsTest extends PruningHost {
             test -s      | test -e      | file HOST/conf would do something else: a command differs
             cat >        | tee >        | command run would do something else: a command differs
             touch        | mkdir        | handler tell would do something else: a command differs
-            stdin: input | stdin: other | command run would do something else: a field
-            {A: b}       | {A: c}       | command run would do something else: a field
-            chdir: HOST  | chdir: /     | handler tell would do something else: a field
-            name: run    | name: run, optional: yes | command run would do something else: a field
-            name: run    | name: run, retries: 3    | command run would do something else: a field
-            name: run    | name: run, once: yes     | command run would do something else: a field
-            title: first | once: yes    | file HOST/conf would do something else: a field
-            retries: 2   | retries: 9   | directory HOST/shared would do something else: a field
-            delay: 1     | delay: 60    | directory HOST/shared would do something else: a field
+            stdin: input | stdin: other | command run would do something else: one of its fields
+            {A: b}       | {A: c}       | command run would do something else: one of its fields
+            chdir: HOST  | chdir: /     | handler tell would do something else: one of its fields
+            name: run    | name: run, optional: yes | command run would do something else: one of its fields
+            name: run    | name: run, retries: 3    | command run would do something else: one of its fields
+            name: run    | name: run, once: yes     | command run would do something else: one of its fields
+            title: first | once: yes    | file HOST/conf would do something else: one of its fields
+            retries: 2   | retries: 9   | directory HOST/shared would do something else: one of its fields
+            delay: 1     | delay: 60    | directory HOST/shared would do something else: one of its fields
             one          | two          | file HOST/conf would be changed differently
             """)
     void editIsRefusedWithItsReason(String reviewed, String other, String reason) throws IOException {

@@ -2,6 +2,8 @@ package dev.suil.internal.plan;
 
 import com.github.difflib.DiffUtils;
 import com.github.difflib.patch.AbstractDelta;
+import com.github.difflib.patch.ChangeDelta;
+import com.github.difflib.patch.Chunk;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -75,31 +77,34 @@ public final class WordDiff {
                         .equals(fresh.get(fresh.size() - 1 - tail).text())) {
             tail++;
         }
+        for (AbstractDelta<Word> delta :
+                deltas(old.subList(head, old.size() - tail), fresh.subList(head, fresh.size() - tail))) {
+            mark(old, head + delta.getSource().getPosition(), delta.getSource().size());
+            mark(
+                    fresh,
+                    head + delta.getTarget().getPosition(),
+                    delta.getTarget().size());
+        }
+    }
+
+    private static List<AbstractDelta<Word>> deltas(List<Word> old, List<Word> fresh) {
+        List<AbstractDelta<Word>> whole = List.of(new ChangeDelta<>(new Chunk<>(0, old), new Chunk<>(0, fresh)));
+        // Each word by which one side is longer costs a round of the search, also if it compares nothing.
+        long excess = old.size() - fresh.size();
+        if (excess * excess > COMPARISONS) {
+            return whole;
+        }
         int[] left = {COMPARISONS};
         try {
-            List<AbstractDelta<Word>> deltas = DiffUtils.diff(
-                            old.subList(head, old.size() - tail),
-                            fresh.subList(head, fresh.size() - tail),
-                            (one, other) -> {
-                                if (left[0]-- < 0) {
-                                    throw new TooDifferentException();
-                                }
-                                return one.text().equals(other.text());
-                            })
+            return DiffUtils.diff(old, fresh, (one, other) -> {
+                        if (left[0]-- < 0) {
+                            throw new TooDifferentException();
+                        }
+                        return one.text().equals(other.text());
+                    })
                     .getDeltas();
-            for (AbstractDelta<Word> delta : deltas) {
-                mark(
-                        old,
-                        head + delta.getSource().getPosition(),
-                        delta.getSource().size());
-                mark(
-                        fresh,
-                        head + delta.getTarget().getPosition(),
-                        delta.getTarget().size());
-            }
         } catch (TooDifferentException e) {
-            mark(old, head, old.size() - tail - head);
-            mark(fresh, head, fresh.size() - tail - head);
+            return whole;
         }
     }
 

@@ -97,6 +97,13 @@ final class VisibleChangeTest extends TwoRevisions {
     }
 
     @Test
+    void hugeInsertionIntoALineIsFolded() throws IOException {
+        assertThat(report("allow a b;", "allow x " + "w ".repeat(200_000) + "y b;")
+                        .text())
+                .contains("+allow x w w ", "more characters");
+    }
+
+    @Test
     void lineThatIsReplacedHasNoHighlight() throws IOException {
         assertThat(report("PermitRootLogin yes", "MaxSessions 4").html()).doesNotContain("<mark>");
     }
