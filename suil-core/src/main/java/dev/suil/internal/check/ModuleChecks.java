@@ -143,6 +143,10 @@ public final class ModuleChecks {
                 .toList();
     }
 
+    List<Problem> gaps(Directory directory) {
+        return GapWarnings.of(modules.values(), directory.nodes());
+    }
+
     /** The warnings that concern the nodes of {@code directory}. Call {@link #check} first. */
     List<Problem> warnings(Directory directory) {
         ProblemCollector all = new ProblemCollector();
@@ -261,9 +265,11 @@ public final class ModuleChecks {
                         .flatMap(code -> Stream.ofNullable(modules.get(code)))
                         .toList());
         found.addAll(support.errors(name -> true));
+        Set<String> undeclared = new HashSet<>();
         for (NodeModule named : node.modules()) {
             @Nullable LoadedModule loaded = modules.get(named.code());
             if (loaded != null && !support.isLeftOut(named.name()) && !support.isRefused(named.name())) {
+                undeclared.add(named.name());
                 LoadedModule module = loaded.withoutHost();
                 Mapping configuration = node.config(named.name()).orElse(NOTHING);
                 @Nullable OsFacts os = node.os();
@@ -275,7 +281,8 @@ public final class ModuleChecks {
         }
         found.addAll(Declarer.onceOnSharedNode(node, desired));
         if (complete && Collections.disjoint(code(node), broken)) {
-            found.addAll(together(desired));
+            desired.forEach(module -> undeclared.remove(module.module()));
+            found.addAll(together(desired, undeclared));
         }
         return found.list().stream()
                 .map(problem -> problem.withNode(node.name()))
@@ -283,14 +290,14 @@ public final class ModuleChecks {
     }
 
     @SuppressWarnings("ReferenceEquality") // comparing the content would cost as much as the check
-    private List<Problem> together(List<Desired> desired) {
+    private List<Problem> together(List<Desired> desired, Set<String> undeclared) {
         List<Desired> known = lastCorrect;
         if (known.size() == desired.size()
                 && IntStream.range(0, known.size()).allMatch(i -> known.get(i) == desired.get(i))) {
             return List.of();
         }
-        List<Problem> found = DeclarationChecks.problems(desired);
-        if (found.isEmpty()) {
+        List<Problem> found = DeclarationChecks.check(desired, undeclared).problems();
+        if (found.isEmpty() && undeclared.isEmpty()) {
             lastCorrect = desired;
         }
         return found;

@@ -80,10 +80,7 @@ public record Rendered(@Nullable Declarations declarations, OfflineHost host, Li
         UnaryOperator<List<DeclaredResource>> each = all -> all.stream()
                 .flatMap(one -> Stream.ofNullable(changed.computeIfAbsent(one, change)))
                 .toList();
-        return new Rendered(
-                new Declarations(each.apply(declarations.resources()), declarations.handlers()),
-                host.replacing(each),
-                problems);
+        return new Rendered(declarations.outline(each.apply(declarations.resources())), host.replacing(each), problems);
     }
 
     public RecordedReads reads() {

@@ -97,6 +97,7 @@ public final class WholeWorkspace {
                 .filter(warning -> warning.code() != ProblemCode.LOOKUP_UNKNOWN)
                 .toList());
         warnings.addAll(modules.warnings());
+        warnings.addAll(modules.gaps(directory));
         warnings.addAll(modules.warnings(directory));
         return new Checked(
                 directory.nodes().size(),

@@ -18,17 +18,19 @@ import java.util.function.UnaryOperator;
  *     {@code reboot} are built in
  * @param rollsBack for the handlers that say so, whether their failure makes suil roll back
  * @param handlerFields the fields of the handlers that a {@code module.yaml} defines
+ * @param timing when its handlers run
  */
 public record Declarations(
         List<DeclaredResource> resources,
         Map<String, Operation> handlers,
         Map<String, Boolean> rollsBack,
         Map<String, Map<String, Object>> handlerFields,
-        List<LateItem> late) {
+        List<LateItem> late,
+        HandlerTiming timing) {
 
     public Declarations(
             List<DeclaredResource> resources, Map<String, Operation> handlers, Map<String, Boolean> rollsBack) {
-        this(resources, handlers, rollsBack, Map.of(), List.of());
+        this(resources, handlers, rollsBack, Map.of(), List.of(), HandlerTiming.USUAL);
     }
 
     public Declarations(List<DeclaredResource> resources, Map<String, Operation> handlers) {
@@ -61,6 +63,11 @@ public record Declarations(
                 all.add(declared);
             }
         }
-        return new Declarations(all, handlers, rollsBack, handlerFields, late);
+        return new Declarations(all, handlers, rollsBack, handlerFields, late, timing);
+    }
+
+    /** Returns a copy with only these resources, and the operations and the timing of its handlers. */
+    public Declarations outline(List<DeclaredResource> others) {
+        return new Declarations(others, handlers, Map.of(), Map.of(), List.of(), timing);
     }
 }

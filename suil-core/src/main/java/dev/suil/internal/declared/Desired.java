@@ -42,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  * @param force true to plan operations as if the state were unknown
  * @param fixed accepts the items that no fact decides about
  * @param ready true for a module that comes with suil, which users cannot edit
+ * @param timing when its handlers run
  */
 public record Desired(
         String module,
@@ -51,10 +52,11 @@ public record Desired(
         boolean force,
         List<LateItem> late,
         Predicate<DeclaredResource> fixed,
-        boolean ready) {
+        boolean ready,
+        HandlerTiming timing) {
 
     public Desired(String module, List<Item> resources, Map<String, Handler> handlers, boolean touched, boolean force) {
-        this(module, resources, handlers, touched, force, List.of(), item -> true, false);
+        this(module, resources, handlers, touched, force, List.of(), item -> true, false, HandlerTiming.USUAL);
     }
 
     public Desired {
@@ -101,6 +103,15 @@ public record Desired(
             return !shown.script().equals(applied.script())
                     || !Objects.equals(shown.user(), applied.user())
                     || !input(shown).equals(input(applied));
+        }
+
+        /** Whether it runs the same command in the same way. */
+        public boolean isSame(@Nullable Handler other) {
+            return other != null
+                    && rollsBack == other.rollsBack
+                    && shown.script().equals(other.shown.script())
+                    && Objects.equals(shown.user(), other.shown.user())
+                    && input(shown).equals(input(other.shown));
         }
 
         private static Optional<Bytes> input(Operation operation) {
@@ -177,7 +188,7 @@ public record Desired(
                             shown.rollsBack().getOrDefault(name, BuiltInHandlers.rollsBack(name)),
                             shown.handlerFields().get(name)));
         });
-        return new Desired(module, items, handlers, true, false, shown.late(), item -> true, ready);
+        return new Desired(module, items, handlers, true, false, shown.late(), item -> true, ready, shown.timing());
     }
 
     /** The question of a risk is asked later, so it is not among its reads. */
@@ -198,16 +209,16 @@ public record Desired(
 
     /** Returns a copy with the given {@code touched} and {@code force} values. */
     public Desired with(boolean touched, boolean force) {
-        return new Desired(module, resources, handlers, touched, force, late, fixed, ready);
+        return new Desired(module, resources, handlers, touched, force, late, fixed, ready, timing);
     }
 
     /** Returns a copy with other resources and handlers. */
     public Desired with(List<Item> items, Map<String, Handler> defined) {
-        return new Desired(module, items, defined, touched, force, late, fixed, ready);
+        return new Desired(module, items, defined, touched, force, late, fixed, ready, timing);
     }
 
     public Desired withFixed(Predicate<DeclaredResource> items) {
-        return new Desired(module, resources, handlers, touched, force, late, items, ready);
+        return new Desired(module, resources, handlers, touched, force, late, items, ready, timing);
     }
 
     /** Whether one of its items must hold after every apply. */
@@ -237,7 +248,8 @@ public record Desired(
                 force,
                 late,
                 fixed,
-                ready);
+                ready,
+                timing);
     }
 
     /** The definition of {@code handler}; empty for a built-in one. */
@@ -246,6 +258,15 @@ public record Desired(
                 .filter(module -> module.module.equals(handler.module()))
                 .findFirst()
                 .map(module -> module.handlers.get(handler.name()));
+    }
+
+    public boolean defersHandlers() {
+        return timing.deferred();
+    }
+
+    /** Whether the module of {@code handler} defers its handlers. */
+    public static boolean isDeferred(Collection<Desired> modules, HandlerRef handler) {
+        return modules.stream().anyMatch(module -> module.defersHandlers() && module.module.equals(handler.module()));
     }
 
     /** The resource that added {@code handler} to its module; empty for any other handler. */

@@ -1,6 +1,7 @@
 package dev.suil.internal.module;
 
 import dev.suil.data.Mapping;
+import dev.suil.data.Origin;
 import dev.suil.data.Secret;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.secret.Secrets;
@@ -192,6 +193,13 @@ public interface LoadedModule {
      * @param use the resource that uses it, such as {@code file /etc/motd}; empty if no resource does
      */
     record Rendering(String use, String text) {}
+
+    /** A task that an import did not translate: the name and the message of its {@code assert}. */
+    record Gap(String name, String reason, Origin place) {}
+
+    default List<Gap> gaps() {
+        return List.of();
+    }
 
     /** The values of its secret facts. */
     default List<String> secretFacts(Mapping configuration, NodeContext node) {

@@ -2,6 +2,7 @@ package dev.suil.internal.plan;
 
 import dev.suil.internal.declared.BuiltInHandlers;
 import dev.suil.internal.declared.Desired;
+import dev.suil.internal.declared.HandlerTiming;
 import dev.suil.internal.module.declare.Handlers;
 import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.step.Step;
@@ -153,11 +154,13 @@ public final class FormerOrder {
                 && notifier.list().contains(handler.handler());
     }
 
-    /** Empty if only ready modules notify them: users cannot edit those lists. */
+    /** Empty if only ready modules notify them, whose lists users cannot edit, or modules with a key that 0.5.0 lacked. */
     private Optional<Problem> warning(PlannedHandler first, PlannedHandler second, Predicate<Desired> isReady) {
         return Stream.of(second, first)
                 .flatMap(handler -> notifiers.stream().filter(one -> isChanged(one, handler)))
-                .filter(one -> !isReady.test(one.module()) && !Removing.is(one.item()))
+                .filter(one -> !isReady.test(one.module())
+                        && one.module().timing().equals(HandlerTiming.USUAL)
+                        && !Removing.is(one.item()))
                 .findFirst()
                 .map(one -> Problem.of(
                                 ProblemCode.MODULE_UPGRADE,

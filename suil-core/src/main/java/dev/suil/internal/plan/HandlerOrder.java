@@ -26,13 +26,16 @@ import java.util.function.ToIntFunction;
 
 /**
  * Handlers keep the order of each {@code notify} list. The own handlers of a module keep that of their definition, and
- * a reboot and its check come last.
+ * a reboot and its check come last. A {@code handler_order} outranks the lists and the definitions.
  */
 public final class HandlerOrder {
 
     private final List<Desired> modules;
     private final Handlers handlers;
     private final Map<HandlerRef, Integer> definitions = new HashMap<>();
+
+    /** What {@code handler_order} says. */
+    private final ListOrder<String> stated = new ListOrder<>();
 
     public HandlerOrder(List<Desired> modules) {
         this.modules = modules;
@@ -41,6 +44,7 @@ public final class HandlerOrder {
             module.handlers()
                     .keySet()
                     .forEach(name -> definitions.put(new HandlerRef(module.module(), name), definitions.size()));
+            stated.add(module.timing().order());
         }
     }
 
@@ -61,7 +65,8 @@ public final class HandlerOrder {
         if (due.size() < 2) {
             return due;
         }
-        return staged(decided(due, changed, all).sorted(defined(due), one -> name(one.handler())));
+        List<PlannedHandler> listed = decided(due, changed, all).sorted(defined(due), one -> name(one.handler()));
+        return staged(stated.sorted(listed, one -> one.handler().name()));
     }
 
     /** What the lists and the definitions say about the order of these handlers. */
@@ -130,7 +135,8 @@ public final class HandlerOrder {
     /** Grows with the time at which a handler runs, whatever the lists say. */
     private int turn(Desired notifying, HandlerRef handler) {
         List<String> names = modules.stream().map(Desired::module).toList();
-        return 3 * Math.max(names.indexOf(notifying.module()), names.indexOf(handler.module())) + stage(handler);
+        int own = Desired.isDeferred(modules, handler) ? names.size() : names.indexOf(handler.module());
+        return 3 * Math.max(names.indexOf(notifying.module()), own) + stage(handler);
     }
 
     private int stage(HandlerRef handler) {

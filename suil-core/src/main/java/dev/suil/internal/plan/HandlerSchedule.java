@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 /** Decides after which part of a plan each handler runs. Use an instance for one plan. */
 public final class HandlerSchedule {
 
+    private final List<Desired> desired;
     private final List<ModulePart> parts;
     private final Handlers handlers;
     private final HandlerOrder order;
@@ -36,6 +37,7 @@ public final class HandlerSchedule {
     private final Set<List<HandlerRef>> ofAll = new LinkedHashSet<>();
 
     public HandlerSchedule(List<Desired> desired, List<ModulePart> parts, Set<HandlerRef> pending) {
+        this.desired = desired;
         this.parts = parts;
         this.handlers = new Handlers(desired);
         this.order = new HandlerOrder(desired);
@@ -120,7 +122,10 @@ public final class HandlerSchedule {
     }
 
     private Set<ResourceId> need(int position, HandlerRef handler) {
-        return due.computeIfAbsent(position, at -> new LinkedHashMap<>())
+        int turn = parts.isEmpty()
+                ? position
+                : ModulePart.turn(parts, position, handler.name(), Desired.isDeferred(desired, handler));
+        return due.computeIfAbsent(turn, at -> new LinkedHashMap<>())
                 .computeIfAbsent(handler, ref -> new LinkedHashSet<>());
     }
 }

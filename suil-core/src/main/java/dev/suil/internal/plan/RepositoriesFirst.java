@@ -90,9 +90,9 @@ public final class RepositoriesFirst {
             List<Desired.Item> staying = new ArrayList<>();
             part.resources().forEach(item -> (ids.contains(item.id()) ? early : staying).add(item));
             if (!early.isEmpty()) {
-                all.add(new ModulePart(part.module(), early, true));
+                all.add(new ModulePart(part.module(), early, true, List.of()));
             }
-            rest.add(new ModulePart(part.module(), staying, false));
+            rest.add(new ModulePart(part.module(), staying, false, part.only()));
         }
         all.addAll(rest);
         return all;

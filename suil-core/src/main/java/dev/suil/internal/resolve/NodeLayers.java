@@ -118,7 +118,9 @@ public final class NodeLayers {
         for (NodeModule module : node.modules()) {
             String name = module.name();
             List<String> paths = files.moduleData(module.code());
-            paths.forEach(path -> visitor.layer(path, null, name, files.ofModule(path)));
+            paths.stream()
+                    .filter(path -> !RoleDefaults.isFile(path))
+                    .forEach(path -> visitor.layer(path, null, name, files.ofModule(path)));
             if (paths.isEmpty()) {
                 visitor.layer(moduleFolder(module.code()) + "/*.yaml", null, name, null);
             }
@@ -273,7 +275,24 @@ public final class NodeLayers {
         for (Layer layer : overrides) {
             sofar = sofar.over(layer);
         }
+        for (RoleDefaults defaults : roleDefaults(node)) {
+            sofar = sofar.adding(defaults.shared(sofar.data(), false));
+            sofar = sofar.over(defaults.remaining(sofar.data(), node.modules()));
+        }
         return sofar;
+    }
+
+    private List<RoleDefaults> roleDefaults(NodeFiles node) {
+        List<RoleDefaults> all = new ArrayList<>();
+        for (NodeModule module : node.modules()) {
+            for (String path : files.moduleData(module.code())) {
+                Layer layer = RoleDefaults.isFile(path) ? files.ofModule(path) : null;
+                if (layer != null) {
+                    all.add(new RoleDefaults(module.name(), layer));
+                }
+            }
+        }
+        return all;
     }
 
     private Kind kind(NodeFiles node) {
@@ -308,6 +327,7 @@ public final class NodeLayers {
     public List<Layer> found(NodeFiles node) {
         List<Layer> found = new ArrayList<>(shared(node));
         found.addAll(existing(visitor -> visitOwn(node, visitor)));
+        roleDefaults(node).forEach(defaults -> found.add(0, defaults.layer()));
         return found;
     }
 
@@ -327,6 +347,17 @@ public final class NodeLayers {
         visitShared(node, explaining);
         visitOwn(node, explaining);
         overrides.forEach(layer -> explaining.layer(layer.file(), null, null, layer));
+        List<RoleDefaults> imported = roleDefaults(node);
+        Merged sofar = Merged.nothing();
+        for (ExplainedLayer one : imported.isEmpty() ? List.<ExplainedLayer>of() : explaining.layers) {
+            Layer layer = one.layer();
+            sofar = layer == null ? sofar : sofar.over(layer);
+        }
+        for (RoleDefaults defaults : imported) {
+            Layer shared = defaults.shared(sofar.data(), true);
+            Layer remaining = defaults.remaining(sofar.adding(shared).data(), node.modules());
+            List.of(shared, remaining).forEach(layer -> explaining.layer(layer.file(), null, defaults.module(), layer));
+        }
         return explaining.layers;
     }
 

@@ -25,7 +25,7 @@ public final class UsedKeys {
 
     private static final String DEPLOYMENT = "deployment";
 
-    private final Set<String> names = new TreeSet<>(Set.of(DEPLOYMENT));
+    private final Set<String> names = new TreeSet<>(Set.of(DEPLOYMENT, RoleDefaults.PLAYS));
     private final Set<KeyPath> paths = new HashSet<>();
     private final String exports;
     private final Set<String> shared = new HashSet<>();
@@ -34,6 +34,9 @@ public final class UsedKeys {
     /** @param layers the layers to search for lookups and references */
     public UsedKeys(CommonFile common, Collection<Layer> layers) {
         for (Layer layer : layers) {
+            if (RoleDefaults.isFile(layer.file())) {
+                add("", KeyPath.of(RoleDefaults.VARS));
+            }
             for (int i = 0; i < layer.data().size(); i++) {
                 addLookedUp(layer.data().key(i), layer.data().value(i));
             }

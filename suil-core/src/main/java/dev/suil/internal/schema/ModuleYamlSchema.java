@@ -53,6 +53,8 @@ final class ModuleYamlSchema {
                         case "resources" -> SchemaParts.optionalList(ITEM);
                         case "handlers" ->
                             Json.object("type", List.of("object", "null"), "additionalProperties", handler());
+                        case "defer_handlers" -> SchemaParts.yesOrNo();
+                        case "handler_order" -> SchemaParts.optionalList(SchemaParts.scalar());
                         default -> throw new IllegalStateException(key);
                     });
         }

@@ -59,7 +59,8 @@ final class ModuleItems {
                 .collect(Collectors.groupingBy(
                         item -> item.planned().id().toString(), LinkedHashMap::new, Collectors.toList()));
         Declarations whole = rendered.declarations();
-        this.built = Desired.open(name, new Declarations(checkable, whole == null ? Map.of() : whole.handlers()));
+        this.built =
+                Desired.open(name, whole == null ? new Declarations(checkable, Map.of()) : whole.outline(checkable));
         this.outline = Objects.hash(
                 objects,
                 built.handlers().keySet(),

@@ -122,7 +122,8 @@ record ResourceComparison(String module, boolean ready) {
         StringBuilder order = new StringBuilder();
         boolean handlers = false;
         for (DeclaredResource one : own.resources()) {
-            if (one.resource() instanceof RunHandlers) {
+            if (one.resource() instanceof RunHandlers point) {
+                point.only().forEach(name -> order.append("only ").append(name).append('\n'));
                 handlers = true;
             } else if (waiting.remove(one.resource().id())) {
                 order.append(handlers && !order.isEmpty() ? "run_handlers\n" : "")
@@ -131,7 +132,10 @@ record ResourceComparison(String module, boolean ready) {
                 handlers = false;
             }
         }
-        return order.toString();
+        own.timing()
+                .order()
+                .forEach(name -> order.append("handler ").append(name).append('\n'));
+        return order + (own.timing().deferred() ? "defer_handlers\n" : "");
     }
 
     static boolean isSame(DeclaredResource one, DeclaredResource other) {

@@ -9,6 +9,7 @@ import dev.suil.data.Origin;
 import dev.suil.data.Value;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.resolve.Lazy;
+import dev.suil.internal.resolve.RoleDefaults;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
@@ -18,30 +19,33 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
- * Finds misspelt keys in a mapping that modules share with {@code MODULE: !REF "{vars}"}, as imported roles do. Each module
- * reads only a part of it, so only all modules together can tell.
+ * Finds misspelt keys in {@code vars}, which imported roles share, and in their parameters. Each module reads only a part of
+ * it, so only all modules together can tell.
  */
 public final class SharedKeyTypos {
 
     private SharedKeyTypos() {}
 
-    /** Whether the configuration of another module is the node's {@code vars} itself. */
+    /** Whether the configuration of another module has the node's {@code vars}, or the defaults of a role. */
     static boolean isShared(Node node, LoadedModule module) {
-        Optional<Origin> shared = node.config("vars")
-                .map(Mapping::entries)
-                .filter(all -> !all.isEmpty())
-                .map(all -> all.keyOrigin(0));
-        return shared.isPresent()
-                && !module.name().equals("vars")
-                && node.config(module.name()).equals(node.config("vars"))
-                && shared.equals(
-                        node.config(module.name()).map(own -> own.entries().keyOrigin(0)));
+        Entries<Value> vars = entries(node, RoleDefaults.VARS);
+        Entries<Value> own = entries(node, module.name());
+        return !module.name().equals(RoleDefaults.VARS)
+                && IntStream.range(0, own.size())
+                        .anyMatch(i -> RoleDefaults.isFile(own.keyOrigin(i).file())
+                                || (vars.has(own.key(i))
+                                        && vars.keyOrigin(vars.indexOf(own.key(i)))
+                                                .equals(own.keyOrigin(i))));
+    }
+
+    private static Entries<Value> entries(Node node, String key) {
+        return node.config(key).map(Mapping::entries).orElse(Entries.empty());
     }
 
     /** {@code directory} must have all nodes. */
@@ -52,29 +56,30 @@ public final class SharedKeyTypos {
                 .collect(Collectors.toCollection(TreeSet::new)));
         Set<Origin> judged = new HashSet<>();
         for (Node node : directory.nodes()) {
-            Mapping shared = node.config("vars").orElse(null);
-            if (shared == null || modules.stream().noneMatch(module -> isShared(node, module))) {
-                continue;
-            }
-            Entries<Value> entries = shared.entries();
-            for (int i = 0; i < entries.size(); i++) {
-                String key = entries.key(i);
-                Origin place = entries.keyOrigin(i);
-                if (!place.file().startsWith("modules/") && !read.get().contains(key) && judged.add(place)) {
-                    Suggest.nearest(key, read.get())
-                            .filter(near -> Suggest.rank(key, near) <= 1
-                                    && !key.replaceAll("\\d", "").equals(near.replaceAll("\\d", "")))
-                            .ifPresent(near -> found.put(
-                                    place,
-                                    Problem.of(
-                                                    ProblemCode.WORKSPACE_UNUSED_KEY,
-                                                    place,
-                                                    Messages.text("SharedKeyTypos.unread", key))
-                                            .withPath(KeyPath.of("vars", key))
-                                            .withHint(Messages.text("Suggest.didYouMean", near))));
+            for (LoadedModule module : modules) {
+                Entries<Value> entries = isShared(node, module) ? entries(node, module.name()) : Entries.empty();
+                for (int i = 0; i < entries.size(); i++) {
+                    String key = entries.key(i);
+                    Origin place = entries.keyOrigin(i);
+                    KeyPath path = KeyPath.of(
+                            entries(node, RoleDefaults.VARS).has(key) ? RoleDefaults.VARS : module.name(), key);
+                    if (!place.file().startsWith("modules/") && !read.get().contains(key) && judged.add(place)) {
+                        Suggest.nearest(key, read.get())
+                                .filter(near -> Suggest.rank(key, near) <= 1
+                                        && !key.replaceAll("\\d", "").equals(near.replaceAll("\\d", "")))
+                                .ifPresent(near -> found.put(
+                                        place,
+                                        Problem.of(
+                                                        ProblemCode.WORKSPACE_UNUSED_KEY,
+                                                        place,
+                                                        Messages.text("SharedKeyTypos.unread", key))
+                                                .withPath(path)
+                                                .withHint(Messages.text("Suggest.didYouMean", near))));
+                    }
                 }
             }
         }
+
         return List.copyOf(found.values());
     }
 }

@@ -5,11 +5,13 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.edit.EditResource;
 import dev.suil.internal.types.service.UnitFiles;
+import dev.suil.plan.HandlerRef;
 import dev.suil.problem.Problem;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Resource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Checks the declarations from all of a node's modules together. */
@@ -32,6 +34,11 @@ public final class DeclarationChecks {
 
     /** Combines the declarations of all modules, and finds their {@link #problems}. */
     public static Checked check(List<Desired> modules) {
+        return check(modules, Set.of());
+    }
+
+    /** @param undeclared the node's modules that wait for facts or have problems, so that their handlers are unknown */
+    public static Checked check(List<Desired> modules, Set<String> undeclared) {
         Combination combination = new Combination(CommandNames.apart(modules));
         List<Problem> problems = new ArrayList<>(combination.problems());
         Handlers handlers = new Handlers(modules);
@@ -42,6 +49,9 @@ public final class DeclarationChecks {
 
                 for (String notify : declared.notifies()) {
                     if (handlers.find(module.module(), notify).isEmpty()
+                            && HandlerRef.parse(notify)
+                                    .filter(other -> undeclared.contains(other.module()))
+                                    .isEmpty()
                             && !notify.equals(UnitFiles.RELOAD_OF_APP.toString())) {
                         problems.add(handlers.unknown(module.module(), notify, declared.place()));
                     }

@@ -30,6 +30,7 @@ import dev.suil.resource.NodeContext;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -196,7 +197,7 @@ public final class Declarer {
     public List<Desired> declare(
             Node node, NodeContext context, @Nullable Function<Secret, String> reveal, boolean force) {
         List<Desired> desired = new ArrayList<>();
-        each(node, context, module -> {
+        Set<String> undeclared = each(node, context, module -> {
             // The reads of a resource go to the host, which must never get an unknown value.
             boolean known = !ResolvedNode.of(node).hasUnknownFacts(module.name()) || module.isOnlyPrepared();
             if (known && probes(module, node, context).stream().allMatch(context.facts()::has)) {
@@ -220,7 +221,8 @@ public final class Declarer {
                             revealHandlers(module, desired, reveal, how -> declare(module, node, context, how, force)));
         }
         refuse.accept(onceOnSharedNode(node, desired));
-        DeclarationChecks.Checked checked = DeclarationChecks.check(desired);
+        desired.forEach(module -> undeclared.remove(module.module()));
+        DeclarationChecks.Checked checked = DeclarationChecks.check(desired, undeclared);
         refuse.accept(Stream.concat(
                         checked.problems().stream(),
                         only.hasJob() ? DeclarationChecks.undoneEdits(desired).stream() : Stream.empty())
@@ -302,17 +304,19 @@ public final class Declarer {
         }
     }
 
-    /** Calls {@code action} for each module that has code and can run on the node's OS. */
-    private void each(Node node, NodeContext context, Consumer<LoadedModule> action) {
+    /** Calls {@code action} for each module that has code and can run on the node's OS. Returns their names. */
+    private Set<String> each(Node node, NodeContext context, Consumer<LoadedModule> action) {
         List<LoadedModule> all = node.modules().stream()
                 .flatMap(module -> Stream.ofNullable(modules.get(module.code())))
                 .toList();
         ModuleSupport support = ModuleSupport.of(node, context.os(), all);
         List<Problem> problems = new ArrayList<>(support.errors(this::isTouched));
+        Set<String> names = new HashSet<>();
         for (LoadedModule module : all) {
             if (support.isLeftOut(module.name()) || (support.isRefused(module.name()) && isTouched(module.name()))) {
                 continue;
             }
+            names.add(module.name());
             try {
                 if (ResolvedNode.of(node).hasUnknownFacts(module.name())) {
                     module.withKnownQuestions(config(node, module.name()), context)
@@ -325,6 +329,7 @@ public final class Declarer {
             }
         }
         refuse.accept(problems);
+        return names;
     }
 
     private static Set<Fact<?, ?>> probes(LoadedModule module, Node node, NodeContext context) {

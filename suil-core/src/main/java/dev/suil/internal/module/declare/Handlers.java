@@ -51,9 +51,29 @@ public final class Handlers {
     public Optional<HandlerRef> find(String module, String notify) {
         HandlerRef own = new HandlerRef(module, notify);
         if (operation(own).isPresent()) {
-            return Optional.of(own);
+            return Optional.of(shared(own));
         }
-        return HandlerRef.parse(notify).filter(other -> operation(other).isPresent());
+        return HandlerRef.parse(notify)
+                .filter(other -> operation(other).isPresent())
+                .map(this::shared);
+    }
+
+    /** Deferred handlers with the same name and command are one: that of the first module. */
+    private HandlerRef shared(HandlerRef handler) {
+        @Nullable Desired owner = modules.get(handler.module());
+        Desired.@Nullable Handler own = owner == null || !owner.defersHandlers()
+                ? null
+                : owner.handlers().get(handler.name());
+        if (own == null) {
+            return handler;
+        }
+        return modules.values().stream()
+                .filter(module -> module.defersHandlers()
+                        && module.touched()
+                        && own.isSame(module.handlers().get(handler.name())))
+                .findFirst()
+                .map(module -> new HandlerRef(module.module(), handler.name()))
+                .orElse(handler);
     }
 
     /** The operation of {@code handler}; empty if no module of the node has this handler. */

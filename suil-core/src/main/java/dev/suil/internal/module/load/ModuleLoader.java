@@ -302,8 +302,12 @@ public final class ModuleLoader {
             if (homes.code().containsKey(folder.name())) {
                 return load(folder, code, List.of(), List.of(), loading);
             }
-            List<String> sources =
-                    code.stream().filter(path -> path.endsWith(".java")).toList();
+            // A module.yaml can copy Java files to its hosts.
+            List<String> sources = code.stream()
+                    .filter(path -> path.endsWith(".java")
+                            && !(path.matches("(?s)(files|templates)/.*")
+                                    && code.contains(folder.stored(ModuleFolder.YAML))))
+                    .toList();
             boolean yaml = code.contains(sources.isEmpty() ? folder.stored(ModuleFolder.YAML) : ModuleFolder.YAML);
             List<String> jars = code.stream().filter(ModuleLoader::isJar).toList();
             if (!yaml && sources.isEmpty() && jars.isEmpty()) {

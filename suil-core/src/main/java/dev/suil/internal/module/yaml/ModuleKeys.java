@@ -14,8 +14,16 @@ import java.util.Optional;
 public final class ModuleKeys {
 
     /** The keys at the top level of the file. */
-    public static final List<String> FILE =
-            List.of("description", "supports", "templates", "facts", "vars", "resources", "handlers");
+    public static final List<String> FILE = List.of(
+            "description",
+            "supports",
+            "templates",
+            "facts",
+            "vars",
+            "resources",
+            "handlers",
+            "defer_handlers",
+            "handler_order");
 
     /** The keys of {@code supports}, if it is a mapping. */
     public static final List<String> SUPPORTS = List.of("systems", "others", "needs", "optional");

@@ -10,6 +10,8 @@ import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
 import dev.suil.internal.binding.Binder;
+import dev.suil.internal.declared.HandlerTiming;
+import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.ModuleScope;
 import dev.suil.internal.module.Notifications;
@@ -50,6 +52,7 @@ import org.jspecify.annotations.Nullable;
  * @param vars its variables; each can use those before it
  * @param items the resources, in order
  * @param handlers the module's own handlers, by name
+ * @param timing when its handlers run
  * @param supports the systems that it is made for
  * @param templateKeys a warning for each key that looks like a template
  */
@@ -58,6 +61,7 @@ record ModuleYaml(
         List<ModuleVariable> vars,
         List<YamlItem> items,
         Map<String, Handler> handlers,
+        HandlerTiming timing,
         Supports supports,
         List<Problem> templateKeys) {
 
@@ -121,7 +125,8 @@ record ModuleYaml(
                                 Messages.text("ModuleYaml.expectedMapping", Kinds.one(value)))
                         .withHint(Messages.text("ModuleYaml.startWithResources")));
             }
-            return new ModuleYaml(List.of(), List.of(), List.of(), Map.of(), Supports.ALL, List.of());
+            return new ModuleYaml(
+                    List.of(), List.of(), List.of(), Map.of(), HandlerTiming.USUAL, Supports.ALL, List.of());
         }
         unknownKeys(mapping.entries(), problems);
         Value dialect = mapping.entries().get("templates");
@@ -141,6 +146,10 @@ record ModuleYaml(
                 definitions.vars(mapping.entries().get("vars")),
                 items.read(mapping.entries().get(ModuleKeys.ITEMS)),
                 handlers,
+                new HandlerTiming(
+                        definitions.isOn(mapping.entries(), "defer_handlers", KeyPath.ROOT),
+                        "",
+                        order(mapping.entries().get("handler_order"), problems)),
                 new SupportsReader(problems).read(mapping.entries().get("supports")),
                 templateKeys(mapping).toList());
     }
@@ -238,6 +247,17 @@ record ModuleYaml(
         return handlers;
     }
 
+    private static List<String> order(@Nullable Value value, Problems problems) {
+        if (value instanceof Sequence list && list.items().stream().allMatch(Scalar.class::isInstance)) {
+            return list.items().stream().map(name -> ((Scalar) name).text()).toList();
+        } else if (value != null && !isNull(value)) {
+            problems.add(
+                    Problem.of(ProblemCode.MODULE_RESOURCE, value.origin(), Messages.text("ModuleYaml.invalidOrder"))
+                            .withPath(KeyPath.of("handler_order")));
+        }
+        return List.of();
+    }
+
     private static @Nullable Handler handler(String name, Value value, FieldReader fields, Problems problems) {
         KeyPath path = KeyPath.of("handlers", name);
         if (!(value instanceof Mapping mapping) || !mapping.entries().has("command")) {
@@ -288,19 +308,15 @@ record ModuleYaml(
         return Stream.concat(vars.stream(), YamlItem.variables(items));
     }
 
-    /** A warning for each gap that an import has left. */
-    List<Problem> gaps() {
-        List<Problem> gaps = new ArrayList<>();
+    /** The gaps that an import has left. */
+    List<LoadedModule.Gap> gaps() {
+        List<LoadedModule.Gap> gaps = new ArrayList<>();
         YamlItem.all(items).forEach(item -> {
             if (item instanceof YamlItem.Typed typed
                     && typed.type().name().equals("assert")
                     && literal(typed.names()).startsWith(ModuleKeys.GAP)) {
-                String reason = literal(typed.fields().get("message"));
-                gaps.add(Problem.of(
-                                ProblemCode.MODULE_RESOURCE,
-                                typed.place(),
-                                Messages.text("ModuleYaml.gap", literal(typed.names())))
-                        .withHint(reason.isEmpty() ? null : reason));
+                gaps.add(new LoadedModule.Gap(
+                        literal(typed.names()), literal(typed.fields().get("message")), typed.place()));
             }
         });
         return gaps;
@@ -437,7 +453,7 @@ record ModuleYaml(
                             name, kind, about, output, users, isOn(entries, "required", path), secret, value.origin()));
         }
 
-        private boolean isOn(Entries<Value> entries, String key, KeyPath path) {
+        boolean isOn(Entries<Value> entries, String key, KeyPath path) {
             @Nullable Value value = entries.get(key);
             return value != null
                     && Boolean.TRUE.equals(Binder.ofFields(false, problems)

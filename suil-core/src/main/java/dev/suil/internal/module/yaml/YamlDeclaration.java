@@ -2,11 +2,13 @@ package dev.suil.internal.module.yaml;
 
 import dev.suil.SuilException;
 import dev.suil.data.Mapping;
+import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.module.Notifications;
 import dev.suil.internal.module.OfflineHost;
 import dev.suil.internal.module.UserData;
+import dev.suil.internal.resolve.RoleDefaults;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.template.RecordedReads;
 import dev.suil.internal.template.Variables;
@@ -121,7 +123,18 @@ record YamlDeclaration(
             Optional.ofNullable(definition.rollBack()).ifPresent(stated -> rollsBack.put(name, stated));
         });
         throwProblems(data);
-        return new Declarations(resources, handlers, rollsBack, fields, late == null ? List.of() : late.items())
+        return new Declarations(
+                        resources,
+                        handlers,
+                        rollsBack,
+                        fields,
+                        late == null ? List.of() : late.items(),
+                        module.yaml()
+                                .timing()
+                                .in(
+                                        configuration.entries().get(RoleDefaults.PLAY) instanceof Scalar play
+                                                ? play.text()
+                                                : ""))
                 .withPrepared(resource -> resource.configured(configuration));
     }
 

@@ -106,8 +106,12 @@ record YamlModule(
         }
         List<Problem> warnings = new ArrayList<>(ModuleContent.warnings(folder, templates));
         warnings.addAll(templates.isJinja() ? List.of() : keys.get().misspelt());
-        warnings.addAll(yaml.gaps());
         return warnings;
+    }
+
+    @Override
+    public List<Gap> gaps() {
+        return yaml.gaps();
     }
 
     @Override

@@ -45,6 +45,12 @@ public final class Merged {
         return new Merged(merged, joined(problems, found.list()), joined(warnings, SuspiciousStrings.find(layer)));
     }
 
+    /** Like {@link #over}, for values whose own layers have had their warnings. */
+    public Merged adding(Layer layer) {
+        Problems found = new Problems();
+        return with(new Merge(found).merge(data, layer.data()), found.list(), List.of());
+    }
+
     private static List<Problem> joined(List<Problem> below, List<Problem> above) {
         return above.isEmpty()
                 ? below

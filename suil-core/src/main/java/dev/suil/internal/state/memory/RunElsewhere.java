@@ -61,7 +61,8 @@ public record RunElsewhere(Resource resource) implements Resource {
                 module.force(),
                 late,
                 module.fixed(),
-                module.ready());
+                module.ready(),
+                module.timing());
     }
 
     private static Desired.Item skipped(Desired.Item item) {

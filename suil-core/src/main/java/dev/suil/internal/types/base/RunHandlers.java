@@ -5,10 +5,19 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.ResourceId;
+import java.util.List;
 import java.util.Set;
 
-/** A point between resources at which pending handlers run, as at the end of a module. It changes nothing itself. */
-public record RunHandlers() implements BuiltInResource {
+/**
+ * A point between resources at which pending handlers run, as at the end of a module. It changes nothing itself.
+ *
+ * @param only the names of the handlers that run here; empty for all
+ */
+public record RunHandlers(List<String> only) implements BuiltInResource {
+
+    public RunHandlers() {
+        this(List.of());
+    }
 
     @Override
     public ResourceId id() {

@@ -74,7 +74,8 @@ public record ArchiveResource(
         @DigestedIfSet @Nullable Boolean removeOld,
         @DigestedIfSet @Nullable Set<String> spared,
         @DigestedIfSet @Nullable List<PathAttributes> hidden,
-        @DigestedIfSet @Nullable List<ArchivePart> parts)
+        @DigestedIfSet @Nullable List<ArchivePart> parts,
+        @DigestedIfSet @Nullable String creates)
         implements BuiltInResource {
 
     /** The file that records which archive was unpacked last. */
@@ -90,7 +91,7 @@ public record ArchiveResource(
             Unpacking unpacking,
             @Nullable Boolean removeOld,
             @Nullable Set<String> spared) {
-        this(path, url, source, checksum, attributes, unpacking, removeOld, spared, null, null);
+        this(path, url, source, checksum, attributes, unpacking, removeOld, spared, null, null, null);
     }
 
     /** An archive that keeps the files of earlier ones. */
@@ -129,7 +130,7 @@ public record ArchiveResource(
                 .distinct()
                 .toList();
         return new ArchiveResource(
-                path, url, source, checksum, attributes, unpacking, removeOld, spared, hidden, shared);
+                path, url, source, checksum, attributes, unpacking, removeOld, spared, hidden, shared, creates);
     }
 
     /** The id that it has had if it has just started or ceased to share its directory. */
@@ -146,6 +147,9 @@ public record ArchiveResource(
         String compared = compared();
         if (compared != null) {
             reads.add(FilesSource.digest(compared));
+        }
+        if (creates != null) {
+            reads.add(FilesSource.attributes(creates));
         }
         return reads;
     }
@@ -183,17 +187,20 @@ public record ArchiveResource(
                 removeOld,
                 spared,
                 hidden,
-                parts);
+                parts,
+                creates);
     }
 
     @Override
     public Resource sparing(Set<String> paths) {
-        return new ArchiveResource(path, url, source, checksum, attributes, unpacking, removeOld, paths, hidden, parts);
+        return new ArchiveResource(
+                path, url, source, checksum, attributes, unpacking, removeOld, paths, hidden, parts, creates);
     }
 
     @Override
     public Resource skipping(List<PathAttributes> below) {
-        return new ArchiveResource(path, url, source, checksum, attributes, unpacking, removeOld, spared, below, parts);
+        return new ArchiveResource(
+                path, url, source, checksum, attributes, unpacking, removeOld, spared, below, parts, creates);
     }
 
     public boolean removesOld() {
@@ -233,6 +240,9 @@ public record ArchiveResource(
 
     @Override
     public Work work(Facts facts, boolean force) {
+        if (creates != null && facts.get(FilesSource.attributes(creates)).exists()) {
+            return Work.nothing();
+        }
         FileState folder = facts.get(FilesSource.attributes(path));
         switch (folder.type()) {
             case FILE, LINK, SPECIAL -> throw new PlanException(Messages.text("ArchiveResource.notDirectory", path));

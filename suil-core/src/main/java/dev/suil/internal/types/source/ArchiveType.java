@@ -53,7 +53,10 @@ record ArchiveType(
         Optional<Mode> mode,
 
         @Description("Remove the unchanged files of earlier archives that this one lacks. Default: no.")
-        boolean removeOld)
+        boolean removeOld,
+
+        @Description("A path. If it exists, nothing is unpacked, not even another archive. Default: none.")
+        Optional<String> creates)
         implements ResourceType {
 
     private static final List<String> FORMATS = List.of("tar", "tar.gz", "tar.xz", "tar.bz2", "tar.zst", "zip");
@@ -82,7 +85,17 @@ record ArchiveType(
         String digest = fetched.map(Fetched::checksum).orElseGet(() -> checksum(bytes));
         Attributes attributes = new OwnerFields(owner, group).attributes(mode);
         return List.of(new ArchiveResource(
-                path, url.orElse(null), bytes, digest, attributes, unpacking, removeOld ? true : null, null));
+                path,
+                url.orElse(null),
+                bytes,
+                digest,
+                attributes,
+                unpacking,
+                removeOld ? true : null,
+                null,
+                null,
+                null,
+                creates.map(Check::path).orElse(null)));
     }
 
     private static List<String> names(String field, Optional<List<String>> names) {

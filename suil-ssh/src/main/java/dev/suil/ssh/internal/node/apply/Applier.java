@@ -101,13 +101,14 @@ final class Applier {
         while (!turns.isOver()) {
             Optional<ApplyFailure> failure = resources();
             ModulePlan module = turns.current();
+            Set<HandlerRef> unreached = turns.deferred(failure.isEmpty());
             if (failure.isEmpty() && !session.isInterrupted()) {
                 failure = handlers(late.into(module));
             }
             if (failure.isEmpty()) {
                 failure = reloadSystemd(module);
             }
-            failure = failure.map(cause -> cause.in(late.into(module)));
+            failure = failure.map(cause -> cause.in(late.into(turns.withDeferred()), unreached));
             if (session.isInterrupted()) {
                 return failure;
             } else if (failure.isEmpty()) {
@@ -224,7 +225,7 @@ final class Applier {
     }
 
     private boolean handlersAreDue() {
-        return !turns.current().due(journal.doneInThisRound()).isEmpty();
+        return !turns.withDeferred().due(journal.doneInThisRound()).isEmpty();
     }
 
     /** Takes the next resources that can be changed together, or read again together. It drops needless looks. */

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.node.apply;
 
+import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.PlannedHandler;
 import dev.suil.resource.ResourceId;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param checked the modules whose assertions do not hold
  * @param failedBefore whether only checks have failed, and they did so before the apply too
  * @param unfinished the part of the plan whose handlers may still have to run; null for none
+ * @param unreached its deferred handlers, if the apply has not come to their turn
  * @param hasLog whether the cause already shows the service's log
  */
 public record ApplyFailure(
@@ -25,6 +27,7 @@ public record ApplyFailure(
         Set<String> checked,
         boolean failedBefore,
         @Nullable ModulePlan unfinished,
+        Set<HandlerRef> unreached,
         boolean hasLog) {
 
     /** A failure for which no change is to blame. */
@@ -34,23 +37,23 @@ public record ApplyFailure(
 
     static ApplyFailure ofResources(
             NodeFailure cause, List<ResourceId> resources, boolean failedBefore, @Nullable ModulePlan unfinished) {
-        return new ApplyFailure(cause, resources, null, Set.of(), failedBefore, unfinished, false);
+        return new ApplyFailure(cause, resources, null, Set.of(), failedBefore, unfinished, Set.of(), false);
     }
 
     public static ApplyFailure ofHandler(NodeFailure cause, PlannedHandler handler, @Nullable ModulePlan module) {
-        return new ApplyFailure(cause, List.of(), handler, Set.of(), false, module, false);
+        return new ApplyFailure(cause, List.of(), handler, Set.of(), false, module, Set.of(), false);
     }
 
     /** A failure of the checks of {@code module}. */
     public static ApplyFailure ofCheck(NodeFailure cause, String module) {
-        return new ApplyFailure(cause, List.of(), null, Set.of(module), false, null, false);
+        return new ApplyFailure(cause, List.of(), null, Set.of(module), false, null, Set.of(), false);
     }
 
     ApplyFailure logged() {
-        return new ApplyFailure(cause, resources, handler, checked, failedBefore, unfinished, true);
+        return new ApplyFailure(cause, resources, handler, checked, failedBefore, unfinished, unreached, true);
     }
 
-    ApplyFailure in(ModulePlan part) {
-        return new ApplyFailure(cause, resources, handler, checked, failedBefore, part, hasLog);
+    ApplyFailure in(ModulePlan part, Set<HandlerRef> deferred) {
+        return new ApplyFailure(cause, resources, handler, checked, failedBefore, part, deferred, hasLog);
     }
 }

@@ -191,7 +191,7 @@ public final class NodeApply {
             throws NodeFailure, TransportException {
         Turns turns = first
                 ? Turns.ofFirstRound(due, plan, !session.context().settings().handlersLater())
-                : Turns.ofPlan(due);
+                : Turns.ofPlan(due, desired);
         return session.timeline().step(Step.APPLY, () -> {
             LateTurns late = new LateTurns(session, plan, runner, declared, desired);
             try {
@@ -338,7 +338,7 @@ public final class NodeApply {
                     desired,
                     judgement.remembered(),
                     List.of(),
-                    new ApplyFailure(cause, List.of(), null, modules(failing), before, null, false));
+                    new ApplyFailure(cause, List.of(), null, modules(failing), before, null, Set.of(), false));
         }
         boolean changed = !journal.done().isEmpty() || !journal.handlers().isEmpty();
         return new ApplyResult(

@@ -42,6 +42,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The order of one round of an apply. In the first round, items that the plan found right have turns too: one is read
@@ -53,6 +54,7 @@ final class Turns {
     private final List<ModulePlan> plans;
     private final List<Desired> desired;
     private final boolean runsHandlers;
+    private final boolean defers;
 
     /** The items of each of {@link #plans}; empty if only planned resources have turns. */
     private List<ModulePart> parts;
@@ -76,8 +78,8 @@ final class Turns {
     private record Turn(int number, Desired module, Desired.Item item) {}
 
     /** Only the resources of {@code plan} have turns. */
-    static Turns ofPlan(NodePlan plan) {
-        return new Turns(plan, List.of(), List.of(), Set.of(), Facts.none(), Set.of(), false);
+    static Turns ofPlan(NodePlan plan, List<Desired> desired) {
+        return new Turns(plan, desired, List.of(), Set.of(), Facts.none(), Set.of(), false);
     }
 
     static Turns ofFirstRound(NodePlan work, CheckedPlan plan, boolean runsHandlers) {
@@ -105,6 +107,7 @@ final class Turns {
         this.parts = parts;
         this.affected = new HashSet<>(affected);
         this.runsHandlers = runsHandlers;
+        this.defers = desired.stream().anyMatch(Desired::defersHandlers);
         this.paths = new Lazy<>(() -> new PathFacts(facts, Desired.resources(desired)));
         this.schedule = new Lazy<>(() -> schedule(plan, parts, pending));
         plan.resources().forEach(resource -> planned.add(resource.id()));
@@ -135,6 +138,52 @@ final class Turns {
     /** The part that has its turn, with the steps that its looks have found. */
     ModulePlan current() {
         return plans.get(position);
+    }
+
+    /** The current part with the deferred handlers that earlier changes may have notified, and with those changes. */
+    ModulePlan withDeferred() {
+        if (!defers) {
+            return current();
+        }
+        List<PlannedResource> resources = new ArrayList<>();
+        List<PlannedHandler> handlers = new ArrayList<>(current().handlers());
+        Set<ResourceId> passed = plans.subList(0, position + 1).stream()
+                .flatMap(part -> part.resources().stream())
+                .map(PlannedResource::id)
+                .collect(Collectors.toSet());
+        later().filter(handler -> !Collections.disjoint(handler.notifiedBy(), passed))
+                .forEach(handlers::add);
+        plans.subList(0, position).stream()
+                .flatMap(part -> part.resources().stream())
+                .filter(step -> handlers.stream()
+                        .anyMatch(handler -> handler.notifiedBy().contains(step.id())))
+                .forEach(resources::add);
+        resources.addAll(current().resources());
+        return new ModulePlan(current().module(), resources, handlers);
+    }
+
+    /** The deferred handlers whose turn has not come. Those of the current part have it once its resources are {@code done}. */
+    Set<HandlerRef> deferred(boolean done) {
+        Set<HandlerRef> all = later().map(PlannedHandler::handler).collect(Collectors.toCollection(HashSet::new));
+        for (PlannedHandler own : current().handlers()) {
+            if (done) {
+                all.remove(own.handler());
+            } else if (isDeferred(own)) {
+                all.add(own.handler());
+            }
+        }
+        return all;
+    }
+
+    private Stream<PlannedHandler> later() {
+        return plans.stream()
+                .skip(position + 1L)
+                .flatMap(part -> part.handlers().stream())
+                .filter(this::isDeferred);
+    }
+
+    private boolean isDeferred(PlannedHandler handler) {
+        return defers && Desired.isDeferred(desired, handler.handler());
     }
 
     void advance() {
@@ -260,7 +309,7 @@ final class Turns {
             again.addAll(reopenedBy(step));
         }
         unsettled.addAll(now);
-        if (!parts.isEmpty() && !current().handlers().isEmpty()) {
+        if (!parts.isEmpty() && !withDeferred().handlers().isEmpty()) {
             noteJudges(steps, now);
         }
         if (!again.isEmpty()) {

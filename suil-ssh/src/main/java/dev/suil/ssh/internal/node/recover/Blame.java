@@ -1,6 +1,7 @@
 package dev.suil.ssh.internal.node.recover;
 
 import dev.suil.Node;
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.plan.AffectedModules;
 import dev.suil.internal.state.memory.StepItem;
 import dev.suil.internal.state.prune.ChangeStatus;
@@ -59,6 +60,7 @@ record Blame(Journal journal, HandlerUnits units, Node node, List<StepItem> irre
         return served().stream()
                 .filter(handler -> handler.equals(failure.handler())
                         || isChecked(handler.handler().module(), failure)
+                        || isCheckedByNotifier(handler, failure)
                         || units.units(handler.handler()).anyMatch(claimed::contains))
                 .map(PlannedHandler::handler)
                 .toList();
@@ -72,6 +74,14 @@ record Blame(Journal journal, HandlerUnits units, Node node, List<StepItem> irre
                 .map(JournalEntry::module);
         return Stream.concat(checks, failure.checked().stream())
                 .anyMatch(AffectedModules.of(node, List.of(module))::contains);
+    }
+
+    /** Modules share a deferred handler, so the check of each module that has notified it speaks for it. */
+    private boolean isCheckedByNotifier(PlannedHandler handler, ApplyFailure failure) {
+        return Desired.isDeferred(units.desired(), handler.handler())
+                && changed()
+                        .anyMatch(entry ->
+                                notifiesAny(entry, List.of(handler.handler())) && isChecked(entry.module(), failure));
     }
 
     /** The changes that notified these handlers, and can roll back. */

@@ -109,7 +109,10 @@ final class Repair {
 
     private void runHandlers(ModulePlan part, Set<String> halted) throws NodeFailure, TransportException {
         List<HandlerRef> withheld = part.due(journal.done()).stream()
-                .filter(handler -> blame.isStillDue(handler) && blame.isIncomplete(handler, part))
+                .filter(handler -> blame.isStillDue(handler)
+                        && (blame.isIncomplete(handler, part)
+                                || (stopped.unreached().contains(handler.handler())
+                                        && units.serves(handler.handler()))))
                 .map(PlannedHandler::handler)
                 .toList();
         if (!withheld.isEmpty() || blame.rejectedByCheck().stream().anyMatch(Blame::canRollBack)) {
@@ -122,6 +125,7 @@ final class Repair {
             }
             if (blame.isStillDue(handler)
                     && !withheld.contains(handler.handler())
+                    && !stopped.unreached().contains(handler.handler())
                     && !blame.waitsFor(handler, withheld)
                     && units.units(handler.handler()).noneMatch(unit -> halted.contains(unit + ".service"))) {
                 runner.run(part, handler, units)

@@ -1,0 +1,112 @@
+package dev.suil.internal.resolve;
+
+import dev.suil.Node.NodeModule;
+import dev.suil.data.Entries;
+import dev.suil.data.KeyPath;
+import dev.suil.data.Origin;
+import dev.suil.data.Reference;
+import dev.suil.data.Scalar;
+import dev.suil.data.Value;
+import dev.suil.data.Written;
+import dev.suil.internal.resolve.merge.References;
+import dev.suil.internal.support.data.Contents;
+import dev.suil.internal.workspace.Layer;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives a module with {@code data/role-defaults.yaml} the variables of an Ansible role. Each key of its configuration is whole
+ * from the first of these that has it: the layers under the module's name, the node's {@code vars}, and that file.
+ *
+ * @param layer that file
+ */
+public record RoleDefaults(String module, Layer layer) {
+
+    /** The path in the module's folder. */
+    public static final String FILE = "data/role-defaults.yaml";
+
+    /** The top-level key of the variables that these modules share. */
+    public static final String VARS = "vars";
+
+    /** The top-level key that lists the roles of each play of the node, also those that stay with Ansible. */
+    public static final String PLAYS = "ansible_plays";
+
+    /** The key of the configuration that names the module's play. */
+    public static final String PLAY = "from_play";
+
+    public static boolean isFile(String path) {
+        return path.endsWith("/" + FILE);
+    }
+
+    /**
+     * The layer with the module's play, and with the entries of {@code vars} that it lacks.
+     *
+     * @param merged all other layers
+     * @param traced whether to refer to plain values too, so that an explanation leads to their layers
+     */
+    Layer shared(Entries<Written> merged, boolean traced) {
+        Entries<? extends Written> own = entries(merged.get(module));
+        Entries<? extends Written> vars = entries(merged.get(VARS));
+        Entries.Builder<Written> added = new Entries.Builder<>(vars.size());
+        for (int i = 0; i < vars.size(); i++) {
+            if (!own.has(vars.key(i))) {
+                KeyPath path = KeyPath.of(VARS, vars.key(i));
+                Written value = vars.value(i);
+                added.add(
+                        vars.key(i),
+                        vars.keyOrigin(i),
+                        value instanceof Value && !traced
+                                ? value
+                                : new Reference("{" + path + "}", List.of(path), List.of("", ""), value.origin()));
+            }
+        }
+        Entries<? extends Written> plays = entries(merged.get(PLAYS));
+        IntStream.range(0, own.has(PLAY) || vars.has(PLAY) ? 0 : plays.size())
+                .filter(i -> Contents.leaves(plays.value(i))
+                        .anyMatch(
+                                name -> name instanceof Scalar one && one.text().equals(module)))
+                .findFirst()
+                .ifPresent(i -> added.add(PLAY, plays.keyOrigin(i), Scalar.text(plays.key(i), plays.keyOrigin(i))));
+        return new Layer(VARS, with(Entries.empty(), added.build()), List.of());
+    }
+
+    /** The file without the defaults that have a value by now, and without those of a module that the node lacks. */
+    Layer remaining(Entries<Written> merged, List<NodeModule> modules) {
+        Entries<? extends Written> set = entries(merged.get(module));
+        Entries<? extends Written> defaults = Contents.entries(layer.data().get(module));
+        if (defaults == null) {
+            return layer;
+        }
+        Entries.Builder<Written> left = Entries.Builder.startingWith(defaults, 0);
+        for (int i = 0; i < defaults.size(); i++) {
+            if (set.has(defaults.key(i)) || isOfAbsentModule(defaults.value(i), modules)) {
+                left.remove(i);
+            }
+        }
+        return new Layer(layer.file(), with(layer.data(), left.build()), layer.problems());
+    }
+
+    private static boolean isOfAbsentModule(Written value, List<NodeModule> modules) {
+        return value instanceof Reference reference
+                && reference.isWhole()
+                && !References.isOfNode(reference.paths().get(0))
+                && !List.of(VARS, "deployment")
+                        .contains(reference.paths().get(0).segments().get(0))
+                && modules.stream()
+                        .noneMatch(one -> one.name()
+                                .equals(reference.paths().get(0).segments().get(0)));
+    }
+
+    private Entries<Written> with(Entries<Written> data, Entries<Written> own) {
+        Origin place = Origin.file(layer.file());
+        Entries.Builder<Written> all = Entries.Builder.startingWith(data, 1);
+        Written value = Contents.mapping(own, place);
+        return (data.has(module) ? all.set(data.indexOf(module), value) : all.add(module, place, value)).build();
+    }
+
+    private static Entries<? extends Written> entries(@Nullable Written value) {
+        Entries<? extends Written> entries = Contents.entries(value);
+        return entries == null ? Entries.<Written>empty() : entries;
+    }
+}
