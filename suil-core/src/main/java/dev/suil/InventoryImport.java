@@ -2,11 +2,11 @@ package dev.suil;
 
 import dev.suil.data.KeyPath;
 import dev.suil.internal.importing.Importer;
+import dev.suil.internal.importing.ansible.RoleDrafts;
 import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.support.problem.Rejections;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Names;
-import dev.suil.problem.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ public final class InventoryImport {
     private final Map<String, List<String>> labels;
     private final List<String> passwords;
     private final List<String> recipients;
-    private final Importer.Drafting drafting;
+    private final RoleDrafts.Request drafting;
 
     private InventoryImport(
             Path inventory,
@@ -39,7 +39,7 @@ public final class InventoryImport {
             Map<String, List<String>> labels,
             List<String> passwords,
             List<String> recipients,
-            Importer.Drafting drafting) {
+            RoleDrafts.Request drafting) {
         this.drafting = drafting;
         this.inventory = inventory;
         this.playbooks = playbooks;
@@ -56,21 +56,18 @@ public final class InventoryImport {
                 Map.of(),
                 List.of(),
                 List.of(),
-                new Importer.Drafting(List.of(), List.of(), Map.of(), InventoryImport::errors));
+                new RoleDrafts.Request(List.of(), List.of(), List.of(), Map.of()));
     }
 
-    private static List<Problem> errors(Path workspace) {
-        return Suil.open(workspace).check().problems();
-    }
-
-    private InventoryImport drafting(List<Path> files, List<String> systems, Map<String, String> environment) {
+    private InventoryImport drafting(
+            List<Path> files, List<String> roles, List<String> systems, Map<String, String> environment) {
         return new InventoryImport(
                 inventory,
                 playbooks,
                 labels,
                 passwords,
                 recipients,
-                new Importer.Drafting(files, systems, environment, drafting.validate()));
+                new RoleDrafts.Request(files, roles, systems, environment));
     }
 
     /**
@@ -89,6 +86,20 @@ public final class InventoryImport {
                                 drafting.playbooks().stream(),
                                 Stream.of(file.toAbsolutePath().normalize()))
                         .toList(),
+                drafting.roles(),
+                drafting.systems(),
+                drafting.environment());
+    }
+
+    /**
+     * Returns a copy that drafts only this role of the playbooks and its dependencies, besides those of earlier calls.
+     *
+     * @since 0.7.0
+     */
+    public InventoryImport withRole(String name) {
+        return drafting(
+                drafting.playbooks(),
+                Stream.concat(drafting.roles().stream(), Stream.of(name)).toList(),
                 drafting.systems(),
                 drafting.environment());
     }
@@ -98,12 +109,12 @@ public final class InventoryImport {
      * is the family {@code debian}.
      */
     public InventoryImport withSystems(List<String> systems) {
-        return drafting(drafting.playbooks(), List.copyOf(systems), drafting.environment());
+        return drafting(drafting.playbooks(), drafting.roles(), List.copyOf(systems), drafting.environment());
     }
 
     /** Returns a copy that finds roles with {@code HOME}, {@code ANSIBLE_ROLES_PATH} and {@code ANSIBLE_COLLECTIONS_PATH} from here. */
     public InventoryImport withEnvironment(Map<String, String> environment) {
-        return drafting(drafting.playbooks(), drafting.systems(), Map.copyOf(environment));
+        return drafting(drafting.playbooks(), drafting.roles(), drafting.systems(), Map.copyOf(environment));
     }
 
     /**
@@ -143,7 +154,8 @@ public final class InventoryImport {
 
     /**
      * Writes the new files into an existing folder: all of them or none. Creates a workspace there if it has none.
-     * The gaps of drafted modules are the first notes.
+     * If the workspace has nodes of the inventory, the roles of the playbooks are added to it. The gaps of drafted modules
+     * are the first notes.
      *
      * @throws SuilException if the inventory is invalid or empty, a playbook is invalid, a file exists, or the hierarchy lacks a layer
      * @throws IOException if a file cannot be written
@@ -168,10 +180,24 @@ public final class InventoryImport {
 
     /** Like {@link #into}, but returns each drafted module with its gaps. */
     public ImportedProject draftInto(Path workspace) throws IOException {
+        return rolesInto(workspace).project();
+    }
+
+    /**
+     * Like {@link #draftInto}, and also returns the roles that remain.
+     *
+     * @since 0.7.0
+     */
+    public ImportedRoles rolesInto(Path workspace) throws IOException {
+        if (!drafting.roles().isEmpty() && drafting.playbooks().isEmpty()) {
+            throw Rejections.usage(
+                    Messages.text("InventoryImport.roleNeedsPlaybook"),
+                    Messages.text("InventoryImport.noPlaybookHint"));
+        }
         WorkspaceSecrets secrets = WorkspaceSecrets.of(workspace).withRecipients(recipients);
         Optional<Recipients> all =
                 passwords.isEmpty() ? secrets.allRecipients() : Optional.of(secrets.requireRecipients());
         return new Importer(workspace.toAbsolutePath().normalize(), all)
-                .ansible(inventory, playbooks, labels, passwords, drafting);
+                .ansible(inventory, playbooks, labels, passwords, new Importer.Drafting(drafting, Suil::open));
     }
 }

@@ -3,8 +3,8 @@ package dev.suil.cli.command;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.suil.ImportedInventory;
 import dev.suil.ImportedInventory.Note;
-import dev.suil.ImportedModule;
 import dev.suil.ImportedProject;
+import dev.suil.ImportedRoles;
 import dev.suil.InventoryImport;
 import dev.suil.SuilException;
 import dev.suil.WorkspaceSecrets;
@@ -37,12 +37,14 @@ final class ImportAnsible {
     private static final String LABEL = "--label";
     private static final String PLAYBOOKS = "--playbook-dir";
     private static final String PLAYBOOK = "--playbook";
+    private static final String ROLE = "--role";
     private static final String OS = "--os";
     private static final String PASSWORD = "--vault-password-file";
     private static final String KEY = "key.txt";
 
     static final List<Option> OPTIONS = List.of(
             Option.values(PLAYBOOK, "FILE", Messages.text("ImportAnsible.playbookOption")),
+            Option.values(ROLE, "NAME", Messages.text("ImportAnsible.roleOption")),
             Option.values(OS, "OS", Messages.text("ImportAnsible.osOption")),
             Option.values(LABEL, "NAME=GROUP,...", Messages.text("ImportAnsible.labelOption")),
             Option.value(PLAYBOOKS, "DIR", Messages.text("ImportAnsible.playbookFolderOption")),
@@ -77,22 +79,29 @@ final class ImportAnsible {
         for (String playbook : invocation.options(PLAYBOOK)) {
             source = source.withPlaybook(FileArguments.path(invocation, playbook));
         }
-        if (invocation.has(OS) && !invocation.has(PLAYBOOK)) {
-            throw CommandException.usage(Messages.text("ImportAnsible.osNeedsPlaybook", OS, PLAYBOOK), null);
+        for (String option : List.of(OS, ROLE)) {
+            if (invocation.has(option) && !invocation.has(PLAYBOOK)) {
+                throw CommandException.usage(Messages.text("ImportAnsible.osNeedsPlaybook", option, PLAYBOOK), null);
+            }
         }
+        for (String roles : invocation.options(ROLE)) {
+            for (String role : roles.split(",", -1)) {
+                source = source.withRole(role);
+            }
+        }
+
         source = source.withSystems(invocation.options(OS))
                 .withEnvironment(invocation.context().env());
-        ImportedProject result;
+        ImportedRoles result;
         try {
             result = importing(source);
         } catch (IOException e) {
             throw FileArguments.unwritten(e);
         }
         if (invocation.json()) {
-            invocation.print(
-                    out -> JsonOutput.document(out, json -> write(result.inventory(), result.modules(), json)));
+            invocation.print(out -> JsonOutput.document(out, json -> write(result, json)));
         } else {
-            invocation.text().print(report(result.inventory(), result.modules()));
+            invocation.text().print(report(result));
         }
         return ExitCode.OK;
     }
@@ -109,7 +118,7 @@ final class ImportAnsible {
         }
     }
 
-    private ImportedProject importing(InventoryImport source) throws IOException {
+    private ImportedRoles importing(InventoryImport source) throws IOException {
         List<String> passwords = new ArrayList<>();
         for (String name : invocation.options(PASSWORD)) {
             try {
@@ -126,7 +135,7 @@ final class ImportAnsible {
                 passwords.isEmpty() ? AgeSettings.secrets(invocation) : AgeSettings.encrypting(invocation);
         return source.withVaultPasswords(passwords)
                 .withRecipients(secrets.recipients())
-                .draftInto(invocation.workspace());
+                .rolesInto(invocation.workspace());
     }
 
     /** Whether there is no sign of an age key, and Git will ignore a new one. */
@@ -145,11 +154,11 @@ final class ImportAnsible {
                                 && secrets.list().secrets().isEmpty());
     }
 
-    private ImportedProject withFirstKey(InventoryImport source) throws IOException {
+    private ImportedRoles withFirstKey(InventoryImport source) throws IOException {
         Path folder = invocation.workspace();
         WorkspaceSecrets.Key key = WorkspaceSecrets.keygen();
-        ImportedProject project =
-                source.withRecipients(List.of(key.recipient())).draftInto(folder);
+        ImportedRoles roles = source.withRecipients(List.of(key.recipient())).rolesInto(folder);
+        ImportedProject project = roles.project();
         ImportedInventory result = project.inventory();
         if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             Files.createFile(
@@ -161,8 +170,13 @@ final class ImportAnsible {
         written.add(append(WorkspaceSecrets.RECIPIENTS_FILE, key.recipient()));
         written.add(append(".env", "SUIL_AGE_KEY_FILE=" + KEY));
         invocation.err().println(Messages.text("ImportAnsible.newKey", KEY));
-        return new ImportedProject(
-                new ImportedInventory(written, result.roles(), result.labels(), result.notes()), project.modules());
+        return new ImportedRoles(
+                new ImportedProject(
+                        new ImportedInventory(written, result.roles(), result.labels(), result.notes()),
+                        project.modules()),
+                roles.remaining(),
+                roles.blocking(),
+                roles.added());
     }
 
     private String append(String name, String line) throws IOException {
@@ -172,7 +186,8 @@ final class ImportAnsible {
         return name;
     }
 
-    private void write(ImportedInventory result, List<ImportedModule> modules, JsonGenerator json) throws IOException {
+    private void write(ImportedRoles roles, JsonGenerator json) throws IOException {
+        ImportedInventory result = roles.project().inventory();
         json.writeStartObject();
         json.writeArrayFieldStart("written");
         for (String file : result.written()) {
@@ -193,12 +208,23 @@ final class ImportAnsible {
         }
         json.writeEndArray();
         if (invocation.has(PLAYBOOK)) {
-            DraftSummary.write(modules, json);
+            new DraftSummary(roles).write(json);
         }
         json.writeEndObject();
     }
 
-    private String report(ImportedInventory result, List<ImportedModule> modules) {
+    /** The files that an import has added to a workspace or extended. A module counts as one. */
+    private static String changed(List<String> files) {
+        return files.isEmpty()
+                ? Messages.text("ImportAnsible.unchanged") + "\n"
+                : files.stream()
+                        .map(file -> "  " + file.replaceFirst("(?s)^(modules/[^/]+)/.*", "$1") + "\n")
+                        .distinct()
+                        .collect(Collectors.joining("", Messages.text("ImportAnsible.added") + "\n", ""));
+    }
+
+    private String report(ImportedRoles roles) {
+        ImportedInventory result = roles.project().inventory();
         int nodes = result.roles().values().stream().mapToInt(Integer::intValue).sum();
         List<List<String>> rows = new ArrayList<>();
         result.roles().forEach((role, count) -> rows.add(List.of("  role " + role, RunText.count(count, "node"))));
@@ -209,14 +235,16 @@ final class ImportAnsible {
                     "  label " + label, String.join(", ", values.subList(0, Math.min(SHOWN, values.size()))) + more));
         });
         StringBuilder text = new StringBuilder(
-                Messages.text("ImportAnsible.imported", RunText.count(nodes, "node"), Columns.of(rows)));
+                roles.added()
+                        ? changed(result.written())
+                        : Messages.text("ImportAnsible.imported", RunText.count(nodes, "node"), Columns.of(rows)));
         Map<String, List<Note>> kinds = result.notes().stream()
                 .collect(Collectors.groupingBy(Note::message, LinkedHashMap::new, Collectors.toList()));
         for (List<Note> notes : kinds.values()) {
             List<List<String>> places = notes.stream()
                     .map(note -> List.of("    " + note.place(), note.path().toString(), note.file()))
                     .toList();
-            int shown = invocation.verbosity() > 0
+            int shown = invocation.verbosity() > 0 || (invocation.has(ROLE) && places.size() <= 3 * SHOWN)
                     ? places.size()
                     : Math.min(places.size(), invocation.has(PLAYBOOK) ? 3 : SHOWN);
             text.append("\n" + notes.get(0).message() + "\n  " + notes.get(0).hint() + "\n");
@@ -228,7 +256,7 @@ final class ImportAnsible {
             }
         }
         if (invocation.has(PLAYBOOK)) {
-            return text + DraftSummary.text(modules, invocation.verbosity() > 0);
+            return text + new DraftSummary(roles).text(invocation.verbosity() > 0);
         }
         return Messages.text("ImportAnsible.next", text + "\n" + Messages.text("ImportAnsible.rolesLeft")) + "\n";
     }

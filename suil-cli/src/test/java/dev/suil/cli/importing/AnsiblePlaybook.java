@@ -67,7 +67,7 @@ final class AnsiblePlaybook implements AutoCloseable {
         Files.writeString(folder.resolve("site.yaml"), site);
         Files.writeString(folder.resolve("hosts"), "[web]\n" + alias + " ansible_host=" + host.address() + "\n");
         Files.writeString(folder.resolve("ansible.cfg"), SETTINGS.formatted(host.identityFile(), host.knownHosts()));
-        ProcessBuilder builder = new ProcessBuilder("ansible-playbook", "site.yaml")
+        ProcessBuilder builder = new ProcessBuilder(ReferenceAnsible.PROGRAM, "site.yaml")
                 .directory(folder.toFile())
                 .redirectInput(Path.of("/dev/null").toFile())
                 .redirectOutput(folder.resolve("output").toFile())

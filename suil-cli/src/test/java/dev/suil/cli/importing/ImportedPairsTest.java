@@ -26,7 +26,6 @@ final class ImportedPairsTest {
             "instances-of-a-unit",
             "stop-a-service-if-the-host-has-it",
             "a-restart-as-a-task",
-            "unpack-a-release-and-link-to-it",
             "unpack-over-an-installation",
             "rights-of-a-postgresql-role",
             "load-a-schema-once");

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Subject.DOCUMENTS)
 @Needs(
         hosts = {"web-01", "web-02", "web-03"},
-        programs = {"ansible-playbook", "/usr/lib/python3/dist-packages/ansible_collections/ansible/posix"},
+        programs = ReferenceAnsible.PROGRAM,
         packages = AnsibleTwins.PACKAGES)
 final class RealNodesAnsiblePairsTest {
 

@@ -9,7 +9,6 @@ import dev.suil.InventoryImport;
 import dev.suil.cli.testing.ExampleSite;
 import dev.suil.cli.testing.RealNodes;
 import dev.suil.cli.testing.SuilCommand;
-import dev.suil.testing.HostNetwork;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
@@ -17,7 +16,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,8 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Subject.DOCUMENTS)
 @Needs(
         hosts = {"web-01", "web-02"},
-        programs = "ansible-playbook",
-        packages = "python3")
+        programs = ReferenceAnsible.PROGRAM,
+        packages = AnsibleTwins.PACKAGES + " python3-debian unzip")
 final class RealNodesImportedRolesTest {
 
     private static final Path PROJECT =
@@ -48,23 +46,39 @@ final class RealNodesImportedRolesTest {
 
     @Test
     void draftBuildsTheSameHostAndLeavesAnsiblesAlone() throws IOException {
-        Path workspace = Files.createDirectories(scratch.resolve("draft"));
-        assertThat(InventoryImport.of(PROJECT.resolve("hosts"))
-                        .withPlaybook(PROJECT.resolve("site.yml"))
-                        .draftInto(workspace)
-                        .modules())
-                .flatMap(ImportedModule::gaps)
-                .isEmpty();
         nodes.shell(ANSIBLE, "DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends python3");
         for (String host : List.of(ANSIBLE, SUIL)) {
             nodes.shell(host, "install -D -m 644 /dev/null /srv/imported/old-seed");
         }
+        compare(PROJECT, STATE);
+    }
 
+    @Test
+    void downloadsAnswersAndGrantsAreAnsibles() throws IOException {
+        Path project = PROJECT.resolveSibling("imported-rules");
+        for (String host : List.of(ANSIBLE, SUIL)) {
+            nodes.resetWith("acl busybox curl postgresql python3-apt python3-debian python3-psycopg2", host);
+            nodes.copy(host, PROJECT.resolveSibling("pairs/before.bash"), "/root/functions");
+            nodes.copy(host, project.resolve("before.bash"), "/root/before");
+            nodes.shell(
+                    host,
+                    "cat /root/functions /root/before >/root/both; bash /root/both >/root/log 2>&1 || ! tail /root/log");
+        }
+        compare(project, Files.readString(project.resolve("state.bash")));
+    }
+
+    private void compare(Path project, String state) throws IOException {
+        Path workspace = Files.createDirectories(scratch.resolve("draft"));
+        assertThat(InventoryImport.of(project.resolve("hosts"))
+                        .withPlaybook(project.resolve("site.yml"))
+                        .draftInto(workspace)
+                        .modules())
+                .flatMap(ImportedModule::gaps)
+                .isEmpty();
         for (String colour : List.of("green", "blue")) {
-            play(colour);
+            play(project, colour);
             site(workspace, SUIL, colour).apply("--all");
-
-            assertThat(nodes.shell(SUIL, STATE)).contains("name = " + colour).isEqualTo(nodes.shell(ANSIBLE, STATE));
+            assertThat(nodes.shell(SUIL, state)).contains("name = " + colour).isEqualTo(nodes.shell(ANSIBLE, state));
             for (String host : List.of(ANSIBLE, SUIL)) {
                 SuilCommand.Result plan = site(workspace, host, colour).suil().line("suil apply --all --dry-run");
                 assertThat(plan.all()).as(host).contains("nothing to do");
@@ -90,30 +104,9 @@ final class RealNodesImportedRolesTest {
         assertThat(nodes.shell(SUIL, "ls /srv")).doesNotContain("early");
     }
 
-    private void play(String colour) {
+    private void play(Path project, String colour) {
         RealNodes.Host host = nodes.host(ANSIBLE);
-        ProcessBuilder ansible = new ProcessBuilder(
-                        "ansible-playbook",
-                        "-i",
-                        "hosts",
-                        "--private-key",
-                        host.identityFile(),
-                        "-e",
-                        "ansible_host=" + host.address() + " colour=" + colour,
-                        "site.yml")
-                .directory(PROJECT.toFile());
-        ansible.environment()
-                .putAll(Map.of(
-                        "HOME",
-                        scratch.toString(),
-                        "LC_ALL",
-                        "C.UTF-8",
-                        "ANSIBLE_PIPELINING",
-                        "1",
-                        "ANSIBLE_SSH_ARGS",
-                        "-F none -o ControlMaster=auto -o ControlPersist=10s -o UserKnownHostsFile="
-                                + host.knownHosts()));
-        HostNetwork.run(ansible);
+        ReferenceAnsible.play(project, scratch, host, "-e", "ansible_host=" + host.address() + " colour=" + colour);
     }
 
     private ExampleSite site(Path workspace, String name, String colour) throws IOException {

@@ -28,6 +28,10 @@ record DraftCheck(Function<Path, List<Problem>> validate) implements AnsibleImpo
     @Override
     public List<Problem> errors(AnsibleImport.Result result, List<OsFacts> systems) throws IOException {
         Map<String, Bytes> files = new TreeMap<>(result.files());
+        // No check reads a large file, and each draft would copy it again.
+        files.replaceAll((path, content) -> content.length() > 1 << 20 && path.matches("(?s)modules/[^/]+/files/.*")
+                ? Bytes.of(content.head())
+                : content);
         files.put(
                 CommonFile.FILE,
                 Bytes.of(NewWorkspace.withLayers(NewWorkspace.common(result.connection()), result.patterns())));

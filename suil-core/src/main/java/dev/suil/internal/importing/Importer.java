@@ -1,15 +1,20 @@
 package dev.suil.internal.importing;
 
 import dev.suil.ImportedInventory;
-import dev.suil.ImportedModule;
 import dev.suil.ImportedProject;
+import dev.suil.ImportedRoles;
+import dev.suil.OpenWorkspace;
 import dev.suil.SuilException;
 import dev.suil.internal.importing.ansible.AnsibleImport;
+import dev.suil.internal.importing.ansible.KnownNodes;
 import dev.suil.internal.importing.ansible.Note;
+import dev.suil.internal.importing.ansible.RoleAddition;
 import dev.suil.internal.importing.ansible.RoleDrafts;
 import dev.suil.internal.importing.ansible.Vault;
 import dev.suil.internal.importing.draft.HostDraft;
 import dev.suil.internal.importing.draft.ModuleDraft;
+import dev.suil.internal.importing.roles.DraftedRoles;
+import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.secret.SecretSyntax;
 import dev.suil.internal.support.problem.Problems;
@@ -42,6 +47,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Runs an import and writes its files: all of them or none. Replaces no file, but can extend {@code common.yaml}. */
@@ -100,18 +106,26 @@ public final class Importer {
     /**
      * The playbooks whose roles an import drafts.
      *
-     * @param systems the operating systems of the hosts; none for the family debian
-     * @param environment for {@code HOME} and Ansible's search paths
-     * @param validate returns the errors of the workspace in a folder
+     * @param open opens the workspace in a folder
      */
-    public record Drafting(
-            List<Path> playbooks,
-            List<String> systems,
-            Map<String, String> environment,
-            Function<Path, List<Problem>> validate) {}
+    public record Drafting(RoleDrafts.Request request, Function<Path, OpenWorkspace> open) {
+
+        List<Problem> errors(Path folder) {
+            return open.apply(folder).check().problems();
+        }
+    }
+
+    private KnownNodes known(Drafting drafting) {
+        return new KnownNodes(
+                workspace,
+                drafting.request().playbooks().isEmpty() || !YamlFiles.exists(workspace, CommonFile.FILE)
+                        ? null
+                        : WorkspaceFacade.layered(drafting.open().apply(workspace))
+                                .data());
+    }
 
     /** Imports an Ansible inventory. Creates the workspace if there is none. */
-    public ImportedProject ansible(
+    public ImportedRoles ansible(
             Path inventory,
             Optional<Path> playbooks,
             Map<String, List<String>> labels,
@@ -128,21 +142,28 @@ public final class Importer {
         List<String> hierarchy = fresh ? List.of() : hierarchy();
         // Older releases imported groups into the label 'group'.
         String rest = hierarchy.contains("groups/{label.group}.yaml") ? "group" : "groups";
-        AnsibleImport.Result result = AnsibleImport.read(
-                new AnsibleImport.Source(
-                        workspace,
-                        fresh,
-                        inventory,
-                        playbooks.or(
-                                () -> drafting.playbooks().stream().findFirst().map(Path::getParent)),
-                        labels,
-                        rest,
-                        new Vault(vaultPasswords, recipients),
-                        fresh ? SecretSyntax.YAML : SecretSyntaxKey.of(workspace),
-                        new RoleDrafts.Request(drafting.playbooks(), drafting.systems(), drafting.environment())),
-                new DraftCheck(drafting.validate()));
+        AnsibleImport.Source source = new AnsibleImport.Source(
+                workspace,
+                fresh,
+                inventory,
+                playbooks.or(() ->
+                        drafting.request().playbooks().stream().findFirst().map(Path::getParent)),
+                labels,
+                rest,
+                new Vault(vaultPasswords, recipients),
+                fresh ? SecretSyntax.YAML : SecretSyntaxKey.of(workspace),
+                drafting.request(),
+                known(drafting));
+        AnsibleImport.Result result = AnsibleImport.read(source, new DraftCheck(drafting::errors));
+
         if (result.roles().isEmpty()) {
             throw Rejections.failed(Messages.text("Importer.noHosts", name), Messages.text("Importer.inventoryHint"));
+        }
+        if (!result.wanted().isEmpty()) {
+            RoleAddition addition = new RoleAddition(source, result, () -> known(drafting));
+            List<String> modules = addition.newModules();
+            List<String> written = addition.write(() -> drafting.errors(workspace));
+            return imported(result, written, addition.notes(), modules::contains);
         }
         String file = YamlFiles.stored(workspace, CommonFile.FILE);
         String before = fresh ? NewWorkspace.common(result.connection()) : TextFiles.read(workspace.resolve(file));
@@ -157,18 +178,20 @@ public final class Importer {
         if (divides) {
             common += "\n# " + Messages.text("CommonSchema.environmentLabel") + "\nenvironment_label: env\n";
         }
-        List<ImportedInventory.Note> notes = result.notes().stream()
+        List<Note> notes = result.notes().stream()
                 .filter(note -> !divides || note.kind() != Note.Kind.ENVIRONMENTS)
-                .map(note -> new ImportedInventory.Note(
-                        note.kind().message(), note.kind().hint(), note.place(), note.path(), note.file()))
                 .toList();
+
         Map<String, Bytes> files = new TreeMap<>(result.files());
         if (fresh) {
             files.put(file, Bytes.of(common));
         } else if (!common.equals(before) && !Files.isWritable(workspace.resolve(file))) {
             throw new AccessDeniedException(file);
         }
-        List<String> written = new ArrayList<>(write(files, result.modules()));
+        List<String> written = new ArrayList<>(write(
+                files,
+                Optional.ofNullable(result.drafted()).map(DraftedRoles::names).orElse(Set.of()),
+                source.known()));
         if (fresh) {
             NewWorkspace.complete(workspace);
             written.add(NewWorkspace.IGNORE);
@@ -176,8 +199,31 @@ public final class Importer {
             Files.writeString(workspace.resolve(file), common);
             written.add(file);
         }
-        return new ImportedProject(
-                new ImportedInventory(written, result.roles(), result.labels(), notes), result.modules());
+        return imported(result, written, notes, module -> true);
+    }
+
+    private static ImportedRoles imported(
+            AnsibleImport.Result result, List<String> written, List<Note> notes, Predicate<String> isNew) {
+        ImportedInventory inventory = new ImportedInventory(
+                written,
+                result.roles(),
+                result.labels(),
+                notes.stream()
+                        .map(note -> new ImportedInventory.Note(
+                                note.kind().message(), note.kind().hint(), note.place(), note.path(), note.file()))
+                        .toList());
+        DraftedRoles roles = result.drafted();
+        return roles == null
+                ? new ImportedRoles(new ImportedProject(inventory, List.of()), List.of(), Set.of(), false)
+                : new ImportedRoles(
+                        new ImportedProject(
+                                inventory,
+                                roles.report().stream()
+                                        .filter(module -> isNew.test(module.name()))
+                                        .toList()),
+                        roles.remaining(),
+                        roles.blocking(),
+                        !result.wanted().isEmpty());
     }
 
     /** Whether the workspace has no nodes, and {@code common} ends as {@code init} wrote it. */
@@ -189,17 +235,17 @@ public final class Importer {
     }
 
     /** Writes the new files. Returns their paths. */
-    private Set<String> write(Map<String, Bytes> files, List<ImportedModule> modules) throws IOException {
+    private Set<String> write(Map<String, Bytes> files, Set<String> modules, KnownNodes known) throws IOException {
         // Keep an existing module with this name instead of creating an empty one.
         files.keySet().removeIf(file -> file.startsWith("modules/vars/") && YamlFiles.exists(workspace, file));
-        List<String> existing = NewFiles.existing(
+        List<String> existing = new ArrayList<>(NewFiles.existing(
                 workspace,
-                Stream.concat(
-                                files.keySet().stream()
-                                        .filter(file -> !file.startsWith("modules/"))
-                                        .map(file -> YamlFiles.stored(workspace, file)),
-                                modules.stream().map(module -> "modules/" + module.name()))
-                        .toList());
+                files.keySet().stream()
+                        .filter(file -> !file.startsWith("modules/"))
+                        .map(file -> YamlFiles.stored(workspace, file))
+                        .toList()));
+        modules.stream().filter(known::has).forEach(module -> existing.add("modules/" + module));
+
         if (!existing.isEmpty()) {
             throw Rejections.failed(
                     Messages.text("Importer.filesExist", String.join(", ", existing)),

@@ -2,11 +2,11 @@ package dev.suil.internal.workspace;
 
 import dev.suil.resource.Bytes;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -51,7 +51,9 @@ public final class NewFiles {
                     throw new FileAlreadyExistsException(entry.getKey());
                 }
                 made.push(file);
-                Files.write(file, entry.getValue().toArray(), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+                try (InputStream content = entry.getValue().open()) {
+                    Files.copy(content, file);
+                }
             }
         } catch (IOException | RuntimeException e) {
             for (Path path : made) {

@@ -1,6 +1,5 @@
 package dev.suil.internal.importing.ansible;
 
-import dev.suil.ImportedModule;
 import dev.suil.OsFacts;
 import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
@@ -10,8 +9,10 @@ import dev.suil.data.Value;
 import dev.suil.data.Written;
 import dev.suil.internal.importing.ansible.Inventory.Group;
 import dev.suil.internal.importing.ansible.Inventory.Host;
+import dev.suil.internal.importing.roles.DraftedRoles;
 import dev.suil.internal.importing.roles.ImportedHost;
 import dev.suil.internal.importing.roles.PlaybookDraft;
+import dev.suil.internal.resolve.RoleDefaults;
 import dev.suil.internal.secret.SecretSyntax;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.CommonFile;
@@ -61,6 +62,7 @@ public final class AnsibleImport {
      * @param vault decrypts the values that Ansible Vault encrypted
      * @param syntax how secrets are written
      * @param roles the playbooks whose roles become modules
+     * @param known the nodes that the workspace has
      */
     public record Source(
             Path workspace,
@@ -71,7 +73,8 @@ public final class AnsibleImport {
             String rest,
             Vault vault,
             SecretSyntax syntax,
-            RoleDrafts.Request roles) {}
+            RoleDrafts.Request roles,
+            KnownNodes known) {}
 
     /** Finds what suil would refuse in an import, on hosts with each of these systems. */
     public interface Check {
@@ -87,6 +90,8 @@ public final class AnsibleImport {
      * @param roles the number of nodes by role
      * @param labels the values by label
      * @param divided whether the label {@code env} stands for separate inventories
+     * @param drafted null without playbooks
+     * @param wanted for an import into a workspace that has the inventory; otherwise empty
      */
     public record Result(
             Map<String, Bytes> files,
@@ -97,7 +102,8 @@ public final class AnsibleImport {
             boolean divided,
             List<Note> notes,
             List<String> nodes,
-            List<ImportedModule> modules) {}
+            @Nullable DraftedRoles drafted,
+            List<RoleAddition.Wanted> wanted) {}
 
     private final Source source;
     private final SourceFiles files;
@@ -118,7 +124,7 @@ public final class AnsibleImport {
     /** Reads the inventory. */
     private AnsibleImport(Source source) {
         this.source = source;
-        this.drafts = DraftData.none(source.syntax());
+        this.drafts = new DraftData(null, List.of(), source.syntax());
         Path folder = Files.isDirectory(source.inventory())
                 ? source.inventory()
                 : Optional.ofNullable(source.inventory().getParent()).orElse(source.inventory());
@@ -177,14 +183,26 @@ public final class AnsibleImport {
                         defaults,
                         files.locked()))
                 .toList();
-        PlaybookDraft draft = RoleDrafts.of(source, project, files, hosts);
+        Map<String, String> nodes = new HashMap<>();
+        names().forEach((host, node) -> nodes.put(host.name(), node));
+        PlaybookDraft draft =
+                RoleDrafts.of(source, project, files, hosts, source.known().forHosts(hosts, nodes));
+        // The whole playbook is checked, also for a single role: that finds the gaps of the remaining ones.
         while (true) {
-            AnsibleImport layers = new AnsibleImport(this, new DraftData(draft.draft(), hosts, source.syntax()));
-            Result result = layers.result();
-            List<Problem> errors = check.errors(result, draft.typicalSystems());
+            DraftedRoles whole = draft.draft();
+            DraftedRoles taken = draft.only(source.roles().roles());
+            taken.requireReadable();
+            List<Problem> errors = check.errors(
+                    new AnsibleImport(this, new DraftData(whole, hosts, source.syntax())).result(),
+                    draft.typicalSystems());
             if (!draft.reject(errors)) {
-                errors.forEach(error -> layers.note(
-                        Note.Kind.INVALID, Objects.requireNonNullElse(error.place(), Origin.file(CommonFile.FILE))));
+                AnsibleImport layers = new AnsibleImport(this, new DraftData(taken, hosts, source.syntax()));
+                layers.result();
+                errors.stream()
+                        .map(error -> Objects.requireNonNullElse(error.place(), Origin.file(CommonFile.FILE)))
+                        .filter(place -> !place.file().startsWith("modules/")
+                                || taken.names().contains(place.file().split("/", -1)[1]))
+                        .forEach(place -> layers.note(Note.Kind.INVALID, place));
                 return layers.written();
             }
         }
@@ -204,7 +222,8 @@ public final class AnsibleImport {
             all.values().putAll(data.ofGroup(defaults, values(inventory.hosts()), all));
             all.values()
                     .putAll(data.ofGroup(
-                            drafts.ofGroup(inventory.hosts(), variables.own(inventory.all())),
+                            drafts.ofGroup(
+                                    inventory.hosts(), variables.own(inventory.all()), DraftData.PlayValues.OF_ALL),
                             values(inventory.hosts()),
                             all));
         }
@@ -215,17 +234,25 @@ public final class AnsibleImport {
                         : new LayerDraft("data/groups/" + name(group) + ".yaml", source.syntax());
                 layer.values()
                         .putAll(data.ofGroup(
-                                drafts.ofGroup(groups.members(group), variables.own(group)),
+                                drafts.ofGroup(
+                                        groups.members(group),
+                                        variables.own(group),
+                                        kind.equals(RolesAndLabels.ROLE)
+                                                ? DraftData.PlayValues.ANY
+                                                : DraftData.PlayValues.NONE),
                                 values(groups.members(group)),
                                 layer));
                 byGroup.put(group, layer);
             }
         }
+        hostsByRole()
+                .forEach((name, members) -> drafts.ofModules(members)
+                        .forEach((path, value) -> role(name).values().put(path, Optional.of(value))));
         names.forEach((host, name) -> byHost.put(host, node(host, name, defaults)));
         shareValues();
         writeLabels();
         byHost.forEach((host, layer) -> {
-            Map<KeyPath, Written> below = drafts.lowest();
+            Map<KeyPath, Written> below = new HashMap<>();
             layers(host).forEach(lower -> lower.tag(below));
             layer.tag(below);
         });
@@ -276,6 +303,7 @@ public final class AnsibleImport {
         Map<KeyPath, Optional<Written>> inherited = new HashMap<>();
         layers(host).forEach(lower -> inherited.putAll(lower.values()));
         Map<KeyPath, Optional<Written>> wanted = data.of(values(host), defaults, layer);
+        drafts.ofModules(host.name()).forEach((path, value) -> wanted.put(path, Optional.of(value)));
         if (!name.equals(host.name())) {
             wanted.putIfAbsent(
                     KeyPath.of(DEPLOYMENT, DeploymentKey.SSH_HOST.key()),
@@ -297,30 +325,27 @@ public final class AnsibleImport {
 
     /** Writes each label into the node's file, or into the role's if the role is a subgroup of all its values. */
     private void writeLabels() {
-        Map<String, Boolean> lists = new TreeMap<>();
-        labels().keySet().forEach(kind -> lists.put(kind, groups.isList(kind)));
+        Set<String> kinds = labels().keySet();
         hostsByRole().forEach((name, members) -> {
             Map<LayerDraft, List<String>> lines = new LinkedHashMap<>();
-            lists.forEach((kind, list) -> {
+            kinds.forEach(kind -> {
                 boolean shared = members.stream()
                         .allMatch(host -> groups.groups(kind, host).equals(groups.groups(kind, members.get(0)))
                                 && groups.groups(kind, host).stream().allMatch(groups.role(host)::isWithin));
                 for (Host host : shared ? members.subList(0, 1) : members) {
-                    String text = groups.groups(kind, host).stream()
-                            .map(group -> YamlScalars.text(name(group)))
-                            .collect(Collectors.joining(", "));
-                    if (!text.isEmpty()) {
+                    if (!groups.groups(kind, host).isEmpty()) {
                         lines.computeIfAbsent(shared ? role(name) : draft(host), layer -> new ArrayList<>())
-                                .add(kind + ": " + (list ? "[" + text + "]" : text));
+                                .add(kind + ": " + label(kind, host));
                     }
                 }
             });
+
             lines.forEach((layer, labels) -> layer.head().add("labels: {" + String.join(", ", labels) + "}"));
         });
     }
 
     private Map<String, List<Host>> hostsByRole() {
-        return byHost.keySet().stream()
+        return inventory.hosts().stream()
                 .collect(Collectors.groupingBy(host -> name(groups.role(host)), TreeMap::new, Collectors.toList()));
     }
 
@@ -332,6 +357,7 @@ public final class AnsibleImport {
                 Optional<Written> value = Objects.requireNonNull(first.values().get(path));
                 if (members.size() > 1
                         && value.isPresent()
+                        && !path.segments().get(0).equals(RoleDefaults.PLAYS)
                         && members.stream()
                                 .allMatch(host -> hasSame(
                                         value.get(), draft(host).values().get(path)))
@@ -433,7 +459,7 @@ public final class AnsibleImport {
     }
 
     private boolean needsModule() {
-        return !drafts.draft().report().isEmpty()
+        return drafts.roles().filter(roles -> !roles.names().isEmpty()).isPresent()
                 || layers().stream().anyMatch(layer -> layer.has(MODULE))
                 || !source.fresh() && all.has(DEPLOYMENT);
     }
@@ -441,19 +467,74 @@ public final class AnsibleImport {
     private void writeModules() {
         List<String> first = needsModule() ? List.of(MODULE) : List.of();
         hostsByRole().forEach((name, members) -> {
-            List<String> common = drafts.commonModules(members);
+            List<String> common = DraftData.common(
+                    members.stream().map(host -> drafts.order(host.name())).toList());
             role(name)
                     .head()
                     .add(
                             0,
-                            DraftData.line(Stream.concat(first.stream(), common.stream())
+                            DraftData.line(Stream.concat(
+                                            first.stream(), common.stream().filter(drafts::isImported))
                                     .toList()));
             for (Host host : members) {
-                List<String> own =
-                        drafts.modules(host).stream().skip(common.size()).toList();
+                List<String> own = drafts.order(host.name()).stream()
+                        .skip(common.size())
+                        .filter(drafts::isImported)
+                        .toList();
                 draft(host).head().addAll(own.isEmpty() ? List.of() : List.of(DraftData.line(own)));
             }
         });
+    }
+
+    /** What each node with an imported role needs, if the workspace has some of the nodes already. */
+    private List<RoleAddition.Wanted> wanted() {
+        List<RoleAddition.Wanted> wanted = new ArrayList<>();
+        Map<Host, String> names = names();
+        DraftedRoles roles = drafts.roles()
+                .filter(any -> source.known().hasAny(names.values()))
+                .orElse(null);
+        if (roles == null) {
+            return wanted;
+        }
+        names.forEach((host, node) -> {
+            Map<KeyPath, Written> own = new LinkedHashMap<>();
+            Stream.concat(layers(host).stream(), Stream.of(draft(host)))
+                    .forEach(layer -> layer.values()
+                            .forEach((path, value) -> own.compute(path, (any, lower) -> value.orElse(null))));
+            Set<String> read = roles.read(host.name());
+            Set<KeyPath> ofHost = draft(host).values().keySet();
+            own.keySet()
+                    .removeIf(path -> !path.segments().get(0).equals(DEPLOYMENT)
+                            && !(path.segments().get(0).equals(MODULE)
+                                    && (read.contains(path.segments().get(1))
+                                            || (ofHost.contains(path)
+                                                    && !source.known().hasAny(List.of(node))))));
+            wanted.add(new RoleAddition.Wanted(
+                    node,
+                    name(groups.role(host)),
+                    groups.kinds().stream()
+                            .filter(kind -> !kind.equals(RolesAndLabels.ROLE)
+                                    && !groups.groups(kind, host).isEmpty())
+                            .collect(Collectors.toMap(
+                                    kind -> kind, kind -> label(kind, host), (one, other) -> one, TreeMap::new)),
+                    drafts.plays(host.name()),
+                    own,
+                    own.keySet().stream()
+                            .filter(path -> Optional.ofNullable(own.get(path))
+                                    .equals(all.values().get(path)))
+                            .collect(Collectors.toSet()),
+                    Set.copyOf(ofHost),
+                    drafts.parameters(host.name())));
+        });
+        return wanted;
+    }
+
+    /** The value of a label as YAML. */
+    private String label(String kind, Host host) {
+        String text = groups.groups(kind, host).stream()
+                .map(group -> YamlScalars.text(name(group)))
+                .collect(Collectors.joining(", "));
+        return groups.isList(kind) ? "[" + text + "]" : text;
     }
 
     private Result written() {
@@ -477,7 +558,8 @@ public final class AnsibleImport {
                 !variables.environments().isEmpty(),
                 data.notes(),
                 List.copyOf(names().values()),
-                drafts.draft().report());
+                drafts.roles().orElse(null),
+                wanted());
     }
 
     private List<String> patterns(Map<String, String> texts) {

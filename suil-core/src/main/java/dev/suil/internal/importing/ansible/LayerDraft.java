@@ -8,6 +8,7 @@ import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Tag;
+import dev.suil.data.Tagged;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
 import dev.suil.internal.secret.SecretSyntax;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -137,7 +139,12 @@ final class LayerDraft {
     /** Renders the whole file. */
     String text() {
         return head.stream().map(line -> line + "\n").collect(Collectors.joining())
-                + text(VariableData.DEPLOYMENT, VariableData.MODULE);
+                + text(Stream.concat(
+                                Stream.of(VariableData.DEPLOYMENT, VariableData.MODULE),
+                                values.keySet().stream()
+                                        .map(path -> path.segments().get(0)))
+                        .distinct()
+                        .toArray(String[]::new));
     }
 
     /** Renders the values under {@code keys}, with a comment that lists the missing secrets. */
@@ -159,12 +166,46 @@ final class LayerDraft {
                 entries.add(entry(path.segments().get(1), value, tag));
             }
         });
-        String line = entries.stream().map(String::strip).collect(Collectors.joining(", ", key + ": {", "}\n"));
+        String line = entries.stream()
+                .map(String::strip)
+                .collect(Collectors.joining(", ", YamlScalars.text(key) + ": {", "}\n"));
         // Lines are added to the deployment of all nodes.
         boolean fits = !(key.equals(VariableData.DEPLOYMENT) && connectionFile.equals(CommonFile.FILE))
                 && line.length() <= WIDTH
                 && entries.stream().map(String::strip).allMatch(SHORT.asMatchPredicate());
-        return entries.isEmpty() ? "" : fits ? line : key + ":\n" + String.join("", entries);
+        return entries.isEmpty() ? "" : fits ? line : YamlScalars.text(key) + ":\n" + String.join("", entries);
+    }
+
+    /** An entry below a top-level key, as a block. */
+    static String block(String name, Written value, SecretSyntax syntax) {
+        LayerDraft layer = new LayerDraft("", syntax);
+        return value instanceof Tagged tagged
+                ? layer.entry(name, Optional.of(tagged.value()), Optional.of(tagged.tag()))
+                : layer.entry(name, Optional.of(value), Optional.empty());
+    }
+
+    /** A value on one line. */
+    static String flow(Written value, SecretSyntax syntax) {
+        Entries<? extends Written> entries = Contents.entries(value);
+        if (value instanceof Tagged tagged) {
+            return tagged.tag() + (" " + flow(tagged.value(), syntax)).replaceFirst("^ !REF", "+REF");
+        } else if (entries != null) {
+            return IntStream.range(0, entries.size())
+                    .mapToObj(i -> flow(Scalar.text(entries.key(i), value.origin()), syntax) + ": "
+                            + flow(entries.value(i), syntax))
+                    .collect(Collectors.joining(", ", "{", "}"));
+        } else if (Contents.isList(value)) {
+            return Contents.items(value).stream()
+                    .map(item -> flow(item, syntax))
+                    .collect(Collectors.joining(", ", "[", "]"));
+        } else if (value instanceof Secret secret && secret.parts().get(0) instanceof Secret.Ciphertext ciphertext) {
+            return syntax.write(ciphertext.bytes());
+        }
+        return value instanceof Scalar text
+                        && text.type() == Scalar.Type.TEXT
+                        && !WORDS.matcher(text.text().replace(' ', '#')).matches()
+                ? YamlScalars.flow("", text.text())
+                : YamlWriter.fragment(value);
     }
 
     private String entry(String name, Optional<Written> value, Optional<Tag> tag) {

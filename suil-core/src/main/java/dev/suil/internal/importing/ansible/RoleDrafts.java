@@ -23,14 +23,21 @@ public final class RoleDrafts {
     /**
      * The playbooks to import.
      *
+     * @param roles those to import; none for all
      * @param systems the operating systems of the hosts; none for the family debian
      * @param environment for {@code HOME} and Ansible's search paths
      */
-    public record Request(List<Path> playbooks, List<String> systems, Map<String, String> environment) {}
+    public record Request(
+            List<Path> playbooks, List<String> roles, List<String> systems, Map<String, String> environment) {}
 
     private RoleDrafts() {}
 
-    static PlaybookDraft of(AnsibleImport.Source source, Project project, SourceFiles files, List<ImportedHost> hosts) {
+    static PlaybookDraft of(
+            AnsibleImport.Source source,
+            Project project,
+            SourceFiles files,
+            List<ImportedHost> hosts,
+            PlaybookDraft.Workspace workspace) {
         Request request = source.roles();
         AnsibleSettings settings = project.configuration();
         List<Path> folders = Stream.concat(
@@ -54,7 +61,8 @@ public final class RoleDrafts {
                 hosts,
                 TargetSystems.named(request.systems()),
                 source.syntax(),
-                settings.mergesMappings());
+                settings.mergesMappings(),
+                workspace);
     }
 
     static ImportedHost host(
@@ -106,7 +114,10 @@ public final class RoleDrafts {
             case NOT_RUN -> Note.Kind.NOT_RUN;
             case OTHER_SYSTEM -> Note.Kind.OTHER_SYSTEM;
             case AS_ROOT -> Note.Kind.AS_ROOT;
-            case EARLY_HANDLER -> Note.Kind.EARLY_HANDLER;
+            case OLDER_ANSIBLE -> Note.Kind.OLDER_ANSIBLE;
+            case CERTIFICATE -> Note.Kind.CERTIFICATE;
+            case ARCHIVE -> Note.Kind.ARCHIVE;
+            case REPEATED_COMMAND -> Note.Kind.REPEATED_COMMAND;
         };
     }
 }

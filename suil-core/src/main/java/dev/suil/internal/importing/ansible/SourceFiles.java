@@ -155,8 +155,9 @@ final class SourceFiles implements ProjectFiles.Parser {
 
     @Override
     public Optional<Value> document(Path file) {
+        int before = problems.list().size();
         Optional<Value> root = read(file);
-        SuilException.throwIfAny(problems.list());
+        SuilException.throwIfAny(problems.list().stream().skip(before).toList());
         return root;
     }
 

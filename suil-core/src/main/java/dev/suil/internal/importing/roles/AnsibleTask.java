@@ -64,6 +64,17 @@ record AnsibleTask(Path file, Origin place, Entries<Value> entries, Map<String, 
         return INHERITED.contains(key) || KEYWORD.matcher(key).matches();
     }
 
+    /** Whether these tasks of {@code rescue} or {@code always} change nothing, and leave a failure as it is. */
+    static boolean onlyReport(List<AnsibleTask> tasks, boolean rescue) {
+        return tasks.stream()
+                        .allMatch(one -> (one.module().matches("debug|fail") && !one.has("when"))
+                                || (rescue
+                                        && one.module().matches("command|shell")
+                                        && one.has("register")
+                                        && Plain.isNo(one.get("changed_when"))))
+                && tasks.stream().anyMatch(one -> one.module().equals("fail")) == rescue;
+    }
+
     @Nullable
     Object get(String key) {
         return values.get(key);

@@ -25,6 +25,9 @@ record CommandRules(Translation task) {
     private static final String READS =
             "\\s*(/\\S+/)?(cat|cut|dpkg (-[lsL]|--list|--status|--print-architecture)|dpkg-query|getent|grep|head|id|ls|lsb_release|nproc|readlink|stat|tail|test|tr|uname|wc|which|systemctl is-\\w+)( [^;&<>`$\n]*)?";
 
+    private static final Pattern WRITES = Pattern.compile(
+            "(?<![<=-])>>?+(?!&|=|\\s*/dev/)|(^|[;&|(\n])\\s*(/\\S+/)?(rm|mv|cp|ln|tee|touch|mkdir|chmod|chown|install|sed -i)\\s");
+
     /** Whether a line has only programs that are known to change nothing. */
     static boolean onlyReads(String line) {
         return !line.contains("$(")
@@ -107,6 +110,15 @@ record CommandRules(Translation task) {
                             || Plain.mayBeYes(task.scope().keywords().get("no_log")),
                     Messages.text("CommandRules.factOptions"));
             Object command = task.fields.getOrDefault("command", "");
+            String written = command instanceof List<?> words
+                    ? words.stream().map(Plain::text).collect(Collectors.joining(" "))
+                    : Plain.text(command);
+            GapException.throwIf(
+                    WRITES.matcher(written.replaceAll(Expressions.STRING, "x")).find(),
+                    Messages.text("CommandRules.writes"));
+            if (!onlyReads(written)) {
+                task.scope().play().draft.remark(PlaybookDraft.Remark.REPEATED_COMMAND, task.task.place());
+            }
             command = task.has("chdir")
                     ? "cd " + Expressions.shellWord(task.text("chdir")) + " && (" + line(command) + ")"
                     : command;

@@ -29,6 +29,11 @@ final class Conditions {
     /** The conditions that a task has inherited and its own, split at each {@code and}. */
     static List<String> all(AnsibleTask task, TaskScope scope) {
         return split(Plain.concat(Plain.list(scope.keywords().get("when")), Plain.list(task.get("when")))).stream()
+                .filter(one -> scope.registered(one.replaceFirst("\\.stat(\\.exists)? is defined$", ""))
+                        .filter(result -> one.endsWith(" is defined")
+                                && one.contains(".stat")
+                                && result.question().containsKey("path"))
+                        .isEmpty())
                 .map(one -> scope.registered(one.replaceFirst("\\.changed$", ""))
                         .filter(result -> one.endsWith(".changed")
                                 && !result.question().isEmpty()
@@ -78,7 +83,7 @@ final class Conditions {
         }
         GapException.throwIf(
                 Samples.texts(template, scope).contains(CompiledTexts.SECRET), Messages.text("Conditions.secret"));
-        Samples.requireSameTypes(Expressions.printed("true if (" + expression + ") else false"), reads, scope);
+        Samples.compare(Expressions.printed("true if (" + expression + ") else false"), reads, scope, task);
         return new Clause(expression, reads, null);
     }
 

@@ -31,6 +31,12 @@ final class DraftItem {
     /** Why it is a gap; empty if it is none. */
     final String reason;
 
+    /** Whether it is a gap that the data of a host reaches. */
+    boolean blocking;
+
+    /** Whether it only makes a missing folder for the next item, so that it is right on any node. */
+    boolean implied;
+
     DraftItem(AnsibleTask task, TaskScope scope, Map<String, Object> fields, String reason) {
         this.task = task;
         this.scope = scope;
@@ -96,6 +102,12 @@ final class DraftItem {
                     .forEach(text -> twice.add("item"));
         }
         GapException.throwIf(!twice.isEmpty(), Messages.text("Translation.twoValues", String.join("', '", twice)));
+    }
+
+    /** Makes it an item that only prepares the next one. */
+    void imply() {
+        implied = true;
+        notified.clear();
     }
 
     void reject(String why) {

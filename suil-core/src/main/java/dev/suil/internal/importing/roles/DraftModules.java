@@ -2,14 +2,14 @@ package dev.suil.internal.importing.roles;
 
 import dev.suil.ImportedModule;
 import dev.suil.data.Origin;
-import dev.suil.data.Value;
+import dev.suil.internal.resolve.RoleDefaults;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Names;
 import dev.suil.internal.yaml.YamlWriter;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Bytes;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -18,89 +18,135 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Names and writes the modules of one draft. Uses of a role share a module if their text is the same. */
+/** Names and writes the modules of one draft. All uses of a role are one module, unless a host runs it twice in two ways. */
 final class DraftModules {
 
     private static final String FOLDER = "modules/";
 
+    /** One use for each play and role, in the order of the playbook. */
     private final List<DraftModule> all;
+
     private final Map<DraftModule, String> names = new HashMap<>();
+    private final Map<String, List<DraftModule>> uses = new LinkedHashMap<>();
+    private final Map<String, DraftModule> merged = new HashMap<>();
     private final Map<String, ModuleText> texts = new LinkedHashMap<>();
-    private final Map<String, DraftModule> firstUses = new LinkedHashMap<>();
 
     DraftModules(List<DraftModule> all) {
         this.all = all;
-        all.forEach(this::name);
-    }
-
-    private String name(DraftModule module) {
-        String known = names.get(module);
-        if (known != null) {
-            return known;
-        }
-        DraftModule later = module.handlersAfter;
-        ModuleText text = new ModuleText(module, later == null ? "" : name(later) + "/");
-        String wanted = module.name.replaceAll("[^A-Za-z0-9_-]+", "-").replaceAll("^-+|-+$", "");
-        String base = Names.isModule(wanted) && !wanted.equals("vars") ? wanted : wanted + "_role";
-        for (int number = 1; ; number++) {
-            String name = number == 1 ? base : base + "-" + number;
-            DraftModule first = firstUses.computeIfAbsent(name, any -> module);
-            if (texts.computeIfAbsent(name, any -> text).text().equals(text.text())
-                    && first.defaults.equals(module.defaults)
-                    && module.files.entrySet().stream()
-                            .allMatch(file ->
-                                    file.getValue().equals(first.files.getOrDefault(file.getKey(), file.getValue())))) {
-                first.files.putAll(module.files);
-                names.put(module, name);
-                return name;
-            }
-        }
-    }
-
-    Map<String, Bytes> files() {
-        Map<String, Bytes> files = new TreeMap<>();
-        texts.forEach((name, text) -> files.put(FOLDER + name + "/module.yaml", Bytes.of(text.text())));
-        firstUses.forEach((name, module) -> {
-            module.files.forEach(
-                    (path, file) -> files.put(FOLDER + name + "/" + path, module.play.draft.files.bytes(file)));
-            Set<String> required = new LinkedHashSet<>(required(module));
-            all.stream().filter(use -> name(use).equals(name)).forEach(use -> required.retainAll(required(use)));
-            if (!required.isEmpty()) {
-                files.put(FOLDER + name + "/requires.yaml", Bytes.of(YamlWriter.write(List.copyOf(required))));
-            }
+        all.forEach(this::choose);
+        all.forEach(ModuleData::inlineAmbiguous);
+        uses.forEach((name, own) -> {
+            DraftModule module = MergedUses.of(own);
+            merged.put(name, module);
+            texts.put(name, new ModuleText(module));
         });
+    }
+
+    /** A text as a part of a name. */
+    static String word(String text) {
+        return text.replaceAll("[^A-Za-z0-9_-]+", "-").replaceAll("^-+|-+$", "");
+    }
+
+    private void choose(DraftModule use) {
+        String wanted = word(use.name);
+        String base = Names.isModule(wanted) && !wanted.equals(RoleDefaults.VARS) && !wanted.equals(RoleDefaults.PLAYS)
+                ? wanted
+                : wanted + "_role";
+        for (int number = 1; !names.containsKey(use); number++) {
+            String name = number == 1 ? base : base + "-" + number;
+            PlaybookDraft.Workspace workspace = use.play.draft.workspace;
+            if (workspace.hasDefaults(name)
+                    && use.description()
+                            .filter(line -> !workspace.says(name, line))
+                            .isPresent()) {
+                continue; // other tasks have this name
+            }
+            List<DraftModule> known = uses.computeIfAbsent(name, any -> new ArrayList<>());
+            if (known.stream().allMatch(other -> fits(other, use))) {
+                known.add(use);
+                names.put(use, name);
+            }
+        }
+    }
+
+    private static boolean fits(DraftModule one, DraftModule other) {
+        boolean apart = one.role != null
+                && one.use.inputs().equals(other.use.inputs())
+                && Collections.disjoint(one.play.names, other.play.names);
+        return Objects.equals(one.role, other.role)
+                && one.files.entrySet().stream()
+                        .allMatch(file ->
+                                file.getValue().equals(other.files.getOrDefault(file.getKey(), file.getValue())))
+                && (apart || work(one).equals(work(other)));
+    }
+
+    /** What a use does on a host. A second run needs no folder that the first has made. */
+    private static List<Object> work(DraftModule use) {
+        ModuleData data = new ModuleData("", List.of(use), Map.of());
+        return List.of(
+                use.items.stream()
+                        .filter(item -> !item.implied)
+                        .map(MergedUses::meaning)
+                        .toList(),
+                use.handlers.values().stream().map(MergedUses::meaning).toList(),
+                use.use.own(),
+                data.given(use, Assignment.Giver.PLAY),
+                data.given(use, Assignment.Giver.DEPENDENT));
+    }
+
+    String name(DraftModule use) {
+        return Objects.requireNonNull(names.get(use));
+    }
+
+    /** The uses of each module. */
+    Map<String, List<DraftModule>> uses() {
+        return uses;
+    }
+
+    List<DraftModule> all() {
+        return all;
+    }
+
+    /** The modules that each use of a module depends on. */
+    Set<String> required(String name) {
+        List<DraftModule> own = uses.getOrDefault(name, List.of());
+        Set<String> required =
+                own.get(0).requires.stream().map(this::name).collect(Collectors.toCollection(LinkedHashSet::new));
+        own.forEach(
+                use -> required.retainAll(use.requires.stream().map(this::name).toList()));
+        return required;
+    }
+
+    /** Its files without its data, by their path in the workspace. */
+    Map<String, Bytes> files(String name) {
+        DraftModule module = Objects.requireNonNull(merged.get(name));
+        Map<String, Bytes> files = new TreeMap<>();
+        files.put(FOLDER + name + "/module.yaml", Bytes.of(text(name).text()));
+        module.files.forEach(
+                (path, file) -> files.put(FOLDER + name + "/" + path, module.play.draft.files.bytes(file)));
+        files.put(
+                FOLDER + name + "/requires.yaml",
+                Bytes.of(YamlWriter.write(Plain.concat(List.of(RoleDefaults.VARS), required(name)))));
         return files;
     }
 
-    private List<String> required(DraftModule module) {
-        return module.requires.stream().map(this::name).toList();
+    ModuleText text(String name) {
+        return Objects.requireNonNull(texts.get(name));
     }
 
-    Map<String, Map<String, Value>> defaults(SharedVariables shared) {
-        Map<String, Map<String, Value>> defaults = new LinkedHashMap<>();
-        firstUses.forEach((name, module) -> defaults.put(name, shared.values(module.defaults)));
-        return defaults;
+    /** Each gap with whether it is blocking. */
+    Map<ImportedModule.Gap, Boolean> gaps(String name) {
+        return text(name).gaps(FOLDER + name + "/module.yaml");
     }
 
-    Map<String, List<String>> byHost() {
-        Map<String, List<String>> modules = new HashMap<>();
-        all.forEach(module -> module.play.names.forEach(
-                host -> modules.computeIfAbsent(host, any -> new ArrayList<>()).add(name(module))));
-        modules.replaceAll((host, own) -> own.stream().distinct().toList());
-        return modules;
-    }
-
-    List<ImportedModule> report() {
-        List<ImportedModule> report = new ArrayList<>();
-        texts.forEach((name, text) -> report.add(new ImportedModule(
+    ImportedModule report(String name) {
+        return new ImportedModule(
                 name,
-                Objects.requireNonNull(firstUses.get(name)).tasks.size(),
-                text.gaps(FOLDER + name + "/module.yaml"))));
-        List<String> order = all.stream().map(this::name).toList();
-        report.sort(Comparator.comparingInt(module -> order.indexOf(module.name())));
-        return report;
+                Objects.requireNonNull(merged.get(name)).tasks.size(),
+                List.copyOf(gaps(name).keySet()));
     }
 
     /** The items at the place of an error. One in a template has its item as the second place. */

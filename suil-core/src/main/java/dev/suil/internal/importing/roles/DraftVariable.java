@@ -13,8 +13,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param value what the module writes for it. A computed value reads its own name from the data
  * @param reads the variables that the value needs, each after those that it needs itself
+ * @param input where the data gets it from; null if it does not read the data. It is no part of the meaning
  */
-record DraftVariable(String name, Kind kind, Object value, List<DraftVariable> reads) {
+record DraftVariable(
+        String name,
+        Kind kind,
+        Object value,
+        List<DraftVariable> reads,
+        @Nullable DataInput input) {
+
+    DraftVariable(String name, Kind kind, Object value, List<DraftVariable> reads) {
+        this(name, kind, value, reads, null);
+    }
 
     enum Kind {
         /** In the data of each node. */
@@ -33,6 +43,10 @@ record DraftVariable(String name, Kind kind, Object value, List<DraftVariable> r
 
     boolean isData() {
         return kind == Kind.DATA || kind == Kind.OPTIONAL || kind == Kind.MISSING;
+    }
+
+    DraftVariable from(@Nullable DataInput other) {
+        return new DraftVariable(name, kind, value, reads, other);
     }
 
     List<DraftVariable> withReads() {
@@ -62,9 +76,11 @@ record DraftVariable(String name, Kind kind, Object value, List<DraftVariable> r
 
     // The reads of each read are in the list too, so a deep comparison would take exponential time.
     private List<Object> outline() {
-        return withReads().stream()
-                .<Object>map(one -> List.of(one.name, one.kind, one.value))
-                .toList();
+        return (isData() ? List.of(this) : withReads())
+                .stream()
+                        .filter(one -> !one.isData() || one.name.equals(name) || one.kind == Kind.MISSING)
+                        .<Object>map(one -> List.of(one.name, one.kind, one.value))
+                        .toList();
     }
 
     @Override

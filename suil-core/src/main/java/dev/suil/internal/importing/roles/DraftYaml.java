@@ -37,7 +37,7 @@ record DraftYaml(SecretSyntax syntax) {
         return lines;
     }
 
-    private String flow(Object value) {
+    String flow(Object value) {
         if (value instanceof Map) {
             return Plain.map(value).entrySet().stream()
                     .map(entry -> flow(entry.getKey()) + ": " + flow(entry.getValue()))
@@ -71,6 +71,10 @@ record DraftYaml(SecretSyntax syntax) {
 
     /** Any text as a comment on one line. */
     static String comment(String indent, String text) {
-        return (indent + "# " + text.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", " ")).stripTrailing();
+        return (indent + "# " + printable(text)).stripTrailing();
+    }
+
+    static String printable(String text) {
+        return text.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", " ");
     }
 }

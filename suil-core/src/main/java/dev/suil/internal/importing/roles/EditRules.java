@@ -16,6 +16,9 @@ record EditRules(Translation task) {
         files.mode("mode");
         String path = files.path(task.take(task.type()));
         Map<String, Object> attributes = task.takeAll("owner", "group", "mode");
+        if (task.rule.name().equals("ini_file")) {
+            option();
+        }
         task.fields.remove("after", "EOF");
         task.fields.remove("before", "EOF");
         if (task.fields.remove("after", "BOF")) {
@@ -25,7 +28,9 @@ record EditRules(Translation task) {
         if (rewrites) {
             replacement();
         }
-        Stream.of("match", "after", "before").filter(task::has).forEach(field -> pattern(field, !rewrites));
+        Stream.of("match", "after", "before")
+                .filter(field -> task.has(field) && !task.rule.name().equals("ini_file"))
+                .forEach(field -> pattern(field, !rewrites));
         if (task.type().equals("line") && !rewrites) {
             line();
         } else if (task.type().equals("block") && !Boolean.TRUE.equals(task.fields.get("absent"))) {
@@ -38,6 +43,30 @@ record EditRules(Translation task) {
         if (!attributes.isEmpty()) {
             task.refuse(Boolean.TRUE.equals(task.fields.get("absent")), Messages.text("EditRules.removalWithMode"));
             task.add("file", path, attributes);
+        }
+    }
+
+    /** Turns an option of an INI file into the fields of {@code lineinfile}. Ansible also takes the place of a comment with it. */
+    private void option() {
+        String option = task.take("option");
+        Object value = task.fields.remove("value");
+        Map<String, Object> flags = task.takeAll("no_extra_spaces", "modify_inactive_option");
+        Object absent = task.fields.get("absent");
+        task.refuse(
+                option.isEmpty()
+                        || task.samples(task.text("section")).contains("")
+                        || (value == null && !Boolean.TRUE.equals(absent))
+                        || Expressions.isComputed(flags),
+                Messages.text("EditRules.noOption"));
+        String comment = Plain.isNo(flags.get("modify_inactive_option")) || Boolean.TRUE.equals(absent)
+                ? ""
+                : absent == null
+                        ? "[#;]?"
+                        : Expressions.printed("'' if " + Expressions.operand(Expressions.of(absent)) + " else '[#;]?'");
+        task.fields.put("match", "^" + comment + "[[:blank:]]*" + PosixPatterns.literal(option) + "[[:blank:]]*(=|$)");
+        if (value != null) {
+            String text = value instanceof Boolean flag ? (flag ? "True" : "False") : Plain.text(value);
+            task.fields.put("text", option + (Plain.isYes(flags.get("no_extra_spaces")) ? "=" : " = ") + text);
         }
     }
 
@@ -109,8 +138,24 @@ record EditRules(Translation task) {
             task.fields.keySet().retainAll(Set.of("marker", "validate"));
             task.fields.put("absent", true);
         }
-        task.refuse(
-                Expressions.isComputed(content) && task.samples(content).contains(""),
-                Messages.text("EditRules.emptyBlock"));
+        if (content instanceof String text && mayBeEmpty(text)) {
+            // A variable holds the text, because only a whole expression can be tested.
+            String empty = "not "
+                    + (Expressions.whole(text).isPresent()
+                            ? Expressions.operand(Expressions.of(text))
+                            : task.variable("block_content", text));
+            task.fields.computeIfPresent(
+                    "content", (key, own) -> Expressions.whole(text).isPresent() ? own : "{{ block_content }}");
+            task.fields.merge(
+                    "absent", Expressions.printed(empty), (own, any) -> Expressions.applied(own, "or " + empty));
+        }
+    }
+
+    /** Whether all text of a template is printed by expressions, or stands inside statements. */
+    private static boolean mayBeEmpty(String text) {
+        return Expressions.isComputed(text)
+                && !text.startsWith("{% include")
+                && (Expressions.TAG.matcher(text).replaceAll("").isEmpty()
+                        || text.strip().matches("(?s)\\{%.*%}"));
     }
 }

@@ -44,6 +44,12 @@ final class Expressions {
         return "{{ " + expression + " }}";
     }
 
+    /** The text without white space in its tags, for a comparison. */
+    static String compact(String text) {
+        return TAG.matcher(text)
+                .replaceAll(tag -> Matcher.quoteReplacement(tag.group().replaceAll("\\s", "")));
+    }
+
     /** The expression of a string that has nothing else. */
     static Optional<String> whole(Object value) {
         Matcher tag = TAG.matcher(value instanceof String text ? text : "");
@@ -115,6 +121,11 @@ final class Expressions {
             outline = outline.replaceAll("[(\\[][^()\\[\\]]*[)\\]]", "x");
         }
         return outline.replaceAll("\\s*\\|\\s*", ".").matches("[\\w.]+") ? expression : "(" + expression + ")";
+    }
+
+    /** The expression, in brackets if a key or an index after it would apply only to a part of it. */
+    static String atom(String expression) {
+        return expression.replaceAll(STRING, "").contains("|") ? "(" + expression + ")" : operand(expression);
     }
 
     /** A template that applies {@code rest}, such as {@code | basename}, to a value. */

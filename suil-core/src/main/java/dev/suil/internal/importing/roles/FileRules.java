@@ -75,21 +75,18 @@ record FileRules(Translation task) {
                 : path;
     }
 
-    /** Ansible takes a number without a leading zero as decimal. One from an expression becomes decimal digits, read as octal. */
+    /** Ansible takes a number without a leading zero as decimal. Before 2.19, it read the digits of a computed one as octal. */
     void mode(String field) {
         Object mode = task.fields.get(field);
         if (mode instanceof Scalar number) {
             GapException.throwIf(!number.text().startsWith("0"), decimal(number));
             task.fields.put(field, number.text());
         } else if (mode != null && Expressions.whole(mode).isPresent()) {
-            Samples.of(mode, task.scope())
-                    .forEach(one -> GapException.throwIf(
-                            one instanceof Number
-                                    && one.toString().startsWith("0")
-                                            != Expressions.whole(mode)
-                                                    .orElseThrow()
-                                                    .matches("\\w+"),
-                            decimal(one)));
+            for (Object one : Samples.of(mode, task.scope())) {
+                GapException.throwIf(one instanceof Number && !one.toString().startsWith("0"), decimal(one));
+                task.noteOlderAnsible(one instanceof Number
+                        && !Expressions.whole(mode).orElseThrow().matches("\\w+"));
+            }
         }
     }
 
@@ -110,6 +107,7 @@ record FileRules(Translation task) {
                 .forEach(word -> states.add(word.group()));
         task.refuse(states.isEmpty() || states.contains(""), Messages.text("Translation.computedState"));
         states.add("absent");
+        task.requireState(state, states, false);
         Map<String, Object> fields = new LinkedHashMap<>(task.fields);
         for (String one : states) {
             task.fields.putAll(fields);
@@ -138,24 +136,24 @@ record FileRules(Translation task) {
                 GapException.throwIf(
                         state.equals("touch")
                                 && times.get(0).isEmpty()
+                                && !isOnlyIfMissing(path)
                                 && !Plain.isNo(task.task.get("changed_when"))
-                                && !isOnlyIfMissing(path),
+                                && task.scope().keywords().containsKey("notify"),
                         Messages.text("FileRules.touch"));
                 task.refuse(
                         !state.equals("touch")
                                 && (attributes.isEmpty()
                                         || !task.keywords().optional().equals(false)),
                         Messages.text("FileRules.mayBeMissing"));
-                GapException.throwIf(
-                        state.isEmpty()
-                                && !all(
-                                        path,
-                                        one -> known().files.contains(one) || one.matches(".*[^/]\\.(?!d$)[a-z]+")),
-                        Messages.text("FileRules.kind"));
+                GapException.throwIf(state.isEmpty() && !all(path, this::isFile), Messages.text("FileRules.kind"));
                 remember(task.add("file", path, attributes, condition));
             }
             default -> throw task.unsupported("'state: " + state + "'");
         }
+    }
+
+    private boolean isFile(String path) {
+        return known().files.contains(path) || path.matches(".*[^/]\\.(?!d$)[a-z]+");
     }
 
     /** Takes the condition that the task's own path does not exist. */
@@ -188,7 +186,7 @@ record FileRules(Translation task) {
                 .limit(installOptions(attributes).isEmpty() ? 0 : missing)
                 .toList();
         for (int i = parents.size() - 1; i >= 0; i--) {
-            install(parents.get(i), attributes, condition).notified.clear();
+            install(parents.get(i), attributes, condition).imply();
         }
     }
 
@@ -239,7 +237,7 @@ record FileRules(Translation task) {
     /** Adds the folder that Ansible would create, unless the host has it. */
     void ensureFolder(String path, Map<String, Object> attributes) {
         if (!all(path, known()::isFolder)) {
-            createMissing(path, attributes).notified.clear();
+            createMissing(path, attributes).imply();
         }
     }
 
@@ -254,7 +252,11 @@ record FileRules(Translation task) {
         } else if (!attributes.isEmpty()) {
             boolean folder = all(path(target), known()::isFolder);
             GapException.throwIf(
-                    !folder && !all(target, known().files::contains), Messages.text("FileRules.linkOwner"));
+                    !folder
+                            && !all(
+                                    target,
+                                    one -> known().files.contains(one) || one.matches("/.*\\.(conf|load|ini|service)")),
+                    Messages.text("FileRules.linkOwner"));
             task.add(folder ? "directory" : "file", path(target), attributes, condition);
         }
         task.add("link", path, fields, condition);
@@ -283,6 +285,8 @@ record FileRules(Translation task) {
                     any(source, one -> one.endsWith("/") || known().isFolder(one)) || !task.has("mode"),
                     Messages.text("FileRules.remoteFolder"));
             task.fields.put("url", "file://" + path(task.take("source")));
+        } else if (task.has("template") && task.sources.isOnlyBytes(source)) {
+            task.fields.put("source", task.sources.copyAsFile(task.take("template")));
         } else if (task.has(field)) {
             task.fields.put(
                     field,
@@ -293,18 +297,17 @@ record FileRules(Translation task) {
                     Samples.of(content, task.scope()).stream()
                             .anyMatch(one -> one instanceof Map || one instanceof List || one instanceof Boolean),
                     Messages.text("FileRules.json"));
-            // Up to 2.18, Ansible keeps the type of such a variable, and so loses the line break.
-            if (content instanceof String text && text.matches("\\{\\{\\s*\\w+\\s*}}\n")) {
-                List<Object> values = Samples.of(text.strip(), task.scope());
-                task.fields.put(
-                        "content",
-                        !values.isEmpty()
-                                        && values.stream()
-                                                .allMatch(one -> one instanceof Number || one instanceof Boolean)
-                                ? text.strip()
-                                : text);
+            // Before 2.19, Ansible reads the text as a Python value: it loses the line break after a number, and
+            // rewrites JSON.
+            if (content instanceof String text && Expressions.isComputed(text)) {
+                task.noteOlderAnsible(Samples.of(text.strip(), task.scope()).stream()
+                        .anyMatch(one -> one instanceof String json
+                                ? json.matches("(?s)(\\{\\s*['\"].*}|\\[\\s*['\"{\\d].*])")
+                                        && !text.matches("(?s).*\\|\\s*(to_\\w+|string)\\b.*")
+                                : text.matches("\\{\\{\\s*\\w+\\s*}}\n")));
             }
         }
+
         if (isOnlyIfMissing(destination)) {
             task.fields.put("force", false);
         }
@@ -317,7 +320,10 @@ record FileRules(Translation task) {
         String path = destination;
         if (slash || any(destination, isFolder)) {
             task.refuse(
-                    source.isEmpty() || field.equals("url") || !(slash || all(destination, isFolder)),
+                    source.isEmpty()
+                            // The server can give another name, which Ansible takes.
+                            || (field.equals("url") && !all(source, one -> one.matches("[^?#]*/[^/?#]+\\.\\w+")))
+                            || !(slash || all(destination, isFolder)),
                     Messages.text("FileRules.folderAsDest"));
             path = destination + "/" + basename(source);
             ensureFolder(slash ? destination : "/", ofFolder);
@@ -328,12 +334,21 @@ record FileRules(Translation task) {
         remember(task.add("file", path, task.fields));
     }
 
+    /** suil has no way to skip the check of a certificate. A download that needs one fails. */
+    void certificates() {
+        if (task.samples(task.take("validate_certs")).stream().anyMatch(Plain::isNo)) {
+            task.remark(PlaybookDraft.Remark.CERTIFICATE);
+        }
+    }
+
     private void download() {
+        certificates();
         if (task.has("sha256sum")) {
             task.fields.put("checksum", "sha256:" + task.take("sha256sum"));
         }
+        task.fields.remove("checksum", "");
         GapException.throwIf(
-                Plain.mayBeYes(task.fields.remove("force")) && !task.has("checksum"),
+                task.samples(task.take("force")).stream().anyMatch(Plain::isYes) && !task.has("checksum"),
                 Messages.text("FileRules.forcedDownload"));
     }
 
@@ -359,6 +374,7 @@ record FileRules(Translation task) {
                         .anyMatch(item -> path.equals(item.fields.get("directory"))
                                 && item.fields.entrySet().containsAll(attributes.entrySet()))) {
             folder(path, fields);
+            emptyFolders(path, attributes);
             return;
         }
         // A 'directory' would give them to the destination too, so each of its entries becomes an item.
@@ -374,6 +390,17 @@ record FileRules(Translation task) {
             Map<String, Object> item = Plain.fields("source", copied + own);
             (entry.endsWith("/") ? fields : ofFiles).forEach(item::putIfAbsent);
             task.add(entry.endsWith("/") ? "directory" : "file", path.replaceFirst("/$", "") + own, item);
+        }
+        emptyFolders(path, attributes);
+    }
+
+    private void emptyFolders(String path, Map<String, Object> attributes) {
+        for (String empty : task.sources.emptyFolders) {
+            String folder = path.replaceFirst("/$", "");
+            for (String name : empty.split("/", -1)) {
+                folder += "/" + Expressions.escaped(name);
+                task.add("directory", folder, attributes);
+            }
         }
     }
 }

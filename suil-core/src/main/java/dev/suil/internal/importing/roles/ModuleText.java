@@ -5,6 +5,7 @@ import dev.suil.data.Origin;
 import dev.suil.internal.importing.roles.DraftVariable.Kind;
 import dev.suil.internal.yaml.YamlWriter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,7 +24,6 @@ final class ModuleText {
 
     private final DraftModule module;
     private final DraftYaml yaml;
-    private final String handlerPrefix;
     private final List<String> lines = new ArrayList<>();
 
     /** For each line, the items that an error in it is about. */
@@ -31,13 +31,16 @@ final class ModuleText {
 
     private final Set<List<Origin>> commented = new HashSet<>();
 
-    /** @param handlerPrefix the module that has its handlers, with a slash; empty for itself */
-    ModuleText(DraftModule module, String handlerPrefix) {
+    ModuleText(DraftModule module) {
         this.module = module;
-        this.handlerPrefix = handlerPrefix;
+
         this.yaml = new DraftYaml(module.play.draft.syntax);
         ModuleVariables variables = new ModuleVariables(module);
-        add(List.of("templates: jinja"), List.of());
+        add(module.description().stream().toList(), List.of());
+        add(List.of("templates: jinja", "defer_handlers: yes"), List.of());
+        if (!module.handlerOrder.isEmpty()) {
+            add(yaml.lines("handler_order:", module.handlerOrder), List.of());
+        }
         if (module.dependsOnSystem) {
             add(yaml.lines("supports:", module.play.draft.systems.supports()), List.of());
         }
@@ -61,12 +64,17 @@ final class ModuleText {
         return line >= 1 && line <= owners.size() ? owners.get(line - 1) : List.of();
     }
 
-    List<ImportedModule.Gap> gaps(String file) {
-        return module.items.stream()
+    /** Each gap with whether it is blocking. Those that are come first. */
+    Map<ImportedModule.Gap, Boolean> gaps(String file) {
+        Map<ImportedModule.Gap, Boolean> gaps = new LinkedHashMap<>();
+        module.items.stream()
                 .filter(DraftItem::isGap)
-                .map(gap -> new ImportedModule.Gap(
-                        gap.task.place(), gap.reason, new Origin(file, owners.indexOf(List.of(gap)) + 1, 1)))
-                .toList();
+                .sorted(Comparator.comparing(gap -> !gap.blocking))
+                .forEach(gap -> gaps.put(
+                        new ImportedModule.Gap(
+                                gap.task.place(), gap.reason, new Origin(file, owners.indexOf(List.of(gap)) + 1, 1)),
+                        gap.blocking));
+        return gaps;
     }
 
     private void add(List<String> more, List<DraftItem> about) {
@@ -209,17 +217,11 @@ final class ModuleText {
         return run.stream().allMatch(item -> Objects.equals(first, clause(item, depth))) ? first : null;
     }
 
-    private Map<String, Object> fields(DraftItem item) {
+    private static Map<String, Object> fields(DraftItem item) {
         Map<String, Object> fields = new LinkedHashMap<>(item.fields);
         fields.replaceAll(
                 (key, value) -> value instanceof Boolean flag ? new YamlWriter.AsWritten(flag ? "yes" : "no") : value);
-        fields.computeIfPresent("notify", (key, all) -> {
-            List<String> names = Plain.list(all).stream()
-                    .map(one -> ((PlayHandlers.Action) one).notification(handlerPrefix))
-                    .distinct()
-                    .toList();
-            return names.size() == 1 ? names.get(0) : names;
-        });
+
         return fields;
     }
 }

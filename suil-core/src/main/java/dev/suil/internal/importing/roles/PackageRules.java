@@ -3,23 +3,28 @@ package dev.suil.internal.importing.roles;
 import dev.suil.internal.support.text.Messages;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** Translates the tasks for packages and their sources. */
+/** Translates the tasks for packages. */
 record PackageRules(Translation task) {
 
+    /** The start of a script that downloads a file into {@code $folder}. */
+    static final String DOWNLOAD =
+            "set -e; folder=$(mktemp -d); trap 'rm -r \"$folder\"' EXIT\n/usr/lib/apt/apt-helper download-file ";
+
     void apply() {
-        switch (task.rule.name()) {
-            case "apt_repository" -> repository();
-            case "apt_key" -> key();
-            default -> packages();
+        if (task.rule.name().equals("debconf")) {
+            answer();
+        } else {
+            packages();
         }
     }
 
     /** suil updates the index only when it needs it. So an update reaches the later packages of the play. */
-    private void updateIndex(Map<String, Object> update) {
+    void updateIndex(Map<String, Object> update) {
         if (!update.isEmpty()) {
             Map<String, Object> later = task.scope().play().indexUpdate;
             later.clear();
@@ -45,7 +50,9 @@ record PackageRules(Translation task) {
                             : task.module.updatesIndex ? earlier : byRole.getOrDefault(task.module.name, Map.of()));
         }
         String upgrade = task.take("upgrade");
-        if ((!upgrade.isEmpty() && !Plain.isNo(upgrade))
+        if (task.has("deb")) {
+            file(task.take("deb"));
+        } else if ((!upgrade.isEmpty() && !Plain.isNo(upgrade))
                 || (task.text("package").equals("*") && task.has("latest"))) {
             task.refuse(Expressions.isComputed(upgrade) || task.has("default_release"), "'upgrade'");
             task.add("upgrade", "all", task.takeAll("update_cache", "cache_valid_time", "autoremove"));
@@ -53,15 +60,71 @@ record PackageRules(Translation task) {
             task.refuse(!task.has("absent") && Plain.mayBeYes(task.fields.remove("autoremove")), "'autoremove'");
             named();
         } else if (Plain.mayBeYes(task.fields.get("autoremove"))) {
-            task.refuse(
-                    !task.task.module().equals("apt") || Expressions.isComputed(task.text("autoremove")),
-                    "'autoremove'");
+            task.refuse(!task.task.module().equals("apt"), "'autoremove'");
             task.add(
                     "command",
                     "DEBIAN_FRONTEND=noninteractive apt-get -y autoremove"
                             + (Plain.isYes(task.task.parameters().get("purge")) ? " --purge" : ""),
-                    Map.of("only_if", "apt-get -s autoremove | grep -q ^Remv"));
+                    Map.of("only_if", "apt-get -s autoremove | grep -q ^Remv"),
+                    Expressions.whole(task.text("autoremove"))
+                            .map(flag -> Expressions.operand(flag) + " | bool")
+                            .stream()
+                            .toArray(String[]::new));
         }
+    }
+
+    /** A {@code package} with a {@code url} needs the name and a checksum. Like Ansible, this asks the file in each run. */
+    private void file(String source) {
+        task.refuse(task.has("package") || task.has("absent") || task.has("default_release"), "'deb'");
+        List<String> today = task.samples(source);
+        boolean remote = source.contains("://") || today.stream().anyMatch(one -> one.contains("://"));
+        task.refuse(remote && !today.stream().allMatch(one -> one.contains("://")), "'deb'");
+        String start = remote
+                ? DOWNLOAD + Expressions.shellWord(source) + " \"$folder/p.deb\"\ndeb=$folder/p.deb\n"
+                : "deb=$(realpath -- " + Expressions.shellWord(source) + ")\n";
+        String recommends = Plain.isNo(task.fields.get("install_recommends")) ? " --no-install-recommends" : "";
+        task.add(
+                "command",
+                start + (task.has("update_cache") || task.has("cache_valid_time") ? "apt-get update\n" : "")
+                        + "DEBIAN_FRONTEND=noninteractive apt-get -y -o Dpkg::Options::=--force-confold install"
+                        + recommends + " \"$deb\"\n",
+                Plain.fields(
+                        "name",
+                        "install " + source,
+                        "unless",
+                        start
+                                + "is=$(dpkg-query -W -f '${db:Status-Status} ${Version}' \"$(dpkg-deb -f \"$deb\" Package)\")\n"
+                                + "test \"$is\" = \"installed $(dpkg-deb -f \"$deb\" Version)\"\n"));
+    }
+
+    /** The {@code debconf} of a {@code package} counts only at its installation. Ansible sets an answer at any time. */
+    private void answer() {
+        Object value = task.fields.getOrDefault("value", "");
+        task.refuse(
+                !task.has("question")
+                        || task.samples(task.text("vtype")).contains("password")
+                        || Samples.of(value, task.scope()).stream().anyMatch(one -> one instanceof List),
+                Messages.text("PackageRules.answer"));
+        String type = task.text("vtype");
+        String text = Expressions.isComputed(List.of(value, type))
+                ? Expressions.applied(
+                        value,
+                        "| string | lower if " + Expressions.operand(Expressions.of(type)) + " == 'boolean' else "
+                                + Expressions.operand(Expressions.of(value)))
+                : type.equals("boolean") ? Plain.text(value).toLowerCase(Locale.ROOT) : Plain.text(value);
+        String question = task.text("question");
+        task.add(
+                "command",
+                "debconf-set-selections",
+                Plain.fields(
+                        "name",
+                        "answer " + question,
+                        "stdin",
+                        String.join(" ", task.text("command"), question, type, text) + "\n",
+                        "unless",
+                        "debconf-show " + Expressions.shellWord(task.text("command"))
+                                + " | sed 's/^..//; s/:$/: /' | grep -qxF -- "
+                                + Expressions.shellWord(question + ": " + text)));
     }
 
     private void named() {
@@ -86,51 +149,5 @@ record PackageRules(Translation task) {
         if (!plain.isEmpty()) {
             task.add("package", plain.size() == 1 ? plain.get(0) : plain, task.fields);
         }
-    }
-
-    /** The line that Ansible writes, in the file that it chooses. A {@code repository} would be a second source. */
-    private void repository() {
-        String line = Expressions.withoutTags(
-                        task.text("text"), text -> List.of(text.strip().replaceAll("\\s+", " ")))
-                .get(0);
-        List<String> lines = task.samples(line);
-        List<String> names = lines.stream()
-                .map(one -> one.replaceAll("\\[[^]]+]|\\w+://", "")
-                        .replaceFirst("^\\S+\\s+(\\S*@)?(\\S+).*", "$2")
-                        .replaceAll("[^a-zA-Z0-9]+", " ")
-                        .strip()
-                        .replace(' ', '_'))
-                .distinct()
-                .toList();
-        task.refuse(
-                lines.stream().anyMatch(one -> !one.matches("deb(-src)?( [^\\s#]+)+"))
-                        || (!task.has("line") && names.size() != 1),
-                Messages.text("PackageRules.source"));
-        String path = "/etc/apt/sources.list.d/" + (task.has("line") ? task.text("line") : names.get(0)) + ".list";
-        task.add("line", path, Plain.fields("text", line, "create", true));
-        new FileRules(task).mode("mode");
-        if (!task.text("mode").matches("|0?644")) {
-            task.add("file", path, task.takeAll("mode"));
-        }
-        updateIndex(Plain.isNo(task.fields.get("update_cache")) ? Map.of() : Map.of("update_cache", true));
-    }
-
-    /** Like Ansible, it downloads the key in each run if the task does not give its ID. */
-    private void key() {
-        task.refuse(!task.has("command"), Messages.text("PackageRules.keyWithoutUrl"));
-        String tool =
-                "apt-key" + (task.has("keyring") ? " --keyring " + Expressions.shellWord(task.text("keyring")) : "");
-        String fetch =
-                "set -e; folder=$(mktemp -d); trap 'rm -r \"$folder\"' EXIT\n/usr/lib/apt/apt-helper download-file "
-                        + Expressions.shellWord(task.text("command")) + " \"$folder/key\"\n";
-        String known = task.has("id")
-                ? tool + " adv --list-keys " + Expressions.shellWord(task.text("id"))
-                : fetch
-                        + "id=$(gpg --homedir \"$folder\" --show-keys --with-colons \"$folder/key\" | grep -m1 ^fpr | cut -d: -f10)\n"
-                        + tool + " adv --list-keys \"0x$id\"\n";
-        task.add(
-                "command",
-                fetch + tool + " add \"$folder/key\"\n",
-                Plain.fields("name", "trust " + task.text("command"), "unless", known));
     }
 }

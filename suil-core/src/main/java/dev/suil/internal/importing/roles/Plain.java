@@ -7,6 +7,7 @@ import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.support.text.Messages;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -113,6 +114,27 @@ final class Plain {
             return items.stream().map(item -> mapStrings(item, change)).toList();
         }
         return value instanceof String text ? change.apply(text) : value;
+    }
+
+    /** A copy with the values that Ansible gives to numbers such as {@code 0755} and {@code 22:30}. */
+    static Object asAnsibleReads(Object value) {
+        if (value instanceof Map) {
+            Map<String, Object> copy = map(value);
+            copy.replaceAll((key, one) -> asAnsibleReads(one));
+            return copy;
+        } else if (value instanceof List<?> items) {
+            return items.stream().map(Plain::asAnsibleReads).toList();
+        } else if (value instanceof Scalar number
+                && number.type() == Scalar.Type.INTEGER
+                && number.text().matches("0[0-7]+|\\d+(:\\d+)+")) {
+            BigInteger read = Stream.of(number.text().split(":", -1))
+                    .map(part -> new BigInteger(part, number.text().contains(":") ? 10 : 8))
+                    .reduce(
+                            BigInteger.ZERO,
+                            (high, low) -> high.multiply(BigInteger.valueOf(60)).add(low));
+            return new Scalar(Scalar.Type.INTEGER, read.toString(), number.origin());
+        }
+        return value;
     }
 
     static <T> List<T> concat(Collection<? extends T> first, Collection<? extends T> second) {

@@ -1,23 +1,25 @@
 package dev.suil.internal.importing.roles;
 
+import dev.suil.SuilException;
 import dev.suil.data.Value;
 import dev.suil.internal.support.text.Messages;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * Gives the handlers of a play to the modules that notify them. Ansible runs them at the end of the play, and suil at the
- * end of a module. So they move to a later module if that one notifies them too, or writes files that concern them.
+ * Gives each module of a play its own copy of the handlers that it notifies. They are deferred, so they run at the end of the
+ * play, and a handler that several modules have runs once.
  */
 final class PlayHandlers {
 
@@ -31,16 +33,21 @@ final class PlayHandlers {
      *
      * @param name in {@code notify}
      * @param condition empty for none
-     * @param definition its command, which a built-in handler needs only to keep its place in the order
+     * @param definition its command, which a built-in handler needs only for its variables
      */
     record Action(String name, String condition, boolean builtIn, DraftItem definition) {
 
-        String notification(String prefix) {
-            return condition.isEmpty() || (!builtIn && prefix.isEmpty())
-                    ? prefix + name
-                    : Expressions.printed(Expressions.of(prefix + name) + " if " + condition + " else ''");
+        /** @param chosen the condition under which an item names the handler; empty if it always does */
+        String notification(String chosen) {
+            String all = Expressions.all(Stream.of(chosen, builtIn ? condition : "")
+                    .filter(one -> !one.isEmpty())
+                    .toList());
+            return all.isEmpty() ? name : Expressions.printed(Expressions.of(name) + " if " + all + " else ''");
         }
     }
+
+    /** The items that stand for a task which runs if others have changed something. */
+    private final Map<DraftItem, Handler> points = new HashMap<>();
 
     private final List<Handler> defined = new ArrayList<>();
 
@@ -50,18 +57,37 @@ final class PlayHandlers {
 
     /** A later definition replaces an earlier one from the same place. */
     void define(List<Value> handlers, Path file, TaskScope around) {
+        define(handlers, file, around, List.of());
+    }
+
+    /** @param conditions those of the blocks around them */
+    private void define(List<Value> handlers, Path file, TaskScope around, List<Object> conditions) {
         for (Value value : handlers) {
             AnsibleTask task = AnsibleTask.of(value, file, around.files());
             TaskScope scope = around.withClauses(List.of())
-                    .withKeyword("when", List.of())
+                    .withKeyword("when", conditions)
                     .withKeyword("notify", List.of())
                     .inheriting(task.values())
                     .with(Assignment.all(Plain.map(task.get("vars")), Assignment.Level.TASK));
-            if (task.module().equals("import_tasks") && !task.has("when") && !task.has("listen")) {
+            if (task.has("block")
+                    && !task.has("always")
+                    && (!task.has("rescue")
+                            || AnsibleTask.onlyReport(
+                                    ProjectFiles.items(task.entries().get("rescue")).stream()
+                                            .map(one -> AnsibleTask.of(one, file, around.files()))
+                                            .toList(),
+                                    true))) {
+                define(
+                        ProjectFiles.items(task.entries().get("block")),
+                        file,
+                        scope,
+                        Plain.concat(conditions, Plain.list(task.get("when"))));
+                continue;
+            } else if (task.module().equals("import_tasks") && !task.has("when") && !task.has("listen")) {
                 Plain.strings(task.parameters())
                         .flatMap(name ->
                                 around.files().find(List.of(ProjectFiles.folder(file)), name, task.place()).stream())
-                        .forEach(other -> define(around.files().items(other), other, scope.through(task)));
+                        .forEach(other -> define(around.files().items(other), other, scope.through(task), conditions));
                 continue;
             }
             List<String> topics = Plain.strings(task.get("listen")).toList();
@@ -108,93 +134,143 @@ final class PlayHandlers {
         if (task.has("register")) {
             scope.play().assigned.add(Registered.opaque(task, causes));
         }
-        DraftItem flush = flush(task, scope);
-        module.items.add(flush);
-        module.lastChecks.add(() -> keepPlace(
-                flush,
-                causes,
-                module,
-                actions.stream().allMatch(one -> one.definition.fields.containsValue(HandlerRules.RELOAD_UNITS))));
+        // suil reloads systemd by itself.
+        if (!actions.stream().allMatch(one -> one.definition.fields.containsValue(HandlerRules.RELOAD_UNITS))) {
+            GapException.throwIf(
+                    module.items.stream()
+                            .dropWhile(item -> !causes.contains(item))
+                            .anyMatch(item -> item.type().equals(FLUSH) && !points.containsKey(item)),
+                    Messages.text("PlayHandlers.flush"));
+            DraftItem point = flush(task, scope);
+            module.items.add(point);
+            points.put(point, handler);
+        }
         return true;
     }
 
-    /** Such a handler must run where its task stood, but no other handler may run there. */
-    private void keepPlace(DraftItem flush, List<DraftItem> causes, DraftModule module, boolean reloadsUnits) {
-        int at = module.items.indexOf(flush);
-        List<DraftItem> since = List.copyOf(module.items.subList(module.items.indexOf(causes.get(0)), at));
-        if (reloadsUnits
-                || at == module.items.size() - 1
-                || module.items.get(at + 1).type().equals(FLUSH)) {
-            module.items.remove(at);
-        } else if (module.items.subList(0, at).stream()
-                .flatMap(item -> notified(item).stream())
-                .anyMatch(one -> !one.name.isEmpty())) {
-            flush.reject(Messages.text("PlayHandlers.flush"));
+    /**
+     * The positions of the handlers that an item starts, with those that they notify. Each has the condition under which the
+     * item names it; empty if it always does.
+     */
+    private Map<Integer, String> notified(DraftItem item) {
+        Map<Integer, String> found = new TreeMap<>();
+        List<Map.Entry<String, String>> names = new ArrayList<>();
+        item.notified.forEach(name -> names.add(Map.entry(name, "")));
+        for (int i = 0; i < names.size(); i++) {
+            Map<Integer, String> own = named(names.get(i).getKey(), item);
+            if (own.isEmpty()) {
+                item.reject(Messages.text("PlayHandlers.unknown", names.get(i).getKey()));
+            }
+            String around = names.get(i).getValue();
+            own.forEach((at, chosen) -> {
+                Handler handler = defined.get(at);
+                String condition = around.isEmpty() ? chosen : around;
+                if (!found.containsKey(at) && !Plain.isNo(handler.task.get("changed_when"))) {
+                    Plain.strings(handler.scope.keywords().get("notify"))
+                            .forEach(next -> names.add(Map.entry(next, condition)));
+                }
+                found.merge(
+                        at, condition, (one, other) -> one.isEmpty() || other.isEmpty() ? "" : one + " or " + other);
+            });
         }
-        if (!reloadsUnits && since.stream().anyMatch(item -> item.type().equals(FLUSH))) {
-            flush.reject(Messages.text("PlayHandlers.flush"));
-        }
+        return found;
     }
 
-    /** The handlers that an item starts, with those that they notify, in the order of their definition. */
-    private List<Handler> notified(DraftItem item) {
-        Set<Integer> found = new TreeSet<>();
-        List<String> names = new ArrayList<>(item.notified);
-        for (int i = 0; i < names.size(); i++) {
-            String name = names.get(i);
-            int last = defined.stream().map(Handler::name).toList().lastIndexOf(name);
-            List<Integer> own = IntStream.range(0, defined.size())
-                    .filter(at -> at == last || defined.get(at).topics.contains(name))
-                    .boxed()
-                    .toList();
-            if (own.isEmpty()) {
-                item.reject(Messages.text("PlayHandlers.unknown", name));
+    /** The handlers that a name in {@code notify} can stand for. Of several with one name, the last counts. */
+    private Map<Integer, String> named(String name, DraftItem item) {
+        Map<Integer, String> found = new TreeMap<>();
+        Map<String, Integer> byName = new LinkedHashMap<>();
+        for (int at = 0; at < defined.size(); at++) {
+            Handler handler = defined.get(at);
+            byName.put(Expressions.compact(handler.name), at);
+            if (handler.topics.contains(name)) {
+                found.put(at, "");
             }
-            own.stream()
-                    .filter(found::add)
-                    .map(defined::get)
-                    .filter(one -> !Plain.isNo(one.task.get("changed_when")))
-                    .forEach(one ->
-                            Plain.strings(one.scope.keywords().get("notify")).forEach(names::add));
         }
-        return found.stream().map(defined::get).toList();
+        Optional.ofNullable(byName.get(Expressions.compact(name))).ifPresent(at -> found.put(at, ""));
+        if (!found.isEmpty()) {
+            return found;
+        }
+        try {
+            List<String> today = Samples.texts(name, item.scope);
+            Pattern form = Pattern.compile(Stream.of(Expressions.TAG.split(name, -1))
+                    .map(Pattern::quote)
+                    .collect(Collectors.joining(".*")));
+            for (int at : byName.values()) {
+                Handler handler = defined.get(at);
+                boolean near = handler.scope
+                        .folders()
+                        .get(0)
+                        .equals(item.scope.folders().get(0));
+                for (String own : Plain.concat(
+                        List.of(handler.name), handler.topics.subList(0, Math.max(0, handler.topics.size() - 1)))) {
+                    if (!own.isEmpty()
+                            && (!Collections.disjoint(today, names(own, handler))
+                                    || (near && form.matcher(own).matches()))) {
+                        item.reads.addAll(DraftVariable.complete(item.scope.reads(List.of(name, own))));
+                        found.put(at, Expressions.of(own) + " in " + Expressions.of(List.of(name)) + " | flatten");
+                    }
+                }
+            }
+        } catch (GapException e) {
+            item.reject(e.reason());
+        }
+        return found;
+    }
+
+    private static List<String> names(String name, Handler handler) {
+        try {
+            return Samples.texts(name, handler.scope);
+        } catch (GapException e) {
+            return List.of(); // Ansible skips a handler whose name has no value
+        }
     }
 
     /** Writes the handlers of modules between which Ansible runs none by itself. */
     void place(List<DraftModule> modules) {
-        for (int i = 0; i < modules.size(); i++) {
-            DraftModule module = modules.get(i);
-            List<DraftItem> items = List.copyOf(module.items);
-            List<Handler> named =
-                    items.stream().flatMap(item -> notified(item).stream()).toList();
-            List<Integer> order = named.stream().map(this::position).distinct().toList();
+        HandlerSequence sequence = new HandlerSequence();
+        for (DraftModule module : modules) {
+            Map<DraftItem, Map<Integer, String>> notifying = new LinkedHashMap<>();
+            List.copyOf(module.items).forEach(item -> notifying.put(item, notified(item)));
             Map<Integer, List<Action>> actions = new TreeMap<>();
-            order.forEach(at -> actions.put(at, actionsOrGap(defined.get(at), module)));
-            boolean waits = items.stream().noneMatch(item -> item.type().equals(FLUSH));
-            DraftModule owner = waits ? owner(actions, modules.subList(i, modules.size())) : module;
-            module.handlersAfter = owner == module ? null : owner;
-            // Built-in handlers run in the order in which changes name them.
-            boolean ordered = isOrderKept(items, actions);
-            actions.replaceAll((at, own) -> own.stream()
-                    .map(action ->
-                            action.builtIn && (ordered || action.name.equals("reboot")) ? action : add(action, owner))
+            notifying.values().forEach(own -> own.keySet().forEach(at -> actions.put(at, List.of())));
+            actions.replaceAll((at, none) -> actionsOrGap(
+                            defined.get(at),
+                            module,
+                            notifying.keySet().stream()
+                                    .filter(item -> notifying
+                                            .getOrDefault(item, Map.of())
+                                            .containsKey(at))
+                                    .toList())
+                    .stream()
+                    .map(action -> action.builtIn ? action : add(action, module))
                     .toList());
-            for (DraftItem item : items) {
-                List<Action> own = notified(item).stream()
-                        .flatMap(one -> actions.getOrDefault(position(one), List.of()).stream())
-                        .toList();
-                if (!own.isEmpty()) {
-                    item.fields.put("notify", own);
-                    own.stream()
-                            .filter(one -> one.builtIn || (owner != module && !one.condition.isEmpty()))
-                            .forEach(one -> item.reads.addAll(one.definition.reads));
-                    DraftVariable.ambiguous(item.allReads())
-                            .forEach(name -> item.reject(Messages.text("Translation.twoValues", name)));
-                }
-            }
-            if (waits && !actions.isEmpty() && owner != modules.get(modules.size() - 1)) {
-                module.play.draft.remark(PlaybookDraft.Remark.EARLY_HANDLER, module.play.source.place());
-            }
+            notifying.forEach((item, own) -> {
+                Map<Action, String> chosen = new LinkedHashMap<>();
+                own.forEach((at, condition) ->
+                        actions.getOrDefault(at, List.of()).forEach(one -> chosen.put(one, condition)));
+                write(item, "notify", chosen);
+                own.keySet().forEach(at -> sequence.add(module, item, at, actions.getOrDefault(at, List.of())));
+                Map<Action, String> here = new LinkedHashMap<>();
+                actions.getOrDefault(points.containsKey(item) ? position(points.get(item)) : -1, List.of())
+                        .forEach(one -> here.put(new Action(one.name, "", one.builtIn, one.definition), ""));
+                write(item, "only", here);
+            });
+            module.items.removeIf(item -> points.containsKey(item) && !item.fields.containsKey("only"));
+        }
+        sequence.state();
+    }
+
+    private static void write(DraftItem item, String field, Map<Action, String> actions) {
+        List<String> names = actions.entrySet().stream()
+                .map(one -> one.getKey().notification(one.getValue()))
+                .distinct()
+                .toList();
+        if (!names.isEmpty()) {
+            item.fields.put(field, names.size() == 1 ? names.get(0) : names);
+            actions.keySet().stream().filter(Action::builtIn).forEach(one -> item.reads.addAll(one.definition.reads));
+            DraftVariable.ambiguous(item.allReads())
+                    .forEach(name -> item.reject(Messages.text("Translation.twoValues", name)));
         }
     }
 
@@ -205,24 +281,7 @@ final class PlayHandlers {
                 .indexOf(DraftItem.key(handler.task, handler.scope));
     }
 
-    /** Whether each command and each built-in handler are named in the order of their definition. */
-    private boolean isOrderKept(List<DraftItem> items, Map<Integer, List<Action>> actions) {
-        List<List<Integer>> lists = items.stream()
-                .map(item -> notified(item).stream().map(this::position).toList())
-                .toList();
-        List<Integer> named = lists.stream().flatMap(List::stream).toList();
-        Map<Boolean, List<Integer>> builtIn = actions.keySet().stream()
-                .filter(at -> !defined.get(at).name.isEmpty()
-                        && actions.getOrDefault(at, List.of()).stream()
-                                .noneMatch(one -> one.definition.fields.containsValue(HandlerRules.RELOAD_UNITS)))
-                .collect(Collectors.partitioningBy(
-                        at -> actions.getOrDefault(at, List.of()).stream().anyMatch(Action::builtIn)));
-        return builtIn.getOrDefault(true, List.of()).stream()
-                .allMatch(one -> builtIn.getOrDefault(false, List.of()).stream()
-                        .allMatch(other -> named.lastIndexOf(Math.min(one, other)) < named.indexOf(Math.max(one, other))
-                                || lists.stream().anyMatch(list -> list.contains(one) && list.contains(other))));
-    }
-
+    /** In all uses of a role, a name stands for one command. */
     private static Action add(Action action, DraftModule module) {
         String base = Expressions.TAG
                 .matcher(action.name)
@@ -231,79 +290,54 @@ final class PlayHandlers {
                 .strip();
         for (int number = 1; ; number++) {
             String name = number == 1 && !base.isEmpty() ? base : (base + " " + number).strip();
-            if (module.handlers
-                    .computeIfAbsent(name, any -> action.definition)
-                    .fields
+            if (module.use
+                    .inputs()
+                    .handlers
+                    .computeIfAbsent(name, any -> action.definition.fields)
                     .equals(action.definition.fields)) {
+                module.handlers.putIfAbsent(name, action.definition);
                 return new Action(name, action.condition, false, action.definition);
             }
         }
     }
 
-    /** The last of {@code modules} that must come before these handlers of the first. */
-    private DraftModule owner(Map<Integer, List<Action>> actions, List<DraftModule> modules) {
-        DraftModule first = modules.get(0);
-        DraftModule owner = first;
-        List<Action> all = actions.values().stream().flatMap(List::stream).toList();
-        List<String> subjects =
-                all.stream().flatMap(one -> one.definition.subjects.stream()).toList();
-        String texts = all.isEmpty()
-                ? ""
-                : subjects + " "
-                        + first.items.stream()
-                                .filter(item -> !item.notified.isEmpty())
-                                .map(item -> item.fields.get("content"))
-                                .toList()
-                        + first.files.entrySet().stream()
-                                .filter(file -> file.getKey().startsWith(SourceCopies.TEMPLATES))
-                                .map(file -> first.play.draft.files.text(file.getValue()))
-                                .toList();
-        for (DraftModule later : modules.subList(1, modules.size())) {
-            for (DraftItem item : later.items) {
-                List<Action> again = notified(item).stream()
-                        .flatMap(one -> actions.getOrDefault(position(one), List.of()).stream())
-                        .toList();
-                Predicate<String> concerns = path -> path.startsWith("/")
-                        && !new KnownPaths().isFolder(path)
-                        && (texts.contains(path)
-                                || (!new KnownPaths().isFolder(KnownPaths.parent(path))
-                                        && subjects.stream().anyMatch(one -> one.contains(KnownPaths.parent(path))))
-                                || (again.isEmpty()
-                                        && all.stream()
-                                                .filter(Action::builtIn)
-                                                .flatMap(one -> one.definition.subjects.stream())
-                                                .anyMatch(service -> path.contains("/" + service))));
-                if (again.stream()
-                                .anyMatch(one ->
-                                        !one.builtIn && !one.definition.fields.containsValue(HandlerRules.RELOAD_UNITS))
-                        || (item.type().matches("file|link|line|block|replace")
-                                && item.subjects.stream().anyMatch(concerns))) {
-                    owner = later;
-                } else if (item.type().equals(FLUSH)) {
-                    return owner;
-                }
-            }
-        }
-        return owner;
-    }
-
-    private List<Action> actionsOrGap(Handler handler, DraftModule module) {
+    /** A gap keeps the conditions that all {@code notifying} items have. */
+    private static List<Action> actionsOrGap(Handler handler, DraftModule module, List<DraftItem> notifying) {
         module.tasks.add(handler.task.place());
+        if (!handler.name.isEmpty()) {
+            module.notified
+                    .computeIfAbsent(handler.scope.folders().get(0), any -> new TreeSet<>())
+                    .add(handler.name);
+        }
+        String reason;
         try {
             return actions(handler, module);
         } catch (GapException e) {
-            module.gap(handler.task, handler.scope, Messages.text("PlayHandlers.gap", e.reason()));
-            return List.of(new Action(
-                    handler.name,
-                    "",
-                    false,
-                    new DraftItem(handler.task, handler.scope, Plain.fields("command", "false"), "")));
+            reason = e.reason();
+        } catch (SuilException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            reason = Messages.text("TaskWalk.failed", e);
         }
+        TaskScope first = notifying.get(0).scope;
+        List<Clause> common = first.clauses().stream()
+                .filter(clause ->
+                        notifying.stream().allMatch(item -> item.scope.clauses().contains(clause)))
+                .toList();
+        module.gap(
+                handler.task,
+                handler.scope.in(module.use).withClauses(common),
+                Messages.text("PlayHandlers.gap", reason));
+        return List.of(new Action(
+                handler.name,
+                "",
+                false,
+                new DraftItem(handler.task, handler.scope, Plain.fields("command", "false"), "")));
     }
 
     private static List<Action> actions(Handler handler, DraftModule module) {
         module.play.draft.requireAccepted(handler.task, handler.scope);
-        return new HandlerRules(handler.task, handler.name.isEmpty() ? handler.scope : handler.scope.now(), module)
-                .actions();
+        TaskScope scope = handler.name.isEmpty() ? handler.scope : handler.scope.now();
+        return new HandlerRules(handler.task, scope.in(module.use), module).actions();
     }
 }

@@ -40,11 +40,23 @@ final class PlayState {
     /** The fields with which later packages get the index that Ansible has updated. */
     final Map<String, Object> indexUpdate = new LinkedHashMap<>();
 
+    /** How its own tasks get their values. */
+    final RoleInputs inputs;
+
+    /** Its name in the data. */
+    final String name;
+
+    /** The name of the part that is being drafted. Ansible runs the handlers after each of the three parts. */
+    String part;
+
     private final List<DraftModule> earlier = new ArrayList<>();
     private final Map<String, InInventory> inventory = new HashMap<>();
     private final int inherited;
 
-    PlayState(PlaybookDraft draft, AnsibleTask source, List<ImportedHost> hosts, List<PlayState> before) {
+    PlayState(PlaybookDraft draft, AnsibleTask source, String name, List<ImportedHost> hosts, List<PlayState> before) {
+        this.name = name;
+        this.part = name;
+        this.inputs = draft.inputs(List.of(name));
         this.draft = draft;
         this.source = source;
         this.hosts = hosts;
@@ -75,19 +87,19 @@ final class PlayState {
         return Plain.concat(earlier, modules).stream().flatMap(module -> module.items.stream());
     }
 
-    InInventory inInventory(String name) {
-        return inventory.computeIfAbsent(name, any -> {
+    InInventory inInventory(String variable) {
+        return inventory.computeIfAbsent(variable, any -> {
             Set<Object> plain = new LinkedHashSet<>();
             Set<Object> computed = new LinkedHashSet<>();
             for (ImportedHost host : hosts) {
-                Stream.ofNullable(host.variables().get(name))
+                Stream.ofNullable(host.variables().get(variable))
                         .map(draft.files::plain)
-                        .forEach(value -> (host.computed().contains(name) ? computed : plain).add(value));
+                        .forEach(value -> (host.computed().contains(variable) ? computed : plain).add(value));
             }
             return new InInventory(
                     List.copyOf(plain),
                     List.copyOf(computed),
-                    hosts.stream().allMatch(host -> host.variables().containsKey(name)));
+                    hosts.stream().allMatch(host -> host.variables().containsKey(variable)));
         });
     }
 }

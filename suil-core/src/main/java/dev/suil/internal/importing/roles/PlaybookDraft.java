@@ -1,12 +1,10 @@
 package dev.suil.internal.importing.roles;
 
-import dev.suil.ImportedModule;
 import dev.suil.OsFacts;
 import dev.suil.data.Origin;
 import dev.suil.data.Value;
 import dev.suil.internal.secret.SecretSyntax;
 import dev.suil.problem.Problem;
-import dev.suil.resource.Bytes;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,33 +27,39 @@ public final class PlaybookDraft {
         NOT_RUN,
         OTHER_SYSTEM,
         AS_ROOT,
-        EARLY_HANDLER
+        OLDER_ANSIBLE,
+        REPEATED_COMMAND,
+        CERTIFICATE,
+        ARCHIVE
     }
 
-    /**
-     * One draft.
-     *
-     * @param files by their path in the workspace
-     * @param defaults the role defaults of each module that reads the data
-     * @param modules the modules of each host, in order
-     * @param overrides each host's variables from plays and role parameters
-     * @param read the variables that tasks read
-     */
-    public record Result(
-            Map<String, Bytes> files,
-            Map<String, Map<String, Value>> defaults,
-            Map<String, List<String>> modules,
-            Map<String, Map<String, Value>> overrides,
-            Set<String> read,
-            List<ImportedModule> report,
-            Map<Remark, Set<Origin>> remarks) {}
+    /** What the workspace has before the import. */
+    public interface Workspace {
+
+        /** Whether it has a module of this name. */
+        boolean has(String module);
+
+        /** Whether that module has the defaults of a role. */
+        boolean hasDefaults(String module);
+
+        /** Whether its {@code module.yaml} has this text. */
+        boolean says(String module, String text);
+
+        /** The modules of each play of a host, as an earlier import has found them. */
+        Map<String, List<String>> plays(String host);
+
+        /** Whether {@code vars} of a host can stand for this variable of a play. */
+        boolean allows(String host, String name, Value value);
+    }
+
+    final Workspace workspace;
 
     final ProjectFiles files;
     final TargetSystems systems;
     final List<ImportedHost> hosts;
     final SecretSyntax syntax;
     final CompiledTexts texts = new CompiledTexts();
-    final SharedVariables shared = new SharedVariables();
+    final SharedVariables shared;
 
     /** Whether the project has {@code hash_behaviour = merge}. */
     final boolean mergesMappings;
@@ -67,6 +71,7 @@ public final class PlaybookDraft {
     final Map<String, Map<String, Object>> indexUpdates = new HashMap<>();
 
     private final List<Path> playbooks;
+    private final Map<List<Object>, RoleInputs> inputs = new HashMap<>();
     private final Map<List<Origin>, String> rejected = new HashMap<>();
     private final Map<List<Origin>, Integer> validConditions = new HashMap<>();
     private final Map<Remark, Set<Origin>> remarks = new TreeMap<>();
@@ -78,7 +83,10 @@ public final class PlaybookDraft {
             List<ImportedHost> hosts,
             TargetSystems systems,
             SecretSyntax syntax,
-            boolean mergesMappings) {
+            boolean mergesMappings,
+            Workspace workspace) {
+        this.workspace = workspace;
+        this.shared = new SharedVariables(workspace);
         this.mergesMappings = mergesMappings;
         this.playbooks = playbooks;
         this.files = files;
@@ -87,29 +95,47 @@ public final class PlaybookDraft {
         this.syntax = syntax;
     }
 
-    /** @throws SuilException if a file is invalid, includes itself, or is outside the project */
-    public Result draft() {
+    /**
+     * Drafts all roles.
+     *
+     * @throws SuilException if a file is invalid, includes itself, or is outside the project
+     */
+    public DraftedRoles draft() {
         for (boolean settled = false; !settled; ) {
             Map<List<Origin>, String> before = Map.copyOf(rejected);
             int updates = indexUpdates.size();
+            int known = learned();
             remarks.clear();
+            inputs.values().forEach(one -> one.handlers.clear());
             modules = new DraftModules(new Plays(this).read(playbooks));
-            if (shared.update()) {
+            if (shared.update() || known != learned()) {
                 rejected.keySet().retainAll(before.keySet()); // their cause may be gone
             } else {
                 settled = rejected.size() == before.size() && updates == indexUpdates.size();
             }
         }
-        Map<String, Map<String, Value>> overrides = new HashMap<>();
-        hosts.forEach(host -> overrides.put(host.name(), shared.overrides(host.name())));
-        return new Result(
-                modules.files(),
-                modules.defaults(shared),
-                modules.byHost(),
-                overrides,
-                shared.namesRead(),
-                modules.report(),
-                remarks);
+        return only(List.of());
+    }
+
+    /**
+     * These roles of the last draft, with their dependencies; all for none.
+     *
+     * @throws SuilException if no play runs one of them
+     */
+    public DraftedRoles only(List<String> roles) {
+        return new DraftedRoles(this, modules, roles);
+    }
+
+    private int learned() {
+        return inputs.values().stream().mapToInt(RoleInputs::size).sum();
+    }
+
+    RoleInputs inputs(List<Object> key) {
+        return inputs.computeIfAbsent(key, any -> new RoleInputs());
+    }
+
+    Map<Remark, Set<Origin>> remarks() {
+        return remarks;
     }
 
     /** The systems on which to check a draft. */

@@ -1,6 +1,7 @@
 package dev.suil.internal.importing.roles;
 
 import dev.suil.data.Entries;
+import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
@@ -10,10 +11,15 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.template.TemplateException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -93,19 +99,22 @@ final class Plays {
             draft.remark(PlaybookDraft.Remark.NO_HOSTS, source.place());
             return;
         }
-        PlayState play = new PlayState(draft, source, hosts, plays);
-        plays.add(play);
-        String name = (source.has("name")
+        String title = (source.has("name")
                         ? source.text("name")
-                        : String.join(" ", Plain.strings(source.get("hosts")).toList()) + " tasks")
-                .toLowerCase(Locale.ROOT);
+                        : String.join(" ", Plain.strings(source.get("hosts")).toList()))
+                .toLowerCase(Locale.ROOT)
+                .replaceFirst("(?s)^(.{20,40})\\s.{10,}", "$1")
+                .replaceFirst("(?s)^(.{60}).*", "$1");
+        PlayState play = new PlayState(draft, source, name(title, source, hosts), hosts, plays);
+        plays.add(play);
         Roles roles = new Roles(play);
-        TaskWalk own = new TaskWalk(
-                roles, name.replaceFirst("(?s)^(.{20,40})\\s.{10,}", "$1").replaceFirst("(?s)^(.{60}).*", "$1"), null);
+        TaskWalk own = new TaskWalk(roles, title + (source.has("name") ? "" : " tasks"), null);
+
         Map<String, Object> keywords = new HashMap<>(source.values());
         keywords.computeIfAbsent("remote_user", key -> source.get("user"));
         TaskScope scope = new TaskScope(
                         play,
+                        new ModuleUse(play.inputs, play.name, false),
                         List.of(ProjectFiles.folder(source.file())),
                         List.of(),
                         Map.of(),
@@ -113,6 +122,7 @@ final class Plays {
                         List.of())
                 .inheriting(keywords);
         scope = variables(source, scope.with(login(scope)), own);
+        scope = scope.with(AnsibleFacts.of(scope, TaskUser.isRoot(scope)));
         if (source.entries().get("remote_user") instanceof Scalar user) {
             draft.shared.offer(
                     List.of(new Assignment("ansible_ssh_user", Level.PLAY, user.text(), user, null)),
@@ -120,7 +130,8 @@ final class Plays {
                             .filter(host -> host.setting("", "ansible_user", "ansible_ssh_user")
                                     .isEmpty())
                             .map(ImportedHost::name)
-                            .collect(Collectors.toSet()));
+                            .collect(Collectors.toSet()),
+                    isForAll(source));
         }
         for (AnsibleTask outer : Plain.concat(imports, List.of(source))) {
             if (Conditions.isNeverRun(outer, draft)) {
@@ -143,6 +154,43 @@ final class Plays {
         }
         sections(source, scope, roles, own);
         lockedFiles(scope);
+    }
+
+    private static boolean isForAll(AnsibleTask play) {
+        return Plain.strings(play.get("hosts")).allMatch(pattern -> pattern.matches("all|\\*"));
+    }
+
+    /** The play keeps the name that an earlier import gave it, although it may have lost roles since. */
+    private String name(String title, AnsibleTask source, List<ImportedHost> hosts) {
+        String file = ProjectFiles.name(source.file()).replaceFirst("\\.\\w+$", "");
+        String base = DraftModules.word("play " + (file.equals(title) ? file : file + " " + title))
+                .replaceFirst("^play-", "");
+        List<String> roles = ProjectFiles.items(source.entries().get("roles")).stream()
+                .map(entry -> entry instanceof Mapping named
+                        ? Plain.text(named.entries().get(named.entries().has("role") ? "role" : "name"))
+                        : Plain.text(entry))
+                .map(role -> DraftModules.word(role.replaceFirst("^.*/(?=.)|^\\w+\\.\\w+\\.", "")))
+                .toList();
+        Map<String, Set<String>> known = new LinkedHashMap<>();
+        hosts.forEach(host -> draft.workspace
+                .plays(host.name())
+                .forEach((name, own) ->
+                        known.computeIfAbsent(name, any -> new HashSet<>()).addAll(own)));
+        Predicate<String> free = name -> plays.stream().noneMatch(other -> other.name.equals(name));
+        Predicate<Map.Entry<String, Set<String>>> same = old -> old.getKey().matches(Pattern.quote(base) + "(-\\d+)?")
+                && (roles.isEmpty() || !Collections.disjoint(old.getValue(), roles));
+        Predicate<Map.Entry<String, Set<String>>> renamed =
+                old -> !roles.isEmpty() && old.getValue().containsAll(roles);
+        return Stream.of(same.and(renamed), same, renamed)
+                .flatMap(test -> known.entrySet().stream().filter(test))
+                .map(Map.Entry::getKey)
+                .filter(free)
+                .findFirst()
+                .orElseGet(() -> Stream.iterate(1, number -> number + 1)
+                        .map(number -> number == 1 ? base : base + "-" + number)
+                        .filter(free.and(name -> !known.containsKey(name)))
+                        .findFirst()
+                        .orElseThrow());
     }
 
     /** A file that no password decrypts can override any variable of the data. */
@@ -168,8 +216,9 @@ final class Plays {
         roles.defineHandlers(entries, source.file(), scope);
         for (String section : List.of("pre_tasks", "tasks", "post_tasks")) {
             int first = play.modules.size();
+            play.part = play.name + (section.equals("tasks") ? "" : "-" + section.replace("_tasks", ""));
             if (section.equals("tasks")) {
-                entries.forEach(entry -> roles.use(roles.entry(entry, source.file()), scope, null));
+                entries.forEach(entry -> roles.start(roles.entry(entry, source.file()), scope));
             }
             own.tasks(ProjectFiles.items(source.entries().get(section)), source.file(), scope);
             own.endModule();
@@ -177,6 +226,7 @@ final class Plays {
             play.handlers.place(play.modules.subList(section.equals("pre_tasks") ? 0 : first, play.modules.size()));
         }
         play.modules.forEach(module -> module.lastChecks.forEach(Runnable::run));
+        play.modules.forEach(DownloadGaps::join);
     }
 
     /** suil keeps the login in {@code deployment}, where no template can read it. */
@@ -198,7 +248,7 @@ final class Plays {
     }
 
     private List<Assignment> offered(Entries<Value> entries, PlayState play) {
-        return draft.shared.offer(Assignment.all(entries, Level.PLAY, draft.files), play.names);
+        return draft.shared.offer(Assignment.all(entries, Level.PLAY, draft.files), play.names, isForAll(play.source));
     }
 
     private TaskScope variables(AnsibleTask source, TaskScope around, TaskWalk own) {
@@ -223,7 +273,7 @@ final class Plays {
                 List<Object> names = Plain.list(draft.files.plain(entry));
                 IncludedFiles found = IncludedFiles.of(names, "vars", line, scope);
                 if (found.dependsOnSystem()) {
-                    own.module().dependsOnSystem = true;
+                    found.requireFile(line, scope, own.module());
                 }
                 scope = scope.with(
                         found.dependsOnSystem()

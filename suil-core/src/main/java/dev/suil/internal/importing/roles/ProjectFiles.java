@@ -6,6 +6,7 @@ import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
+import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.Kinds;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.TextFiles;
@@ -51,6 +52,7 @@ public final class ProjectFiles {
     private final List<Path> collections;
     private final List<Path> allowed;
     private final Map<Path, Optional<Value>> documents = new HashMap<>();
+    private final Map<Path, SuilException> invalid = new HashMap<>();
     private final Map<Path, Bytes> contents = new HashMap<>();
 
     /**
@@ -94,7 +96,11 @@ public final class ProjectFiles {
     }
 
     Object plain(Value value) {
-        return Plain.of(value, parser::isUnsafe);
+        return Plain.mapStrings(Plain.of(value, parser::isUnsafe), AnsibleFacts::renamed);
+    }
+
+    boolean isInside(String path) {
+        return path.startsWith("/") && !path.contains("\0") && isInside(Path.of(path));
     }
 
     private boolean isInside(Path path) {
@@ -118,7 +124,7 @@ public final class ProjectFiles {
                 folders.stream().map(folder -> folder.resolve(name).normalize()).toList();
         Optional<Path> found = candidates.stream().filter(Files::exists).findFirst();
         if (name.startsWith("~")
-                || found.map(List::of).orElse(candidates).stream().noneMatch(this::isInside)) {
+                || found.map(List::of).orElse(candidates).stream().noneMatch(path -> isInside(path))) {
             throw outside(name, place);
         }
         return found;
@@ -205,6 +211,8 @@ public final class ProjectFiles {
     }
 
     String text(Path file) {
+        GapException.throwIf(
+                bytes(file).length() > Contents.MAX_EXPANDED, Messages.text("ProjectFiles.tooLarge", shown(file)));
         return new String(bytes(file).toArray(), StandardCharsets.UTF_8);
     }
 
@@ -213,7 +221,15 @@ public final class ProjectFiles {
     }
 
     private Value document(Path file) {
-        return documents.computeIfAbsent(file, parser::document).orElseThrow(() -> locked(shown(file)));
+        if (invalid.containsKey(file)) {
+            throw invalid.get(file);
+        }
+        try {
+            return documents.computeIfAbsent(file, parser::document).orElseThrow(() -> locked(shown(file)));
+        } catch (SuilException e) {
+            invalid.put(file, e);
+            throw e;
+        }
     }
 
     static GapException locked(String what) {

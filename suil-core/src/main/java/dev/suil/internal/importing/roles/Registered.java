@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The result of a task. That of a task which only reads becomes a fact, or the condition of a command.
@@ -129,7 +130,7 @@ record Registered(
         if (question.containsKey("path")) {
             String type = "(" + fact + " is not none and " + fact + ".type == '%s')";
             return Map.of(
-                    ".stat.exists",
+                    ".stat.exists(?!\\s+is\\s+defined)",
                     "(" + fact + " is not none)",
                     ".stat.isdir(?!\\s+is\\b|\\s*\\|\\s*d)",
                     type.formatted("directory"),
@@ -141,7 +142,13 @@ record Registered(
             return Map.of(".content", fact);
         }
         return question.isEmpty()
-                ? Map.of()
+                ? items.stream()
+                        .filter(item -> items.size() == 1
+                                && item.type().equals("file")
+                                && task.loop().isEmpty())
+                        .collect(Collectors.toMap(
+                                item -> ".dest",
+                                item -> Expressions.atom(Expressions.of(Plain.text(item.fields.get("file"))))))
                 : Map.of(
                         ".stdout",
                         output(),

@@ -1,5 +1,6 @@
 package dev.suil.internal.importing.roles;
 
+import dev.suil.SuilException;
 import dev.suil.data.Entries;
 import dev.suil.data.Scalar;
 import dev.suil.data.Value;
@@ -46,6 +47,9 @@ final class Roles {
      */
     record Use(
             String name, AnsibleTask source, List<Assignment> parameters, Map<String, Object> parts, boolean repeats) {}
+
+    /** The keyword for those conditions of a role that its play has written. */
+    private static final String OF_PLAY = "when of the play";
 
     final PlayState play;
     private final ProjectFiles files;
@@ -170,19 +174,44 @@ final class Roles {
                 .forEach(file -> play.handlers.define(files.items(file), file, scope));
     }
 
+    /** Drafts a role that the play names, as a module of its own. Its parameters and conditions belong to the play. */
+    void start(Use use, TaskScope around) {
+        List<String> conditions = use.repeats()
+                ? Conditions.split(Plain.list(around.keywords().get("when")))
+                : Conditions.all(use.source(), around);
+        if (conditions.stream().anyMatch(one -> isForOtherSystem(one, around))) {
+            play.draft.remark(PlaybookDraft.Remark.OTHER_SYSTEM, use.source().place());
+        } else {
+            use(use, around.giving().withKeyword(OF_PLAY, conditions), null, Assignment.Giver.PLAY);
+        }
+    }
+
+    private boolean isForOtherSystem(String condition, TaskScope scope) {
+        try {
+            return play.draft.systems.constant(condition, scope.texts()).equals(Optional.of(false));
+        } catch (GapException e) {
+            return false; // each task becomes a gap
+        }
+    }
+
+    /** Drafts a role as a part of the module that includes it. */
+    void include(Use use, TaskScope around, DraftModule into) {
+        use(use, around, into, Assignment.Giver.NOBODY);
+    }
+
     /**
      * Drafts a role after its dependencies.
      *
      * @param into the module that gets its tasks; null for one of its own
      */
-    Optional<DraftModule> use(Use use, TaskScope around, @Nullable DraftModule into) {
+    private Optional<DraftModule> use(Use use, TaskScope around, @Nullable DraftModule into, Assignment.Giver giver) {
         AnsibleTask source = use.source();
         if (Conditions.isNeverRun(source, play.draft)) {
             return Optional.empty();
         }
         Optional<Path> found = find(use, around);
         List<Assignment> parameters =
-                into == null ? play.draft.shared.offer(use.parameters(), play.names) : use.parameters();
+                use.parameters().stream().map(one -> one.givenBy(giver)).toList();
         TaskScope scope = around.with(exported(use, around)).with(parameters);
         scope = use.repeats()
                 ? scope
@@ -214,29 +243,74 @@ final class Roles {
                 .max(Comparator.comparingInt(words::lastIndexOf))
                 .map(word -> Translation.ready(READY.getOrDefault(word, word)))
                 .orElse("");
-        DraftModule module = into != null ? into : new DraftModule(use.name(), play);
+        DraftModule module = into != null ? into : DraftModule.next(use.name(), play, null);
         new TaskWalk(this, "", module).attempt(use.source(), scope, inside -> {
             throw new GapException(Messages.text("Roles.notInstalled", use.name()) + ready);
         });
         return module;
     }
 
-    private DraftModule installed(Path role, Use use, TaskScope scope, @Nullable DraftModule into) {
+    private DraftModule installed(Path role, Use use, TaskScope around, @Nullable DraftModule into) {
         List<DraftModule> required = new ArrayList<>();
-        dependencies(role, use).forEach(other -> use(other, scope, into).ifPresent(required::add));
-        DraftModule module = into != null ? into : new DraftModule(ProjectFiles.name(role), play);
+        Assignment.Giver giver = into == null ? Assignment.Giver.DEPENDENT : Assignment.Giver.NOBODY;
+        dependencies(role, use).forEach(other -> use(other, around, into, giver).ifPresent(required::add));
+        DraftModule module = into != null ? into : DraftModule.next(ProjectFiles.name(role), play, role);
+        TaskScope scope = into != null ? around : withConditionsOfPlays(around.in(module.use), use, module);
         module.requires.addAll(into == null ? required : List.of());
         List<String> gaps = new ArrayList<>();
-        module.defaults.addAll(play.draft.shared.offer(variables(role, "defaults", use, gaps), play.names));
+        List<Assignment> defaults = variables(role, "defaults", use, gaps);
+        module.defaults.addAll(defaults);
+        module.defaultFiles.addAll(part(role, "defaults", use));
         variables(role, "vars", use, gaps);
         gaps.forEach(reason -> module.gap(use.source(), scope, reason));
         defineHandlers(use, scope);
-        TaskWalk walk = new TaskWalk(this, "", module);
-        part(role, "tasks", use).forEach(file -> walk.tasks(files.items(file), file, scope));
-        if (into == null) {
-            module.copyRest(role, "templates");
-            module.copyRest(role, "files");
+        try {
+            TaskWalk walk = new TaskWalk(this, "", module);
+            part(role, "tasks", use).forEach(file -> walk.tasks(files.items(file), file, scope));
+            if (into == null) {
+                module.copyRest(role, "templates");
+                module.copyRest(role, "files");
+            }
+        } catch (GapException e) {
+            module.gap(use.source(), scope, e.reason());
+        } catch (SuilException e) {
+            if (into != null) {
+                throw e;
+            }
+            module.failure = e;
+            module.gap(use.source(), scope, CompiledTexts.reason(e.problems().get(0)));
         }
+        defaults.forEach(one -> module.keepVariables(one.isPlain() ? "" : one.name(), scope.now()));
         return module;
+    }
+
+    /** Limits the conditions of each play to its own hosts, so that the module works on any other node too. */
+    private static TaskScope withConditionsOfPlays(TaskScope scope, Use use, DraftModule module) {
+        List<String> own = Plain.strings(scope.keywords().get(OF_PLAY))
+                .filter(condition -> isTranslated(condition, scope.now(), use, module))
+                .toList();
+        if (!own.isEmpty()) {
+            scope.use().inputs().conditions.put(scope.use().play(), own);
+        }
+        return scope.withKeyword(
+                "when",
+                Plain.concat(
+                        scope.use().conditions(),
+                        Plain.strings(scope.keywords().get("when"))
+                                .filter(one -> !own.contains(one))
+                                .toList()));
+    }
+
+    private static boolean isTranslated(String condition, TaskScope scope, Use use, DraftModule module) {
+        try {
+            return scope.texts().names(Expressions.printed(condition)).stream()
+                            .allMatch(name -> scope.registered(name).isEmpty())
+                    && !DraftVariable.any(
+                            Conditions.clause(condition, scope, module, use.source())
+                                    .reads(),
+                            DraftVariable.Kind.FACT);
+        } catch (GapException e) {
+            return false; // each task becomes a gap
+        }
     }
 }

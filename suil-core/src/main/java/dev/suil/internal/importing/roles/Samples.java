@@ -2,6 +2,7 @@ package dev.suil.internal.importing.roles;
 
 import dev.suil.OsFacts;
 import dev.suil.data.Secret;
+import dev.suil.internal.resolve.RoleDefaults;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.template.TemplateException;
 import java.util.ArrayList;
@@ -12,9 +13,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +33,8 @@ final class Samples {
     private enum Reading {
         USUAL,
         WITHOUT_CONDITIONS,
-        WITH_OLD_TYPES
+        WITH_OLD_TYPES,
+        WITH_ANSIBLES_NUMBERS
     }
 
     private final TaskScope scope;
@@ -38,6 +42,14 @@ final class Samples {
     private final List<DraftVariable> reads;
     private final List<Object> found = new ArrayList<>();
     private final Reading reading;
+
+    /** Whether the list of a loop has no value without a host. */
+    private boolean lacksLoop;
+
+    /** Whether Ansible before 2.19 reads the text of a variable as a Python value. */
+    private boolean hasLiteral;
+
+    private final Set<String> oddNumbers = new TreeSet<>();
 
     private Samples(TaskScope scope, Object value, List<DraftVariable> reads, Reading reading) {
         this.reading = reading;
@@ -57,6 +69,17 @@ final class Samples {
                 .stream().distinct().toList();
     }
 
+    /** The values that a template has with these variables, outside the conditions and loops of the task. */
+    static List<Object> withoutConditions(Object value, List<DraftVariable> reads, TaskScope scope) {
+        return new Samples(scope.withClauses(List.of()), value, reads, Reading.USUAL).all();
+    }
+
+    /** Whether the data of a host may reach a task. */
+    static boolean isReached(TaskScope scope) {
+        Samples samples = new Samples(scope, true, List.of(), Reading.USUAL);
+        return !samples.all().isEmpty() || samples.lacksLoop;
+    }
+
     /** Before 2.19, Ansible turns the number or null that a variable's expression gives into a string. */
     static Object withOldTypes(Object value) {
         return Plain.mapStrings(
@@ -69,23 +92,43 @@ final class Samples {
                         .orElse(text));
     }
 
-    /** Refuses strings and template files whose text depends on that. */
-    static void requireSameTypes(Object value, List<DraftVariable> reads, TaskScope scope) {
-        List<String> names = reads.stream()
-                .filter(one -> one.kind() == DraftVariable.Kind.COMPUTED)
-                .map(DraftVariable::name)
-                .filter(scope.play().draft.calculated::contains)
+    /**
+     * Compares the strings and template files of a task with Ansible's. It notes the task if Ansible before 2.19 gives
+     * another text, and refuses it if Ansible prints a number in another way.
+     */
+    static void compare(Object value, List<DraftVariable> reads, TaskScope scope, AnsibleTask task) {
+        boolean computed = reads.stream().anyMatch(one -> one.kind() == DraftVariable.Kind.COMPUTED);
+        Samples numbers = new Samples(scope, value, reads, Reading.WITH_ANSIBLES_NUMBERS);
+        numbers.findOddNumbers();
+        if (!computed && numbers.oddNumbers.isEmpty()) {
+            return;
+        }
+        Samples usual = new Samples(scope, value, reads, Reading.USUAL);
+        List<Object> own = usual.all();
+        GapException.throwIf(
+                !numbers.oddNumbers.isEmpty() && differ(own, numbers.all()),
+                Messages.text("Samples.numbers", String.join(", ", numbers.oddNumbers)));
+        if (usual.hasLiteral
+                || (reads.stream().map(DraftVariable::name).anyMatch(scope.play().draft.calculated::contains)
+                        && differ(own, new Samples(scope, value, reads, Reading.WITH_OLD_TYPES).all()))) {
+            scope.play().draft.remark(PlaybookDraft.Remark.OLDER_ANSIBLE, task.place());
+        }
+    }
+
+    private static boolean differ(List<Object> one, List<Object> other) {
+        Function<Object, List<String>> text = all -> Plain.leaves(all)
+                .map(Plain::text)
+                .filter(part -> !part.isEmpty())
                 .toList();
-        if (!names.isEmpty()) {
-            List<Object> usual = new Samples(scope, value, reads, Reading.USUAL).all();
-            List<Object> old = new Samples(scope, value, reads, Reading.WITH_OLD_TYPES).all();
-            Function<Object, List<String>> text = all -> Plain.leaves(all)
-                    .map(Plain::text)
-                    .filter(one -> !one.isEmpty())
-                    .toList();
-            GapException.throwIf(
-                    usual.size() == old.size() && !text.apply(usual).equals(text.apply(old)),
-                    Messages.text("Samples.types", String.join("' or '", names)));
+        return one.size() == other.size() && !text.apply(one).equals(text.apply(other));
+    }
+
+    private void findOddNumbers() {
+        for (DraftVariable one : Plain.concat(Clause.reads(scope.clauses()), reads)) {
+            Stream.concat(Stream.of(one.value()), scope.play().hosts.stream().flatMap(host -> data(host, one).stream()))
+                    .flatMap(Plain::leaves)
+                    .filter(leaf -> !Plain.asAnsibleReads(leaf).equals(leaf))
+                    .forEach(leaf -> oddNumbers.add(leaf.toString()));
         }
     }
 
@@ -107,14 +150,15 @@ final class Samples {
         Set<Object> seen = new HashSet<>();
         for (ImportedHost host : scope.play().hosts) {
             Map<String, Object> data = new HashMap<>();
-            all.forEach(one -> data(host, one.name()).ifPresent(own -> data.put(one.name(), own)));
+            all.forEach(one -> data(host, one).ifPresent(own -> data.put(one.name(), own)));
             if (seen.add(List.of(
                     data,
                     (source + data).contains("hostname") ? host.name() : "",
                     source.contains("group_names") ? host.groups() : ""))) {
                 List<OsFacts> systems = scope.play().draft.systems.all();
-                for (OsFacts os :
-                        source.matches("(?s).*(distribution|os_family|pkg_mgr).*") ? systems : systems.subList(0, 1)) {
+                for (OsFacts os : source.matches("(?s).*(distribution|os_family|pkg_mgr|selinux).*")
+                        ? systems
+                        : systems.subList(0, 1)) {
                     Map<String, @Nullable Object> variables = TargetSystems.variables(os);
                     variables.put(
                             "node",
@@ -128,16 +172,19 @@ final class Samples {
     }
 
     /** What the node's data will have. */
-    private Optional<Object> data(ImportedHost host, String name) {
-        Optional<Assignment> shared = scope.candidates(name).stream()
-                .filter(scope.play().draft.shared::isShared)
-                .findFirst();
-        return shared.filter(one -> one.level() != Assignment.Level.DEFAULT)
+    private Optional<Object> data(ImportedHost host, DraftVariable variable) {
+        String name = variable.name();
+        DataInput input = variable.input();
+        if (name.equals(RoleDefaults.PLAY)) {
+            return Optional.of(scope.use().play());
+        }
+        return Optional.ofNullable(input == null || input.roots() == null ? null : input.given())
                 .map(Assignment::value)
                 .or(() -> Optional.ofNullable(host.variables().get(name))
                         .filter(any -> !host.computed().contains(name))
                         .map(scope.files()::plain))
-                .or(() -> shared.map(Assignment::value));
+                .or(() -> Optional.ofNullable(input == null || !input.isStored() ? null : input.fallback())
+                        .map(Assignment::value));
     }
 
     private void round(int depth, Map<String, Object> data, Map<String, @Nullable Object> around) {
@@ -153,7 +200,7 @@ final class Samples {
                 round(depth + 1, data, around);
             }
         } else {
-            evaluate(
+            boolean known = evaluate(
                     clause.template(),
                     variables,
                     list -> Plain.list(list).forEach(item -> {
@@ -161,6 +208,7 @@ final class Samples {
                         inner.put(entry.name(), item);
                         round(depth + 1, data, inner);
                     }));
+            lacksLoop |= !known;
         }
     }
 
@@ -174,23 +222,27 @@ final class Samples {
                     && !data.containsKey(name)
                     && scope.play().draft.calculated.contains(name);
             evaluate(old ? withOldTypes(variable.value()) : variable.value(), variables, result -> {
-                GapException.throwIf(
-                        result instanceof String text
-                                && variable.value() instanceof String source
-                                && (source.contains("{%") || source.endsWith("}}\n"))
-                                && LITERAL.matcher(text).matches(),
-                        Messages.text("Samples.literal", name));
+                hasLiteral |= result instanceof String text
+                        && variable.value() instanceof String source
+                        && (source.contains("{%") || source.endsWith("}}\n"))
+                        && LITERAL.matcher(text).matches();
+
                 variables.put(name, result);
             });
         }
     }
 
-    private void evaluate(
+    /** Returns false if the template needs a fact of the host, or is wrong. The check of the finished draft tells them apart. */
+    private boolean evaluate(
             Object template, Map<String, @Nullable Object> variables, Consumer<@Nullable Object> receiver) {
         try {
-            receiver.accept(scope.texts().evaluate(template, variables));
+            receiver.accept(scope.texts()
+                    .evaluate(
+                            reading == Reading.WITH_ANSIBLES_NUMBERS ? Plain.asAnsibleReads(template) : template,
+                            variables));
+            return true;
         } catch (TemplateException e) {
-            // It needs a fact of the host, or is wrong. The check of the finished draft tells them apart.
+            return false;
         }
     }
 }

@@ -8,6 +8,7 @@ import dev.suil.internal.workspace.Names;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,6 +35,9 @@ final class SourceCopies {
     /** The templates so far, with those that they include. */
     final List<CompiledTexts.Parsed> templates = new ArrayList<>();
 
+    /** The empty folders in a copied one, which Git would not keep. */
+    final List<String> emptyFolders = new ArrayList<>();
+
     private final AnsibleTask task;
     private final TaskScope scope;
     private final DraftModule module;
@@ -52,7 +56,9 @@ final class SourceCopies {
         Map<String, Path> found = new LinkedHashMap<>();
         for (String one : Samples.texts(scope.localPath(name), scope)) {
             GapException.throwIf(
-                    Expressions.isComputed(name) && scope.localPath(name).equals(name) && one.matches("[/~].*"),
+                    scope.localPath(name).equals(name)
+                            && one.matches("[/~].*")
+                            && (Expressions.isComputed(name) || !files.isInside(one)),
                     Messages.text("SourceCopies.absolute"));
             files.find(scope.searchPath(kind, task), one, task.place()).ifPresent(file -> found.put(one, file));
         }
@@ -96,6 +102,20 @@ final class SourceCopies {
         return copy(kind, name, find(kind, name));
     }
 
+    /** Whether a template is not UTF-8, and has nothing to render. */
+    boolean isOnlyBytes(String name) {
+        Collection<Path> found = find(TEMPLATES, name).values();
+        return !Expressions.isComputed(name)
+                && found.stream()
+                        .map(files::text)
+                        .allMatch(text ->
+                                text.contains("\uFFFD") && !text.contains("\r") && !Expressions.isComputed(text));
+    }
+
+    String copyAsFile(String template) {
+        return copy(FILES, template, find(TEMPLATES, template));
+    }
+
     private String copy(String kind, String name, Map<String, Path> found) {
         String path = scope.localPath(name);
         String prefix = Stream.concat(
@@ -109,7 +129,11 @@ final class SourceCopies {
                 GapException.throwIf(
                         !entry.equals(file) && Files.isSymbolicLink(entry),
                         Messages.text("SourceCopies.link", files.shown(entry)));
-                add(kind, own, entry);
+                if (entry.equals(file) || Files.isRegularFile(entry)) {
+                    add(kind, own, entry);
+                } else {
+                    emptyFolders.add(file.relativize(entry).toString());
+                }
             }
         });
         if (Expressions.isComputed(path)) {
@@ -131,6 +155,7 @@ final class SourceCopies {
         }
         String text = files.text(file);
         try {
+            AnsibleFacts.requireOwnNames(text);
             CompiledTexts.Parsed parsed = scope.texts().parse(text, true);
             templates.add(parsed);
             new VariableResolver(scope, List.of()).reads(parsed, ModuleScope.RESERVED);

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -19,24 +20,36 @@ import org.jspecify.annotations.Nullable;
 public record TargetSystems(List<OsFacts> all) {
 
     /** The first release of each family is the one with which a draft is checked. */
-    private static final List<OsFacts> KNOWN = Stream.of("""
+    private static final List<OsFacts> KNOWN = parse("""
                     debian/12/bookworm debian/13/trixie debian/11/bullseye ubuntu/24.04/noble ubuntu/26.04/resolute
                     ubuntu/22.04/jammy ubuntu/20.04/focal rocky/9 rocky/10 rocky/8 almalinux/9 almalinux/10 almalinux/8
-                    rhel/9 rhel/10 rhel/8 centos/9 centos/10""".split("\\s+"))
-            .map(name -> name.split("/", -1))
-            .map(parts -> new OsFacts(
-                    parts.length > 2 ? "debian" : "redhat",
-                    parts[1],
-                    parts[0],
-                    parts.length > 2 ? parts[2] : null,
-                    "x86_64"))
-            .toList();
+                    rhel/9 rhel/10 rhel/8 centos/9 centos/10""");
+
+    /** Older releases, for which a role may have files. */
+    private static final List<OsFacts> OLD =
+            parse("debian/10/buster debian/9/stretch ubuntu/18.04/bionic ubuntu/16.04/xenial rhel/7 centos/8 centos/7");
+
+    /** The release that stands for all that suil does not know. */
+    private static final String UNKNOWN = "999";
+
+    private static List<OsFacts> parse(String names) {
+        return Stream.of(names.split("\\s+"))
+                .map(name -> name.split("/", -1))
+                .map(parts -> new OsFacts(
+                        parts.length > 2 ? "debian" : "redhat",
+                        parts[1],
+                        parts[0],
+                        parts.length > 2 ? parts[2] : null,
+                        "x86_64"))
+                .toList();
+    }
 
     /** What Ansible says about itself in a real run. */
     static final Map<String, Object> CONSTANTS = Map.of(
-            "ansible_check_mode", false, "ansible_version", Plain.fields("full", "2.18.0", "major", 2, "minor", 18));
+            "ansible_check_mode", false, "ansible_version", Plain.fields("full", "2.19.0", "major", 2, "minor", 19));
 
-    private static final String OF_DISTRIBUTION = "ansible_(os_family|distribution|system|pkg_mgr|check_mode|version)";
+    private static final String OF_DISTRIBUTION =
+            "ansible_(os_family|distribution|system|pkg_mgr|selinux|check_mode|version)";
     private static final String OF_RELEASE = OF_DISTRIBUTION + "|ansible_distribution_(version|major_version|release)";
 
     /** @param names families, distributions or releases such as {@code ubuntu/24.04}; none for the family {@code debian} */
@@ -59,11 +72,30 @@ public record TargetSystems(List<OsFacts> all) {
         return new TargetSystems(List.copyOf(all));
     }
 
+    boolean isDebian() {
+        return all.stream().allMatch(os -> os.family().equals("debian"));
+    }
+
     /** One system of each family. */
     public List<OsFacts> typical() {
         Map<String, OsFacts> first = new LinkedHashMap<>();
         all.forEach(os -> first.putIfAbsent(os.family(), os));
         return List.copyOf(first.values());
+    }
+
+    /** With the other releases that {@link #supports} lets through without a warning. */
+    List<OsFacts> possible() {
+        List<OsFacts> whole =
+                all.stream().filter(os -> isWhole(os, OsFacts::family)).toList();
+        Stream<OsFacts> old = OLD.stream()
+                .filter(os -> whole.stream().anyMatch(one -> one.family().equals(os.family())));
+        Stream<OsFacts> unknown = whole.stream()
+                .map(os -> new OsFacts(
+                        os.family(), UNKNOWN, os.distribution(), os.codename() == null ? null : "unknown", os.arch()));
+        return Stream.of(all.stream(), old, unknown)
+                .flatMap(part -> part)
+                .distinct()
+                .toList();
     }
 
     /** The value of a module's {@code supports}. */
@@ -84,6 +116,9 @@ public record TargetSystems(List<OsFacts> all) {
     static Map<String, @Nullable Object> variables(OsFacts os) {
         Map<String, @Nullable Object> variables = new HashMap<>(CONSTANTS);
         variables.put("os", os.asMap());
+        if (os.family().equals("debian")) {
+            variables.putAll(AnsibleFacts.values("debian"));
+        }
         return variables;
     }
 
@@ -99,9 +134,13 @@ public record TargetSystems(List<OsFacts> all) {
         return texts.names(plain).stream().allMatch(name -> name.matches(names));
     }
 
-    /** The value of a condition, if it is the same on these distributions, whatever their release. */
+    /** The value of a condition, if it is the same on these releases, or on each release of a whole family. */
     Optional<Boolean> constant(String condition, CompiledTexts texts) {
-        if (!readsOnly(Expressions.printed(condition), OF_DISTRIBUTION, texts)) {
+        boolean onlyReleases = all.stream().noneMatch(os -> isWhole(os, OsFacts::family));
+        if (!readsOnly(Expressions.printed(condition), onlyReleases ? OF_RELEASE : OF_DISTRIBUTION, texts)) {
+            return Optional.empty();
+        }
+        if (condition.contains("selinux") && !isDebian()) {
             return Optional.empty();
         }
         List<Optional<Boolean>> values = all.stream()
@@ -116,7 +155,37 @@ public record TargetSystems(List<OsFacts> all) {
      *
      * @param key the expression that gives a host's key in {@code values}
      */
-    record Choice<T>(String key, Map<String, T> values) {}
+    record Choice<T>(String key, Map<String, T> values) {
+
+        /** The value of the releases that suil does not know, if they all have the same. */
+        Optional<T> otherwise() {
+            List<T> unknown = values.entrySet().stream()
+                    .filter(one -> one.getKey().endsWith("-" + UNKNOWN))
+                    .map(Map.Entry::getValue)
+                    .distinct()
+                    .toList();
+            return unknown.size() == 1 ? Optional.of(unknown.get(0)) : Optional.empty();
+        }
+
+        /** The values without those that are {@link #otherwise}. */
+        Map<String, T> table() {
+            Map<String, T> table = new TreeMap<>(values);
+            table.entrySet()
+                    .removeIf(one ->
+                            one.getKey().endsWith("-" + UNKNOWN) || otherwise().equals(Optional.of(one.getValue())));
+            return table;
+        }
+
+        /** The condition that a host's value passes a test. */
+        String where(Predicate<T> wanted) {
+            boolean usual = otherwise().filter(wanted).isPresent();
+            List<String> keys = table().entrySet().stream()
+                    .filter(one -> wanted.test(one.getValue()) != usual)
+                    .map(Map.Entry::getKey)
+                    .toList();
+            return key + (usual ? " not in " : " in ") + Expressions.of(keys);
+        }
+    }
 
     /** Finds the simplest key that tells the systems apart. */
     static <T> Choice<T> choice(Map<OsFacts, T> bySystem, CompiledTexts texts) {

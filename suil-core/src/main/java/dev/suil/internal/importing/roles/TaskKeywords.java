@@ -95,13 +95,18 @@ record TaskKeywords(AnsibleTask task, TaskScope scope) {
         if (!optional().equals(false)) {
             item.fields.put("optional", optional());
         }
-        if (task.has("until")) {
+        if (task.has("retries") && !task.has("until")) {
+            scope.play().draft.remark(PlaybookDraft.Remark.OLDER_ANSIBLE, task.place());
+        }
+        if (task.has("until") || task.has("retries")) {
             String until = String.join(" and ", Conditions.split(Plain.list(task.get("until"))));
             String status = item.type().equals("http")
                     ? "|\\.status\\s*==\\s*" + Pattern.quote(Plain.text(item.fields.getOrDefault("status", "200")))
                     : "";
             GapException.throwIf(
-                    !until.matches(Pattern.quote(task.text("register")) + "(\\.rc\\s*==\\s*0" + status + ")"),
+                    task.has("until")
+                            && !until.matches(
+                                    Pattern.quote(task.text("register")) + "(\\.rc\\s*==\\s*0" + status + ")"),
                     Messages.text("Translation.until", Messages.text("AnsibleTasks.retries")));
             item.fields.put("retries", task.values().getOrDefault("retries", 3));
             item.fields.putAll(task.has("delay") ? Map.of("delay", task.values().getOrDefault("delay", "")) : Map.of());
@@ -113,7 +118,10 @@ record TaskKeywords(AnsibleTask task, TaskScope scope) {
                         : List.of());
         item.resolve();
         refuseExposure(item);
-        Samples.requireSameTypes(List.of(item.fields, item.templates), List.copyOf(item.reads), item.scope);
+        Map<String, Object> printed = new LinkedHashMap<>(item.fields);
+        printed.entrySet()
+                .removeIf(field -> field.getKey().endsWith("mode") || !Expressions.isComputed(field.getValue()));
+        Samples.compare(List.of(printed, item.templates), List.copyOf(item.reads), item.scope, task);
         GapException.throwIf(
                 item.type().equals("command") && Plain.isNo(task.get("failed_when")) && !item.notified.isEmpty(),
                 Messages.text("TaskKeywords.failedNotifies"));

@@ -15,7 +15,7 @@ record TaskParameters(Translation task, AnsibleRule rule, Map<String, Object> fi
 
     /** The flags that tasks often write as {@code KEY=yes}. */
     private static final String FLAGS =
-            "enabled|masked|force|recurse|system|create|create_home|update|update_cache|purge|backrefs|install_recommends";
+            "enabled|masked|force|recurse|system|create|create_home|update|update_cache|purge|backrefs|install_recommends|trusted";
 
     void read(Map<String, Object> parameters) {
         if (Assignment.isLocked(parameters)) {
@@ -31,8 +31,7 @@ record TaskParameters(Translation task, AnsibleRule rule, Map<String, Object> fi
     /** Ansible ignores the labels of SELinux where that is off, as it is in the family debian. */
     private boolean isLabel(String name) {
         boolean label = name.matches("se(user|role|type|level)")
-                && scope.play().draft.systems.all().stream()
-                        .allMatch(os -> os.family().equals("debian"));
+                && scope.play().draft.systems.isDebian();
         task.module.dependsOnSystem |= label;
         return label;
     }
@@ -116,15 +115,25 @@ record TaskParameters(Translation task, AnsibleRule rule, Map<String, Object> fi
         }
         fields.putAll(byState.getOrDefault(state, Map.of()));
         if (Expressions.isComputed(state)) {
-            task.refuse(states.size() == 1 && values.isEmpty(), Messages.text("Translation.computedState"));
+            task.requireState(
+                    state,
+                    byState.keySet(),
+                    byState.containsKey("present") || values.contains("") || state.contains("none"));
             for (int i = 0; i < states.size(); i++) {
-                List<String> words = List.of(states.key(i).split(" ")).stream()
-                        .filter(word -> values.contains(word) || !word.matches("removed|running"))
-                        .toList();
+                List<String> words = List.of(states.key(i).split(" "));
                 String test = words.size() == 1 ? "== " + Expressions.of(words.get(0)) : "in " + Expressions.of(words);
                 Plain.map(Plain.of(states.value(i)))
                         .forEach((field, on) -> fields.put(
-                                field, Expressions.applied(state, on.equals(true) ? test : test.replace("==", "!="))));
+                                field,
+                                Expressions.applied(
+                                        state,
+                                        on.equals(true)
+                                                ? test
+                                                : test.replace("==", "!=")
+                                                        + (state.contains("none") || values.contains("")
+                                                                ? " if " + Expressions.operand(Expressions.of(state))
+                                                                        + " else none"
+                                                                : ""))));
             }
         }
         if (Boolean.TRUE.equals(fields.get("absent"))) {

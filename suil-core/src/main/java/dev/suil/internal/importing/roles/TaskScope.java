@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  */
 record TaskScope(
         PlayState play,
+        ModuleUse use,
         List<Path> folders,
         List<Origin> includes,
         Map<String, Object> keywords,
@@ -47,7 +48,7 @@ record TaskScope(
     }
 
     TaskScope with(List<Assignment> more) {
-        return new TaskScope(play, folders, includes, keywords, Plain.concat(assignments, more), clauses);
+        return new TaskScope(play, use, folders, includes, keywords, Plain.concat(assignments, more), clauses);
     }
 
     TaskScope with(Clause clause) {
@@ -59,7 +60,7 @@ record TaskScope(
     }
 
     TaskScope withClauses(List<Clause> others) {
-        return new TaskScope(play, folders, includes, keywords, assignments, others);
+        return new TaskScope(play, use, folders, includes, keywords, assignments, others);
     }
 
     /** Adds what earlier tasks have assigned. */
@@ -72,11 +73,26 @@ record TaskScope(
                         play.assigned.stream().filter(one -> !known.contains(one)))
                 .flatMap(part -> part)
                 .toList();
-        return new TaskScope(play, folders, includes, keywords, all, clauses);
+        return new TaskScope(play, use, folders, includes, keywords, all, clauses);
+    }
+
+    /** The same for a task that another module gets. */
+    TaskScope in(ModuleUse other) {
+        return new TaskScope(play, other, folders, includes, keywords, assignments, clauses);
+    }
+
+    /** For a role that a task of the play includes: the variables of that task are its parameters. */
+    TaskScope giving() {
+        List<Assignment> all = assignments.stream()
+                .map(one -> one.level() == Assignment.Level.TASK || one.level() == Assignment.Level.PARAMETER
+                        ? one.givenBy(Assignment.Giver.PLAY)
+                        : one)
+                .toList();
+        return new TaskScope(play, use, folders, includes, keywords, all, clauses);
     }
 
     TaskScope inRole(Path role) {
-        return new TaskScope(play, Plain.concat(List.of(role), folders), includes, keywords, assignments, clauses)
+        return new TaskScope(play, use, Plain.concat(List.of(role), folders), includes, keywords, assignments, clauses)
                 .with(List.of(new Assignment(
                         "role_name", Assignment.Level.BUILT_IN, Expressions.escaped(ProjectFiles.name(role)))));
     }
@@ -87,7 +103,7 @@ record TaskScope(
         if (includes.contains(task.place())) {
             throw cycle(path);
         }
-        return new TaskScope(play, folders, path, keywords, assignments, clauses);
+        return new TaskScope(play, use, folders, path, keywords, assignments, clauses);
     }
 
     /** @param path includes, of which the last is there twice */
@@ -119,7 +135,7 @@ record TaskScope(
     TaskScope withKeyword(String key, Object value) {
         Map<String, Object> all = new LinkedHashMap<>(keywords);
         all.put(key, value);
-        return new TaskScope(play, folders, includes, all, assignments, clauses);
+        return new TaskScope(play, use, folders, includes, all, assignments, clauses);
     }
 
     /** The assignments of a name, the strongest first. */

@@ -27,6 +27,14 @@ final class TaskUser {
         return users.get(0);
     }
 
+    /** Whether the project says that a play runs as root on all its hosts. */
+    static boolean isRoot(TaskScope scope) {
+        return scope.play().hosts.stream()
+                .allMatch(host -> Plain.isYes(setting("become", host, scope))
+                        ? setting("become_user", host, scope).matches("|root")
+                        : login(host, scope).equals(ROOT));
+    }
+
     private static String on(ImportedHost host, TaskScope scope) {
         String become = setting("become", host, scope);
         if (Expressions.isComputed(become)) {

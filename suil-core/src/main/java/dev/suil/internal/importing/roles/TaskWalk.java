@@ -1,5 +1,6 @@
 package dev.suil.internal.importing.roles;
 
+import dev.suil.SuilException;
 import dev.suil.data.Value;
 import dev.suil.internal.importing.roles.Assignment.Level;
 import dev.suil.internal.support.text.Messages;
@@ -38,7 +39,7 @@ final class TaskWalk {
 
     DraftModule module() {
         if (current == null) {
-            current = new DraftModule(name, play);
+            current = DraftModule.next(name, play, null);
         }
         return current;
     }
@@ -103,9 +104,10 @@ final class TaskWalk {
      * registered results stay in the keyword {@code when}. Returns false for a gap.
      */
     boolean attempt(AnsibleTask task, TaskScope around, Consumer<TaskScope> action) {
-        TaskScope scope = around.now();
+        TaskScope scope = around.now().in(module().use);
+        List<String> conditions = new ArrayList<>();
         try {
-            List<String> conditions = new ArrayList<>(Conditions.all(task, scope));
+            conditions.addAll(Conditions.all(task, scope));
             if (isForOtherSystem(task, conditions)) {
                 return true;
             }
@@ -130,9 +132,30 @@ final class TaskWalk {
             action.accept(scope.withKeyword("when", ofResults));
             return true;
         } catch (GapException e) {
-            gap(task, scope, e.reason());
-            return false;
+            gap(task, narrowed(scope, conditions, task), e.reason());
+        } catch (SuilException e) {
+            throw e;
+        } catch (RuntimeException | StackOverflowError e) {
+            gap(task, scope, Messages.text("TaskWalk.failed", e));
         }
+        return false;
+    }
+
+    /** Adds the conditions of a gap that can be translated, so that it blocks only the nodes that need the task. */
+    private TaskScope narrowed(TaskScope around, List<String> conditions, AnsibleTask task) {
+        TaskScope scope = around;
+        for (String condition : conditions) {
+            try {
+                Set<String> names = scope.texts().names(Expressions.printed(condition));
+                if (names.stream().map(scope::registered).noneMatch(Optional::isPresent)
+                        && isKnownOutside(names, task, scope)) {
+                    scope = scope.with(Conditions.clause(condition, scope, module(), task));
+                }
+            } catch (GapException e) {
+                // The gap holds without it.
+            }
+        }
+        return scope;
     }
 
     /** Whether these variables have the same values before the loop of a task as inside it. */
@@ -186,8 +209,13 @@ final class TaskWalk {
         play.assigned.addAll(
                 task.get("register") instanceof String ? List.of(Registered.opaque(task, List.of())) : List.of());
         List<String> unset = new ArrayList<>();
+        // The nodes that pass a gap keep their values.
+        boolean blocks = module().items.get(module().items.size() - 1).blocking;
         try {
-            unset.addAll(task.module().equals("set_fact") ? task.parameters().keySet() : Set.of());
+            unset.addAll(
+                    blocks && task.module().equals("set_fact")
+                            ? task.parameters().keySet()
+                            : Set.of());
         } catch (GapException e) {
             // Its names are unknown too.
         }
@@ -219,7 +247,7 @@ final class TaskWalk {
                 .findFirst()
                 .orElse("");
         IncludedFiles found = IncludedFiles.named(file, "tasks", task, scope);
-        module().dependsOnSystem |= found.dependsOnSystem();
+        found.requireFile(task, scope, module());
         found.distinct()
                 .forEach(one -> tasks(
                         scope.files().items(one),
@@ -238,8 +266,8 @@ final class TaskWalk {
             List<AnsibleTask> tasks = ProjectFiles.items(task.entries().get(part)).stream()
                     .map(one -> AnsibleTask.of(one, task.file(), scope.files()))
                     .toList();
-            boolean onlyReports = tasks.stream().allMatch(one -> one.module().matches("debug|fail") && !one.has("when"))
-                    && tasks.stream().anyMatch(one -> one.module().equals("fail")) == part.equals("rescue");
+            boolean onlyReports = AnsibleTask.onlyReport(tasks, part.equals("rescue"));
+
             if (!onlyReports) {
                 tasks.forEach(one -> module().gap(one, scope, Messages.text("TaskWalk.rescue", part)));
             }
@@ -255,8 +283,10 @@ final class TaskWalk {
         boolean separate = ofPlay && scope.clauses().stream().noneMatch(Clause::isLoop);
         if (separate) {
             endModule();
+            roles.start(use, scope);
+        } else {
+            roles.include(use, scope, module());
         }
-        roles.use(use, scope, separate ? null : module());
         if (task.module().equals("import_role") || Plain.isYes(parameters.get("public"))) {
             scope.play().exported.addAll(roles.exported(use, scope));
         }
@@ -276,6 +306,15 @@ final class TaskWalk {
                         !what.matches("flush_handlers|noop|reset_connection"), Messages.text("TaskWalk.meta", what));
                 if (what.equals("flush_handlers")) {
                     module().items.add(PlayHandlers.flush(task, withResults(task, scope)));
+                }
+            }
+            case "apt" -> {
+                // suil updates the index when it needs it, so the reason for an update does not matter.
+                boolean onlyIndex = Set.of("update_cache", "cache_valid_time")
+                        .containsAll(task.parameters().keySet());
+                if (onlyIndex || !play.handlers.defineIfChanged(task, scope, module())) {
+                    new Translation(task, onlyIndex ? scope.withKeyword("when", List.of()) : scope, module())
+                            .addToModule();
                 }
             }
             default -> {
@@ -305,15 +344,17 @@ final class TaskWalk {
                                 .map(scope.keywords()::get)
                                 .anyMatch(Plain::mayBeYes),
                 Messages.text("TaskWalk.factInLoop"));
-        values.replaceAll((variable, value) -> value instanceof String word && word.matches("(?i)yes|no|true|false")
-                ? (Object) Plain.isYes(word)
-                : value);
         List<Assignment> all = values.entrySet().stream()
                 .map(one -> new Assignment(one.getKey(), Level.FACT, one.getValue(), null, scope))
                 .toList();
         values.keySet()
                 .forEach(variable -> DraftVariable.complete(
                         List.of(new VariableResolver(scope.with(all), List.of()).resolve(variable))));
+        if (values.keySet().stream()
+                .flatMap(variable -> Samples.of(Expressions.printed(variable), scope.with(all)).stream())
+                .anyMatch(one -> one instanceof String word && word.matches("(?i)yes|no|true|false"))) {
+            play.draft.remark(PlaybookDraft.Remark.OLDER_ANSIBLE, task.place()); // it makes a boolean of such a word
+        }
         play.assigned.addAll(all);
     }
 
@@ -322,7 +363,7 @@ final class TaskWalk {
         Object file = parameters.getOrDefault("file", parameters.getOrDefault(AnsibleTask.FREE_FORM, ""));
         GapException.throwIf(parameters.size() != 1 || file.equals(""), Messages.text("TaskWalk.includeVars"));
         IncludedFiles found = IncludedFiles.named(file, "vars", task, scope);
-        module().dependsOnSystem |= found.dependsOnSystem();
+        found.requireFile(task, scope, module());
         play.assigned.addAll(found.variables(Level.INCLUDED, scope));
     }
 }

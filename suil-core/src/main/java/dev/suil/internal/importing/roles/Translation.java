@@ -3,6 +3,7 @@ package dev.suil.internal.importing.roles;
 import dev.suil.internal.module.yaml.AnsibleRule;
 import dev.suil.internal.support.text.Messages;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
 final class Translation {
 
     /** The types whose result depends on the user. The others need root, in Ansible too. */
-    private static final String OF_USER = "file|directory|link|line|block|replace|command|git";
+    private static final String OF_USER = "file|directory|link|line|block|replace|command|git|archive";
 
     final AnsibleTask task;
     final DraftModule module;
@@ -34,6 +35,10 @@ final class Translation {
 
     final SourceCopies sources;
     private final Map<String, Object> question = new LinkedHashMap<>();
+
+    /** The names of assertions, each with the condition under which it fails. */
+    private final Map<String, String> checks = new LinkedHashMap<>();
+
     private TaskScope scope;
 
     Translation(AnsibleTask task, TaskScope scope, DraftModule module) {
@@ -139,7 +144,9 @@ final class Translation {
         }
         DraftItem item = new DraftItem(task, own, Plain.fields(type, name), "");
         item.fields.putAll(others);
-        if (type.matches(OF_USER) && !rule.name().matches("apt.*|cron") && !user().equals(TaskUser.ROOT)) {
+        if (type.matches(OF_USER)
+                && !rule.name().matches("apt.*|cron|deb.*|postgresql_privs")
+                && !user().equals(TaskUser.ROOT)) {
             item.fields.put("as", user());
         }
         if (!others.containsKey("name")) {
@@ -154,12 +161,39 @@ final class Translation {
         return item;
     }
 
-    /** Lets its items read a fact that needs no variable. Returns the expression for it. */
+    /** Lets its items read a fact. Returns the expression for it. */
     String fact(String name, Map<String, Object> asked) {
         String fact = "facts." + name;
+        List<DraftVariable> reads = DraftVariable.complete(scope.reads(asked));
+        GapException.throwIf(DraftVariable.any(reads, DraftVariable.Kind.ENTRY), Messages.text("Registered.loop"));
         scope = scope.with(List.of(new Assignment(
-                fact, Assignment.Level.FACT, new DraftVariable(fact, DraftVariable.Kind.FACT, asked, List.of()))));
+                fact, Assignment.Level.FACT, new DraftVariable(fact, DraftVariable.Kind.FACT, asked, reads))));
         return fact;
+    }
+
+    void remark(PlaybookDraft.Remark kind) {
+        scope.play().draft.remark(kind, task.place());
+    }
+
+    /** Adds a check of a computed {@code state}, because its fields take any other word for the usual state. */
+    void requireState(String state, Collection<String> known, boolean mayBeEmpty) {
+        String value = Expressions.operand(Expressions.of(state));
+        checks.put(
+                Messages.text(
+                        "Translation.state", Expressions.of(state).replaceAll("\\s+", " "), String.join(", ", known)),
+                (mayBeEmpty ? value + " and " : "") + value + " not in " + Expressions.of(List.copyOf(known)));
+    }
+
+    void noteOlderAnsible(boolean differs) {
+        if (differs) {
+            remark(PlaybookDraft.Remark.OLDER_ANSIBLE);
+        }
+    }
+
+    /** Lets its items read a template as a variable of their own. Returns the name. */
+    String variable(String name, Object value) {
+        scope = scope.with(List.of(new Assignment(name, Assignment.Level.PARAMETER, value)));
+        return name;
     }
 
     /** Makes the task a fact. */
@@ -217,10 +251,13 @@ final class Translation {
         new TaskParameters(this, rule, fields, scope).state();
         switch (rule.name()) {
             case "file", "copy", "template", "get_url", "git", "stat", "slurp" -> new FileRules(this).apply();
-            case "lineinfile", "blockinfile", "replace" -> new EditRules(this).apply();
+            case "lineinfile", "blockinfile", "replace", "ini_file" -> new EditRules(this).apply();
+            case "unarchive" -> new ArchiveRules(this).apply();
+            case "postgresql_privs" -> new GrantRules(this).apply();
             case "command", "shell", "assert", "fail", "uri", "wait_for", "apache2_module" ->
                 new CommandRules(this).apply();
-            case "apt", "apt_repository", "apt_key" -> new PackageRules(this).apply();
+            case "apt", "debconf" -> new PackageRules(this).apply();
+            case "apt_repository", "apt_key", "deb822_repository" -> new RepositoryRules(this).apply();
             default -> new SystemRules(this).apply();
         }
         refuse(
@@ -239,6 +276,11 @@ final class Translation {
             check.notified.clear();
             check.resolve();
         }
+        checks.forEach((name, fails) -> {
+            DraftItem check = add("assert", Expressions.escaped(name), Plain.fields("that", false), fails);
+            check.notified.clear();
+            check.resolve();
+        });
         items.forEach(module::add);
     }
 }

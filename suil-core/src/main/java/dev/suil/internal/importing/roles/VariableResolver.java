@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds what each name means to one task, by Ansible's precedence, and how a module says that.
@@ -94,17 +93,17 @@ record VariableResolver(TaskScope scope, List<String> open) {
                                                 : 0)
                                 > 1,
                 Messages.text("VariableResolver.merged", name));
-        if (first == null || first.level() == Level.DEFAULT) {
-            return ofInventory(name, first);
-        } else if (scope.play().draft.shared.isShared(first)) {
-            return new DraftVariable(name, Kind.DATA, "", List.of());
+        scope.use().seen().addAll(first == null ? List.of() : List.of(first));
+        if (first == null || first.level() == Level.DEFAULT || first.isGiven()) {
+            return new DataVariables(this, name).resolve(candidates);
         } else if (first.value() instanceof DraftVariable finished) {
             return finished;
         }
         TaskScope then = first.scope();
         // set_fact evaluates its value at once. Ansible evaluates all other variables where they are used.
         boolean early = then != null && first.level() == Level.FACT;
-        VariableResolver resolver = then != null && early ? new VariableResolver(then, List.of()) : this;
+        VariableResolver resolver =
+                then != null && early ? new VariableResolver(then.in(scope.use()), List.of()) : this;
         DraftVariable own = resolver.computed(name, first.value());
         List<Clause> conditions = then == null
                 ? List.of()
@@ -123,39 +122,47 @@ record VariableResolver(TaskScope scope, List<String> open) {
         DraftVariable before = resolve(name, candidates.subList(1, candidates.size()));
         String condition = Clause.all(conditions);
         if (before.isData() && condition.matches(Pattern.quote(name) + " is (not |un)defined")) {
-            return asDefault(own);
+            return asDefault(own).from(before.input());
         }
-        List<DraftVariable> reads = new ArrayList<>(Clause.reads(conditions));
-        reads.removeIf(one -> one.name().equals(name));
-        DraftVariable rest = after(
-                before,
-                new DraftVariable(name, Kind.COMPUTED, Expressions.printed(condition + " else " + name), reads));
-        List<DraftVariable> all = new ArrayList<>(rest.reads());
-        String value = Expressions.operand(inline(own, name + "_" + candidates.size(), all));
-        return variable(name, Expressions.printed(value + " if " + Expressions.of(rest.value())), all);
+        return conditional(own, name + "_" + candidates.size(), conditions, before);
     }
 
-    private static DraftVariable variable(String name, Object value, List<DraftVariable> reads) {
+    /** A variable that is {@code own} if the conditions hold, and otherwise {@code before}. */
+    DraftVariable conditional(DraftVariable own, String helper, List<Clause> conditions, DraftVariable before) {
+        String name = own.name();
+        List<DraftVariable> reads = new ArrayList<>(Clause.reads(conditions));
+        reads.removeIf(one -> one.name().equals(name));
+        DraftVariable condition = after(
+                before, new DraftVariable(name, Kind.COMPUTED, Expressions.printed(Clause.all(conditions)), reads));
+        List<DraftVariable> all = new ArrayList<>(condition.reads());
+        String value = Expressions.operand(inline(own, helper, all));
+        String otherwise = before.isData() ? name : Expressions.operand(Expressions.of(before.value()));
+        return variable(
+                        name,
+                        Expressions.printed(value + " if " + Expressions.of(condition.value()) + " else " + otherwise),
+                        all)
+                .from(before.input());
+    }
+
+    private DraftVariable variable(String name, Object value, List<DraftVariable> reads) {
         GapException.throwIf(value.toString().length() > 1 << 16, Messages.text("VariableResolver.tooLong", name));
+        scope.texts().names(value); // an expression that does not compile is a gap of the task that needs it
         return new DraftVariable(
                 name, Kind.COMPUTED, value, reads.stream().distinct().toList());
     }
 
     /** Puts the earlier value of a variable into the value that replaces it. */
-    private static DraftVariable after(DraftVariable before, DraftVariable now) {
+    private DraftVariable after(DraftVariable before, DraftVariable now) {
         DraftVariable.complete(List.of(before));
-        return before.isData()
-                ? now
-                : variable(
-                        now.name(),
-                        Expressions.replace(
-                                now.value(),
-                                Pattern.quote(now.name()),
-                                () -> Expressions.operand(Expressions.of(before.value()))),
-                        Plain.concat(before.reads(), now.reads()));
+        Object value = before.isData()
+                ? now.value()
+                : Expressions.replace(
+                        now.value(), Pattern.quote(now.name()), () -> Expressions.atom(Expressions.of(before.value())));
+        return variable(now.name(), value, Plain.concat(before.reads(), now.reads()))
+                .from(before.input());
     }
 
-    private DraftVariable computed(String name, Object value) {
+    DraftVariable computed(String name, Object value) {
         if (value instanceof GapException gap) {
             throw gap;
         } else if (Assignment.isLocked(value)) {
@@ -172,7 +179,7 @@ record VariableResolver(TaskScope scope, List<String> open) {
     }
 
     /** An expression for a value. A long one becomes the variable {@code helper}. Adds what it needs to {@code reads}. */
-    private static String inline(DraftVariable variable, String helper, List<DraftVariable> reads) {
+    private String inline(DraftVariable variable, String helper, List<DraftVariable> reads) {
         reads.addAll(variable.reads());
         if (Expressions.isSimple(variable.value())) {
             return Expressions.of(variable.value());
@@ -182,7 +189,7 @@ record VariableResolver(TaskScope scope, List<String> open) {
     }
 
     /** Lets the data override a value. {@code default} would evaluate that value in any case. */
-    private static DraftVariable asDefault(DraftVariable own) {
+    DraftVariable asDefault(DraftVariable own) {
         List<DraftVariable> reads = new ArrayList<>();
         String name = own.name();
         String value = inline(own, name + "_default", reads);
@@ -193,47 +200,5 @@ record VariableResolver(TaskScope scope, List<String> open) {
                                 ? name + " if " + name + " is defined else " + value
                                 : name + " | default(" + value + ")"),
                 reads);
-    }
-
-    private DraftVariable ofInventory(String name, @Nullable Assignment fallback) {
-        PlayState.InInventory values = scope.play().inInventory(name);
-        if (Assignment.isLocked(values.plain())
-                || (name.startsWith("vault_")
-                        && !values.everywhere()
-                        && scope.play().hosts.stream()
-                                .anyMatch(host -> !host.locked().isEmpty()))) {
-            throw ProjectFiles.locked("'" + name + "'");
-        }
-        String differs = Messages.text("VariableResolver.differs", name);
-        // A reference in the data sees only the data.
-        List<DraftVariable> references = new ArrayList<>();
-        for (String other : scope.texts().names(values.plain())) {
-            if (scope.play().hosts.stream().anyMatch(host -> host.variables().containsKey(other))
-                    && !other.startsWith("ansible_")) {
-                GapException.throwIf(
-                        scope.candidates(other).stream()
-                                .limit(1)
-                                .anyMatch(one -> one.level() != Level.DEFAULT
-                                        && !scope.play().draft.shared.isShared(one)),
-                        differs);
-                references.addAll(
-                        other.equals(name) ? List.of() : resolve(other).withReads());
-            }
-        }
-        boolean shared = fallback != null && scope.play().draft.shared.isShared(fallback);
-        if (!values.computed().isEmpty()) {
-            scope.play().draft.shared.read(name, null, scope.play().names); // a default in the data would hide it
-            GapException.throwIf(values.computed().size() > 1 || !values.everywhere() || shared, differs);
-            return asDefault(computed(name, values.computed().get(0)));
-        } else if (fallback != null && !shared) {
-            try {
-                DraftVariable own = asDefault(computed(name, fallback.value()));
-                DraftVariable.complete(values.everywhere() ? own.reads() : List.of());
-                return own;
-            } catch (GapException e) {
-                GapException.throwIf(!values.everywhere(), e.reason());
-            }
-        }
-        return new DraftVariable(name, shared || values.everywhere() ? Kind.DATA : Kind.OPTIONAL, "", references);
     }
 }

@@ -19,13 +19,13 @@ apt package dnf dnf5 yum:
     update_cache update-cache expire-cache: update_cache
     default_release default-release: default_release
     install_recommends install-recommends: install_recommends
-  same: [cache_valid_time, purge, autoremove, upgrade]
+  same: [cache_valid_time, purge, autoremove, upgrade, deb]
   states: {present installed: {}, latest: {latest: yes}, absent removed: {absent: yes}}
   removal: [purge]
   identity: [autoremove]
   ignored: [force_apt_get, lock_timeout, update_cache_retries, update_cache_retry_max_delay, allow_downgrade, allow-downgrade,
-            allow_downgrades, allow-downgrades]
-  neutral: {force only_upgrade allow_unauthenticated allow-unauthenticated autoclean clean disable_gpg_check: no, use: auto}
+            allow_downgrades, allow-downgrades, autoclean, clean]
+  neutral: {force only_upgrade allow_unauthenticated allow-unauthenticated disable_gpg_check: no, use: auto}
 
 apt_repository:
   write: "repository: NAME"
@@ -40,6 +40,21 @@ apt_key:
   same: [id, keyring]
   states: {present: {}}
   neutral: {validate_certs: yes}
+
+deb822_repository:
+  write: "repository: NAME"
+  fields: {name: file}
+  same: [uris, suites, components, types, architectures, signed_by, enabled, trusted, languages, targets, pdiffs, by_hash, allow_insecure,
+         allow_weak, allow_downgrade_to_insecure, check_date, check_valid_until, date_max_future, inrelease_path, mode]
+  states: {present: {}, absent: {absent: yes}}
+  defaults: {types: deb, mode: "0644"}
+  ignored: [install_python_debian]
+
+debconf:
+  write: "{package: NAME, debconf: {QUESTION: ANSWER}}"
+  fields: {name pkg: command, question selection setting: question, value answer: value}
+  same: [vtype]
+  neutral: {unseen: no}
 
 service systemd systemd_service:
   write: "service: NAME"
@@ -71,9 +86,16 @@ template:
 get_url:
   write: "{file: PATH, url: URL}"
   fields: {dest: file, force thirsty: force}
-  same: [url, checksum, sha256sum, owner, group, mode]
-  ignored: [backup, timeout, tmp_dest, unsafe_writes]
-  neutral: {validate_certs use_proxy: yes}
+  same: [url, checksum, sha256sum, owner, group, mode, validate_certs]
+  ignored: [backup, timeout, tmp_dest, unsafe_writes, http_agent, unredirected_headers, force_basic_auth]
+  neutral: {use_proxy use_netrc decompress: yes, use_gssapi: no}
+
+unarchive:
+  write: "archive: FOLDER"
+  fields: {dest: archive, src: source}
+  same: [remote_src, copy, creates, owner, group, mode, extra_opts, include, validate_certs]
+  ignored: [list_files, io_buffer_size, unsafe_writes]
+  neutral: {keep_newer: no, decrypt: yes}
 
 lineinfile:
   write: "line: PATH"
@@ -92,6 +114,16 @@ blockinfile:
   identity: [marker, validate, owner, group, mode]
   ignored: [backup, unsafe_writes]
   neutral: {marker_begin: BEGIN, marker_end: END}
+
+ini_file:
+  write: "{line: PATH, section: SECTION, text: KEY = VALUE, match: ^KEY *=, create: yes}"
+  fields: {path dest: line}
+  same: [section, option, value, no_extra_spaces, modify_inactive_option, create, owner, group, mode]
+  states: *presence
+  defaults: {create: yes}
+  identity: [section, option]
+  ignored: [backup, unsafe_writes]
+  neutral: {exclusive: yes, allow_no_value ignore_spaces follow: no}
 
 replace:
   fields: {path dest destfile name: replace, regexp: match, replace: text}
@@ -211,6 +243,18 @@ postgresql_ext:
   states: {present: {}}
   neutral: {login_user login: postgres, login_host host: localhost, cascade: no}
 
+postgresql_privs:
+  write: "{postgresql_user: NAME, privileges: {DATABASE: read}}"
+  ready: postgresql
+  fields: {database db login_db: command, roles role: roles, privs priv: privileges, objs obj: objects, grant_option admin_option: grant_option,
+           port login_port: port}
+  same: [type, schema, target_roles]
+  states: *presence
+  defaults: {type: table, schema: public}
+  identity: [roles, privileges, objects, port, type, schema, target_roles, grant_option]
+  ignored: [trust_input]
+  neutral: {login_user login: postgres, login_host host: localhost, fail_on_role: yes}
+
 mysql_db:
   write: "mariadb_database: NAME"
   ready: mariadb
@@ -254,16 +298,12 @@ debug:
 
 # These are gaps.
 apk zypper pacman: {write: "package: NAME"}
-deb822_repository yum_repository zypper_repository rpm_key: {write: "repository: NAME"}
-debconf: {write: "{package: NAME, debconf: {QUESTION: ANSWER}}"}
+yum_repository zypper_repository rpm_key: {write: "repository: NAME"}
 dpkg_selections: {write: "{package: NAME, hold: yes}"}
 raw script exec: {write: "command: COMMAND"}
-ini_file: {write: "{line: PATH, section: SECTION, text: KEY = VALUE, match: ^KEY *=, create: yes}"}
-unarchive: {write: "archive: FOLDER"}
 synchronize: {write: "{directory: PATH, source: FOLDER, sync: yes}"}
 known_hosts: {write: "{known_host: NAME, key: KEY}"}
 ufw firewalld iptables: {write: "firewall: NAME", ready: firewall}
-postgresql_privs: {write: "{postgresql_user: NAME, privileges: {DATABASE: read}}", ready: postgresql}
 docker_compose docker_compose_v2 docker_container podman_container: {write: "compose: NAME"}
 seboolean: {write: "selinux_boolean: NAME"}
 seport: {write: "selinux_port: PORT"}

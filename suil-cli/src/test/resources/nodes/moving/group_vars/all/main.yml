@@ -1,0 +1,3 @@
+domain: example.com
+operators: [bob, eve]
+pem: /etc/nginx/site.pem

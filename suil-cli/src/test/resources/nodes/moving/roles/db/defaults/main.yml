@@ -1,0 +1,2 @@
+db_port: 5432
+db_password: changeme

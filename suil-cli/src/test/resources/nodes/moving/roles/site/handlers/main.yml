@@ -1,0 +1,2 @@
+- name: restart the server
+  service: {name: nginx, state: restarted}
