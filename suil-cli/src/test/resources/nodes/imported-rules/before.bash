@@ -8,4 +8,4 @@ publish_repository editor
 install -d -m 2775 -g staff /srv/rules
 printf '%s\n' '[main]' '; name = example' 'old=1' '' '[other]' 'name = kept' >/srv/rules/old.ini
 runuser -u postgres -- psql -c 'CREATE ROLE "re port"' -c 'CREATE ROLE staff' -c 'CREATE DATABASE shop'
-runuser -u postgres -- psql shop -c 'CREATE TABLE orders ()' -c 'CREATE TABLE "a""b" ()' -c 'CREATE SEQUENCE numbers'
+runuser -u postgres -- psql shop -c 'CREATE TABLE orders ()' -c 'CREATE TABLE "Order Lines" ()' -c 'CREATE SEQUENCE numbers'

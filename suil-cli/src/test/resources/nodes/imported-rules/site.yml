@@ -46,7 +46,7 @@
         - postgresql_privs: {db: shop, type: database, roles: re port, privs: "CONNECT,CREATE"}
         - postgresql_privs: {db: shop, type: schema, objs: public, roles: "re port,staff", privs: USAGE}
         - postgresql_privs: {db: shop, objs: ALL_IN_SCHEMA, roles: re port, privs: SELECT}
-        - postgresql_privs: {db: shop, objs: "{{ 'orders' if colour == 'green' else 'a\"b' }}", roles: staff, privs: INSERT, grant_option: yes}
+        - postgresql_privs: {db: shop, objs: "{{ 'orders' if colour == 'green' else 'Order Lines' }}", roles: staff, privs: INSERT, grant_option: yes}
         - postgresql_privs: {db: shop, type: sequence, objs: numbers, roles: PUBLIC, privs: USAGE}
         - postgresql_privs: {db: shop, type: default_privs, objs: TABLES, roles: staff, privs: SELECT}
         - postgresql_privs: {db: shop, type: group, objs: staff, roles: re port}

@@ -1,6 +1,8 @@
 # shellcheck shell=bash
 find /srv/rules /opt /etc/apt/keyrings ! -name .suil-archive -printf '%p %u:%g %m\n' | sort
-tail -v -n +1 /srv/rules/*.ini /srv/rules/*.txt /etc/apt/sources.list.d/*
+# The tools put blank lines in different places around a new section.
+grep . /srv/rules/*.ini
+tail -v -n +1 /srv/rules/*.txt /etc/apt/sources.list.d/*
 scanner
 viewer
 editor

@@ -39,6 +39,7 @@ final class RoleImportTest {
 
     private Path project;
     private Path workspace;
+    private List<ImportedInventory.Note> notes;
 
     @BeforeEach
     void layOut() throws IOException {
@@ -68,6 +69,7 @@ final class RoleImportTest {
     /** Imports, and returns the reasons of the gaps. */
     private List<String> gaps(InventoryImport source) throws IOException {
         ImportedProject result = source.draftInto(workspace);
+        notes = result.inventory().notes();
         assertThat(result.inventory().notes()).noneMatch(note -> note.message().startsWith("Errors"));
         assertThat(Suil.open(workspace).check().problems()).isEmpty();
         return result.modules().stream()
@@ -80,7 +82,10 @@ final class RoleImportTest {
         return Suil.resolve(workspace, Run.node(name)).nodes().get(0);
     }
 
-    /** Each case has tasks, parts of the draft after {@code =>}, and a part of each gap's reason after {@code gap}. */
+    /**
+     * Each case has tasks, parts of the draft after {@code =>}, a part of each gap's reason after {@code gap}, and a part of
+     * a note after {@code note}.
+     */
     static Stream<Named<String>> tasks() throws IOException {
         return Stream.of(Files.readString(Path.of("src/test/resources/dev/suil/tasks.txt"))
                         .split("\n\n"))
@@ -94,10 +99,10 @@ final class RoleImportTest {
                 .filter(line -> line.startsWith(mark))
                 .map(line -> line.substring(mark.length()))
                 .toList();
-        write(TASKS, text.replaceAll("(?m)^(=>|gap) .*", ""));
+        write(TASKS, text.replaceAll("(?m)^(=>|gap|note) .*", ""));
         write(
                 "roles/app/handlers/main.yml",
-                "- {name: migrate, command: app migrate, listen: code}\n- {name: Restart the app, service: name=app state=restarted}");
+                "- {name: migrate, command: app migrate, listen: code}\n- block: [{name: Restart the app, service: name=app state=restarted}]");
 
         assertThat(gaps(source()))
                 .as(text)
@@ -106,6 +111,10 @@ final class RoleImportTest {
                         (reason, part) -> assertThat(reason).contains(part));
         for (String part : after.apply("=> ")) {
             assertThat(read("modules/app/module.yaml")).contains(part);
+        }
+        List<String> noted = after.apply("note ");
+        for (String part : noted) {
+            assertThat(notes).filteredOn(note -> note.message().contains(part)).hasSameSizeAs(noted);
         }
     }
 

@@ -78,7 +78,9 @@ final class RealNodesRoleByRoleTest {
                 .content()
                 .contains("modules: [vars, common, db, site, certificate, app]");
         assertThat(succeed("suil nodes --ansible")).contains("example.com").doesNotContain("changeme", "5432", "ann");
-        assertThat(succeed("suil validate --strict")).doesNotContain("warning");
+        assertThat(suil.line("suil validate --strict").all())
+                .containsOnlyOnce("warning: ")
+                .contains("db.db_password", "not encrypted");
 
         // A new list, and new hosts: one of a known role, and one of a new role.
         Files.writeString(

@@ -39,6 +39,7 @@ public final class SharedKeyTypos {
         return !module.name().equals(RoleDefaults.VARS)
                 && IntStream.range(0, own.size())
                         .anyMatch(i -> RoleDefaults.isFile(own.keyOrigin(i).file())
+                                || own.key(i).equals(RoleDefaults.PLAY)
                                 || (vars.has(own.key(i))
                                         && vars.keyOrigin(vars.indexOf(own.key(i)))
                                                 .equals(own.keyOrigin(i))));

@@ -139,6 +139,17 @@ final class Conditions {
                 new DraftVariable(loopVariable(task), DraftVariable.Kind.ENTRY, DraftItem.key(task, scope), List.of()));
     }
 
+    /** If the list of a loop has no value, Ansible asks the condition without an entry, and fails only if it holds. */
+    static Clause skippedWithoutList(Clause loop, String condition, TaskScope scope) {
+        String entry = Objects.requireNonNull(loop.entry()).name();
+        return loop.value() instanceof String name
+                        && name.matches("\\w+")
+                        && condition.matches(Pattern.quote(entry) + "(\\.\\w+)* is defined")
+                        && Samples.of(loop.template(), scope).isEmpty()
+                ? new Clause(name + " | default([])", loop.reads(), loop.entry())
+                : loop;
+    }
+
     /** {@code with_items} takes a single value too, and opens lists in its list. */
     private static Object flattened(Object written, TaskScope scope) {
         List<Object> samples = Samples.of(written, scope);

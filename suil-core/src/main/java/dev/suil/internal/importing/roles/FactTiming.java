@@ -19,8 +19,14 @@ record FactTiming(AnsibleTask task, TaskScope scope, DraftModule module) {
                     || (paths.isEmpty()
                             ? !item.type().equals("assert")
                             : item.type().matches("package|upgrade|command|user"));
-            refuse(result, changes, item -> !paths.isEmpty() && changes.test(item));
+            refuse(result, changes, item -> paths.isEmpty() ? isDownloadFor(item, result) : changes.test(item));
         }
+    }
+
+    /** If a command decides about a download, it asks for what that brings. Once it is there, pruning would remove it. */
+    private static boolean isDownloadFor(DraftItem item, Registered result) {
+        return (item.type().equals("archive") || item.fields.containsKey("url"))
+                && Clause.reads(item.scope.clauses()).stream().anyMatch(result::isRead);
     }
 
     /** For the condition that something exists. If an earlier task creates it, the second reading finds it. */

@@ -292,22 +292,8 @@ record FileRules(Translation task) {
                     field,
                     task.sources.copy(field.equals("template") ? SourceCopies.TEMPLATES : SourceCopies.FILES, source));
         } else {
-            Object content = task.fields.getOrDefault("content", List.of());
-            GapException.throwIf(
-                    Samples.of(content, task.scope()).stream()
-                            .anyMatch(one -> one instanceof Map || one instanceof List || one instanceof Boolean),
-                    Messages.text("FileRules.json"));
-            // Before 2.19, Ansible reads the text as a Python value: it loses the line break after a number, and
-            // rewrites JSON.
-            if (content instanceof String text && Expressions.isComputed(text)) {
-                task.noteOlderAnsible(Samples.of(text.strip(), task.scope()).stream()
-                        .anyMatch(one -> one instanceof String json
-                                ? json.matches("(?s)(\\{\\s*['\"].*}|\\[\\s*['\"{\\d].*])")
-                                        && !text.matches("(?s).*\\|\\s*(to_\\w+|string)\\b.*")
-                                : text.matches("\\{\\{\\s*\\w+\\s*}}\n")));
-            }
+            content();
         }
-
         if (isOnlyIfMissing(destination)) {
             task.fields.put("force", false);
         }
@@ -332,6 +318,35 @@ record FileRules(Translation task) {
             new InitialAttributes(task, path).apply();
         }
         remember(task.add("file", path, task.fields));
+    }
+
+    /** A lone expression keeps the type of its value in Ansible, which then drops a line break after it. */
+    private void content() {
+        Object content = task.fields.getOrDefault("content", List.of());
+        Object lone = content instanceof String text
+                        && text.endsWith("\n")
+                        && Expressions.whole(text.substring(0, text.length() - 1))
+                                .isPresent()
+                ? text.strip()
+                : content;
+        List<Object> values = Samples.of(lone, task.scope());
+        GapException.throwIf(
+                values.stream()
+                        .anyMatch(one -> one instanceof Map
+                                || one instanceof List
+                                || (one instanceof Boolean && lone.equals(content))),
+                Messages.text("FileRules.json"));
+        if (!lone.equals(content)
+                && !values.isEmpty()
+                && values.stream().allMatch(one -> one instanceof Number || one instanceof Boolean)) {
+            task.fields.put("content", lone);
+            task.noteOlderAnsible(!Expressions.whole(lone).orElseThrow().matches("\\w+"));
+        }
+        // Before 2.19, Ansible rewrites text that looks like JSON.
+        task.noteOlderAnsible(Expressions.isComputed(content)
+                && !content.toString().matches("(?s).*\\|\\s*(to_\\w+|string)\\b.*")
+                && values.stream()
+                        .anyMatch(one -> one.toString().matches("(?s)(\\{\\s*['\"].*}|\\[\\s*['\"{\\d].*])\\s*")));
     }
 
     /** suil has no way to skip the check of a certificate. A download that needs one fails. */

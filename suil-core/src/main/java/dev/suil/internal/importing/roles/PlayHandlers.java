@@ -213,7 +213,7 @@ final class PlayHandlers {
                 }
             }
         } catch (GapException e) {
-            item.reject(e.reason());
+            item.reject(Messages.text("PlayHandlers.computed", name, e.reason()));
         }
         return found;
     }

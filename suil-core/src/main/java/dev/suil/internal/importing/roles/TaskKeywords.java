@@ -119,6 +119,9 @@ record TaskKeywords(AnsibleTask task, TaskScope scope) {
         item.resolve();
         refuseExposure(item);
         Map<String, Object> printed = new LinkedHashMap<>(item.fields);
+        // A mode is not printed, also where it is a word of the command that makes parent folders.
+        Object mode = task.parameters().get("mode");
+        printed.replaceAll((name, value) -> Plain.mapStrings(value, text -> text.equals(mode) ? "" : text));
         printed.entrySet()
                 .removeIf(field -> field.getKey().endsWith("mode") || !Expressions.isComputed(field.getValue()));
         Samples.compare(List.of(printed, item.templates), List.copyOf(item.reads), item.scope, task);

@@ -61,7 +61,7 @@ record TaskParameters(Translation task, AnsibleRule rule, Map<String, Object> fi
         String unset = field.map(rule.part("defaults")::get)
                 .map(Plain::of)
                 .map(Expressions::of)
-                .orElse("none");
+                .orElse(name.equals("validate") ? "'true %s'" : "none");
         Object inlined = task.sources.withoutLookups(written);
         Object value = Registered.asFacts(
                 Expressions.whole(inlined).isPresent() ? Expressions.replace(inlined, "omit", () -> unset) : inlined,

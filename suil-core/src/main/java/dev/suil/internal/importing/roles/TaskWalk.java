@@ -118,7 +118,8 @@ final class TaskWalk {
             for (String condition : conditions) {
                 Set<String> names = scope.texts().names(Expressions.printed(condition));
                 if (loop.isPresent() && !isKnownOutside(names, task, scope)) {
-                    scope = scope.with(Conditions.loop(loop.get(), task, scope, module()));
+                    Clause list = Conditions.loop(loop.get(), task, scope, module());
+                    scope = scope.with(Conditions.skippedWithoutList(list, condition, scope));
                     loop = Optional.empty();
                 }
                 if (names.stream().map(scope::registered).anyMatch(Optional::isPresent)) {
