@@ -136,6 +136,10 @@ final class RoleAdditionTest {
         assertThat(Stream.of("common", "site", "app").map(module -> value("a", module, "port")))
                 .containsOnly("80");
         assertThat(value("c", "common", "port")).isEqualTo("null");
+
+        write("suil/data/nodes/a.yaml", "role: web\nvars: {port: 81}");
+        assertThat(Stream.of("common", "site", "app").map(module -> value("a", module, "port")))
+                .containsOnly("81");
     }
 
     @Test

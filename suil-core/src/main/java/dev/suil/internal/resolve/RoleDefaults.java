@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Gives a module with {@code data/role-defaults.yaml} the variables of an Ansible role. Each key of its configuration is whole
- * from the first of these that has it: the layers under the module's name, the node's {@code vars}, and that file.
+ * from the first of these that has it: the layers under the module's name, the node's {@code vars}, {@link #OF_PLAY}, and that file.
  *
  * @param layer that file
  */
@@ -34,6 +34,9 @@ public record RoleDefaults(String module, Layer layer) {
 
     /** The key of the configuration that names the module's play. */
     public static final String PLAY = "from_play";
+
+    /** The key of the configuration with the defaults of other roles that only some nodes of the module have. */
+    public static final String OF_PLAY = "play_defaults";
 
     public static boolean isFile(String path) {
         return path.endsWith("/" + FILE);
@@ -59,6 +62,12 @@ public record RoleDefaults(String module, Layer layer) {
                         value instanceof Value && !traced
                                 ? value
                                 : new Reference("{" + path + "}", List.of(path), List.of("", ""), value.origin()));
+            }
+        }
+        Entries<? extends Written> ofPlay = entries(own.get(OF_PLAY));
+        for (int i = 0; i < ofPlay.size(); i++) {
+            if (!own.has(ofPlay.key(i)) && !vars.has(ofPlay.key(i))) {
+                added.add(ofPlay.key(i), ofPlay.keyOrigin(i), ofPlay.value(i));
             }
         }
         Entries<? extends Written> plays = entries(merged.get(PLAYS));

@@ -39,7 +39,8 @@ public final class SharedKeyTypos {
         return !module.name().equals(RoleDefaults.VARS)
                 && IntStream.range(0, own.size())
                         .anyMatch(i -> RoleDefaults.isFile(own.keyOrigin(i).file())
-                                || own.key(i).equals(RoleDefaults.PLAY)
+                                || List.of(RoleDefaults.PLAY, RoleDefaults.OF_PLAY)
+                                        .contains(own.key(i))
                                 || (vars.has(own.key(i))
                                         && vars.keyOrigin(vars.indexOf(own.key(i)))
                                                 .equals(own.keyOrigin(i))));

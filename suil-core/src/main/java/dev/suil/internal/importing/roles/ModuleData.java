@@ -1,9 +1,12 @@
 package dev.suil.internal.importing.roles;
 
+import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.data.Reference;
 import dev.suil.data.Written;
+import dev.suil.internal.resolve.RoleDefaults;
+import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.yaml.YamlWriter;
 import java.nio.file.Path;
@@ -137,16 +140,18 @@ record ModuleData(String name, List<DraftModule> uses, Map<Origin, String> owner
     Map<String, Written> defaults(DraftModule use, ImportedHost host) {
         Map<String, Assignment> inFile = stored(uses);
         inFile.putAll(foreign());
-        Map<String, Written> values = new LinkedHashMap<>();
+        Entries.Builder<Written> values = new Entries.Builder<>();
         inputs(use)
                 .forEach((variable, input) -> storedDefault(input)
                         .filter(one ->
                                 input.given() == null && !host.variables().containsKey(variable))
                         .filter(one -> !inFile.containsKey(variable)
                                 || !inFile.get(variable).value().equals(one.value()))
-                        .ifPresent(one -> values.put(
+                        .ifPresent(one -> values.add(
                                 variable,
+                                one.place(),
                                 reference(one).<Written>map(to -> to).orElse(Objects.requireNonNull(one.written())))));
-        return values;
+        Entries<Written> all = values.build();
+        return all.isEmpty() ? Map.of() : Map.of(RoleDefaults.OF_PLAY, Contents.mapping(all, all.keyOrigin(0)));
     }
 }
