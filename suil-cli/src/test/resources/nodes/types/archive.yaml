@@ -3,7 +3,7 @@ items:
   - {archive: /a.d}
 edits: |
   archive: /a, url: 'https://example.com/(a|b).tar', checksum: sha256:(0|1)$HEX, format: (tar.gz|zip), owner: (a|b), group: (a|b), mode: (700|750)
-  archive: /a, source: (a|b), format: tar.gz, strip: (1|2), include: (a|b), exclude: (c|d), remove_old: (no|yes)
+  archive: /a, source: (a|b), format: tar.gz, strip: (1|2), include: (a|b), exclude: (c|d), remove_old: (no|yes), creates: /a/(a|b)
 host_edits: |
   archive: $P, url: $W/(1|2).tar, owner: (daemon|!mail), group: (adm|!mail), mode: ('700'|!'750'), remove_old: yes
   archive: $P, url: 'file://$H/(1|2).tar', remove_old: yes
@@ -13,6 +13,7 @@ host_edits: |
   archive: $P, source: (1|2).tar, strip: (0|1), exclude: ('*a'|'*b'), remove_old: yes
   archive: $P, source: 1.tar, include: (top/a|top/b), remove_old: yes
   archive: $P, (source: 1.tar|>source: 2.tar, remove_old: yes)
+  archive: $P, source: 1.tar, creates: $P/top/(a|b)
 before_example: |
   printf '[Service]\nExecStart=/usr/bin/sleep infinity\n' >/etc/systemd/system/prometheus.service
   systemctl daemon-reload
@@ -78,13 +79,17 @@ steps:
         checksum: sha256:e959b2da82f82c3855fd7d193296551a8d6c07bd81de0ce7eb5b664bbe19a895
       - archive: /srv/types/archive/app
         source: app.tar.gz
+      - {archive: /srv/types/archive/new, source: app.tar.gz, creates: /srv/types/archive/new/app}
+      - {archive: /srv/types/archive/site-1, source: app.tar.gz, creates: /srv/types/archive/site-1/page}
     state: |
       cd /srv/types/archive
       stat -c '%n %a %U %G' site/page site/doc/readme
       cat site/page checked/page app/app/tool
+      ls -d new/app site-1/app 2>/dev/null || true
     expected: |
       site/page 644 www-data root
       site/doc/readme 644 www-data root
       two
       checked
       a tool
+      new/app

@@ -1,5 +1,9 @@
 items:
   - {run_handlers: yes}
+edits: |
+  run_handlers: yes, only: (restart a|restart b)
+host_edits: |
+  run_handlers: yes, only: (restart a|restart b)
 # The service copies its settings when it starts. The command after it needs the copy of the new ones.
 steps:
   - before: |
@@ -21,7 +25,7 @@ steps:
       - file: /srv/types/run_handlers/settings
         content: "two\n"
         notify: restart types-handled
-      - run_handlers: true
+      - {run_handlers: true, only: restart types-handled}
       - command: cat used >>seen
         chdir: /srv/types/run_handlers
         triggers: two

@@ -2,11 +2,13 @@ package dev.suil;
 
 import dev.suil.data.KeyPath;
 import dev.suil.internal.importing.Importer;
-import dev.suil.internal.importing.ansible.RoleDrafts;
+import dev.suil.internal.open.WorkspaceFacade;
+import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.support.problem.Rejections;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Names;
+import dev.suil.problem.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +33,7 @@ public final class InventoryImport {
     private final Map<String, List<String>> labels;
     private final List<String> passwords;
     private final List<String> recipients;
-    private final RoleDrafts.Request drafting;
+    private final Importer.Drafting drafting;
 
     private InventoryImport(
             Path inventory,
@@ -39,7 +41,7 @@ public final class InventoryImport {
             Map<String, List<String>> labels,
             List<String> passwords,
             List<String> recipients,
-            RoleDrafts.Request drafting) {
+            Importer.Drafting drafting) {
         this.drafting = drafting;
         this.inventory = inventory;
         this.playbooks = playbooks;
@@ -56,7 +58,7 @@ public final class InventoryImport {
                 Map.of(),
                 List.of(),
                 List.of(),
-                new RoleDrafts.Request(List.of(), List.of(), List.of(), Map.of()));
+                new Importer.Drafting(List.of(), List.of(), List.of(), Map.of()));
     }
 
     private InventoryImport drafting(
@@ -67,7 +69,7 @@ public final class InventoryImport {
                 labels,
                 passwords,
                 recipients,
-                new RoleDrafts.Request(files, roles, systems, environment));
+                new Importer.Drafting(files, roles, systems, environment));
     }
 
     /**
@@ -198,6 +200,19 @@ public final class InventoryImport {
         Optional<Recipients> all =
                 passwords.isEmpty() ? secrets.allRecipients() : Optional.of(secrets.requireRecipients());
         return new Importer(workspace.toAbsolutePath().normalize(), all)
-                .ansible(inventory, playbooks, labels, passwords, new Importer.Drafting(drafting, Suil::open));
+                .ansible(inventory, playbooks, labels, passwords, drafting, new Opener());
+    }
+
+    private static final class Opener implements Importer.Opener {
+
+        @Override
+        public List<Problem> errors(Path folder) {
+            return Suil.open(folder).check().problems();
+        }
+
+        @Override
+        public WorkspaceData data(Path folder) {
+            return WorkspaceFacade.layered(Suil.open(folder)).data();
+        }
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.suil.data.Mapping;
+import dev.suil.internal.workspace.FileTrees;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A project moves into one workspace, a role at a time. */
@@ -210,6 +212,63 @@ final class RoleAdditionTest {
         assertThat(noted(move("site.yml", "site"), "Conflicts")).containsOnly("vars.domain");
 
         assertThat(value("a", "site", "domain") + value("a", "site", "port")).isEqualTo("example.com81");
+    }
+
+    @Test
+    void deletedModuleIsDraftedAgain() throws IOException {
+        move("site.yml", "common", "site");
+        Map<Path, String> before = files();
+        FileTrees.delete(workspace.resolve("modules/site"));
+
+        move("site.yml", "site");
+
+        assertThat(files()).isEqualTo(before);
+    }
+
+    @Test
+    void editedVariableOfAPlayHoldsForItsLaterRoles() throws IOException {
+        write("project/site.yml", "- {hosts: web, become: yes, vars: {port: 81}, roles: [site, app]}");
+        write("project/more.yml", "- {hosts: web, become: yes, vars: {port: 83}, roles: [common]}");
+        move("site.yml", "site");
+        write("suil/data/roles/web.yaml", read("data/roles/web.yaml").replace("81", "82"));
+
+        assertThat(noted(move("site.yml", "app"), "Conflicts")).containsOnly("vars.port");
+        assertThat(noted(move("more.yml"), "Conflicts")).isEmpty();
+
+        assertThat(Stream.of("site", "app", "common").map(module -> value("a", module, "port")))
+                .containsExactly("82", "82", "83");
+    }
+
+    @Test
+    void newHostIsAddedAndItsMissingModulesAreNamed() throws IOException {
+        write("project/site.yml", "- {hosts: all, become: yes, roles: [common, site]}");
+        move("site.yml", "common");
+        write("project/site.yml", "- {hosts: all, become: yes, roles: [{role: common, tags: never}, site]}");
+        write("project/hosts", "[web]\na\nb\nd\n[db]\nc\n[mail]\nm");
+
+        assertThat(move("site.yml", "site").project().inventory().notes())
+                .map(note -> note.place() + " " + note.file())
+                .containsExactly("modules/common data/nodes/m.yaml");
+
+        write("project/site.yml", "- {hosts: all, become: yes, roles: []}");
+        write("project/hosts", "[web]\na\nb\nd\ne\n[db]\nc\n[mail]\nm");
+        move("site.yml");
+        assertThat(Stream.of("d", "e").map(this::modules)).containsOnly("vars common site");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            meta  | dependencies: [site]                          | still runs           | site
+            tasks | - include_role: {name: site}                  | still runs           | site
+            tasks | - {apt: name=jq, when: found.stat.exists}     | remaining roles read | found
+            """)
+    void remainingRoleThatNeedsAnImportedOneIsNamed(String part, String text, String kind, String name)
+            throws IOException {
+        role("site", "tasks", "- {stat: {path: /etc/passwd}, register: found}");
+        role("app", part, text);
+        role("common", "tasks", "");
+
+        assertThat(noted(move("site.yml", "site"), kind)).containsExactly(name);
     }
 
     @Test

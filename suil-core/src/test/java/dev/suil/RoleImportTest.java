@@ -188,6 +188,55 @@ final class RoleImportTest {
     }
 
     @Test
+    void handlerHasTheConditionAndTheDefaultsOfItsRole() throws IOException {
+        write("site.yml", """
+                - hosts: web
+                  become: yes
+                  pre_tasks: [{apt: name=ed, notify: tell}]
+                  roles: [{role: one, when: word == 'ed'}, app]""");
+        write("roles/one/defaults/main.yml", "who: one");
+        write("roles/one/tasks/main.yml", "- {apt: name=vim, notify: tell}");
+        write("roles/one/handlers/main.yml", "- {name: tell, command: 'echo {{ who }}'}");
+        write("roles/app/defaults/main.yml", "who: app");
+        write(TASKS, "- {apt: name=jq, notify: tell}");
+
+        assertThat(gaps(source())).isEmpty();
+        for (String module : List.of("web-tasks", "app")) {
+            assertThat(read("modules/" + module + "/module.yaml").split("\nhandlers:", -1)[1])
+                    .contains("word == 'ed'");
+        }
+        assertThat(read("modules/one/module.yaml").split("\nhandlers:", -1)[1]).doesNotContain("when");
+        assertThat(node("a").config("web-tasks").orElseThrow().entries().get("who"))
+                .hasToString("one");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"port, 1", "other, 0"})
+    void variablesOfAnEntryThatOlderAnsibleLeaksAreListed(String read, int listed) throws IOException {
+        write("site.yml", "- {hosts: web, become: yes, roles: [{role: one, vars: {port: 81}}, app]}");
+        write("roles/one/tasks/main.yml", "- copy: {dest: /srv/one, content: 'at {{ port }}'}");
+        write("roles/app/defaults/main.yml", "port: 80\nother: 1");
+        write(TASKS, "- copy: {dest: /srv/app, content: 'at {{ " + read + " }}'}");
+
+        assertThat(gaps(source())).isEmpty();
+        assertThat(notes)
+                .filteredOn(note -> note.message().contains("before 2.19"))
+                .hasSize(listed);
+    }
+
+    @Test
+    void fileOfAReleaseIsRequiredOnEachNode() throws IOException {
+        write(TASKS, """
+                - {include_vars: '{{ system }}-{{ ansible_distribution_major_version }}.yml', vars: {system: '{{ ansible_distribution }}'}}
+                - apt: name={{ server }}""");
+        write("roles/app/vars/Debian-11.yml", "server: old");
+
+        assertThat(gaps(source())).isEmpty();
+        assertThat(read("modules/app/module.yaml"))
+                .contains("assert: the module has the file that main.yml:1", "in ['Debian-11']");
+    }
+
+    @Test
     void lockedVaultDoesNotFallBackToDefaults() throws IOException {
         write("host_vars/a/vault.yml", "$ANSIBLE_VAULT;1.1;AES256\n3865");
 

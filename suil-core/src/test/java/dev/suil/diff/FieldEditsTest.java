@@ -72,7 +72,7 @@ class FieldEditsTest {
     @TempDir
     Path scratch;
 
-    /** A change of a NixOS system is never certain, and {@code run_handlers} has no fields. */
+    /** A change of a NixOS system is never certain. */
     static Stream<String> types() {
         return TypeRecord.installed().stream()
                 .filter(type -> type.type().getName().contains(".types.")

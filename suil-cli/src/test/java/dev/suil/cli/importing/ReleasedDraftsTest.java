@@ -12,6 +12,9 @@ import dev.suil.testkit.ssh.EmbeddedNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -61,6 +64,15 @@ final class ReleasedDraftsTest {
         return output(suil.line("suil " + arguments));
     }
 
+    /** The files and handlers of a plan, in order. */
+    private static List<String> rows(String plan) {
+        return Pattern.compile("file \\S+|> \\S*log")
+                .matcher(plan)
+                .results()
+                .map(MatchResult::group)
+                .toList();
+    }
+
     private static String output(SuilCommand.Result result) {
         assertThat(result.exit()).as(result.all()).isZero();
         return result.out();
@@ -73,11 +85,8 @@ final class ReleasedDraftsTest {
                     "suil/data/nodes/a.yaml",
                     "role: web\nvars: {networks: [z]}\ndeployment: "
                             + new ObjectMapper().writeValueAsString(node.deployment()));
-            ObjectMapper json = new ObjectMapper();
-            String plan = "apply --all --dry-run --json";
-            assertThat(json.readTree(current(plan)).findValues("handlers"))
-                    .isNotEmpty()
-                    .isEqualTo(json.readTree(released(plan)).findValues("handlers"));
+            String plan = "apply --all --dry-run";
+            assertThat(rows(current(plan))).hasSize(3).isEqualTo(rows(released(plan)));
             released("apply --all --confirm");
             assertThat(host.resolve("one")).hasContent("xz");
             current("apply --all --dry-run --detailed-exit-code");

@@ -58,6 +58,19 @@ final class SmallHeapTest {
     }
 
     @Test
+    void fileOfARoleIsImported() throws Exception {
+        Path large = Files.move(zeros("files/large", 2 * HEAP), file("../project/roles/app/files/app.war"));
+        Files.writeString(file("../project/roles/app/tasks/main.yml"), "- copy: {src: app.war, dest: /srv/app.war}\n");
+        Files.writeString(file("../project/site.yml"), "- {hosts: all, roles: [app]}\n");
+        Files.writeString(file("../project/hosts"), "one\n");
+
+        assertThat(suil("import", "ansible", "../project/hosts", "--playbook", "../project/site.yml"))
+                .contains("complete: app");
+
+        assertThat(Files.mismatch(file("modules/app/files/app.war"), large)).isEqualTo(-1);
+    }
+
+    @Test
     void contentThatIsNeededWholeNamesTheFileAndTheLimit() throws Exception {
         zeros("templates/page", 8 << 20);
         zeros("files/lines", 9 << 20);

@@ -3,7 +3,6 @@ package dev.suil.internal.importing;
 import dev.suil.ImportedInventory;
 import dev.suil.ImportedProject;
 import dev.suil.ImportedRoles;
-import dev.suil.OpenWorkspace;
 import dev.suil.SuilException;
 import dev.suil.internal.importing.ansible.AnsibleImport;
 import dev.suil.internal.importing.ansible.KnownNodes;
@@ -14,7 +13,7 @@ import dev.suil.internal.importing.ansible.Vault;
 import dev.suil.internal.importing.draft.HostDraft;
 import dev.suil.internal.importing.draft.ModuleDraft;
 import dev.suil.internal.importing.roles.DraftedRoles;
-import dev.suil.internal.open.WorkspaceFacade;
+import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.secret.SecretSyntax;
 import dev.suil.internal.support.problem.Problems;
@@ -46,7 +45,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -106,22 +104,27 @@ public final class Importer {
     /**
      * The playbooks whose roles an import drafts.
      *
-     * @param open opens the workspace in a folder
+     * @param roles those to import; none for all
+     * @param systems the operating systems of the hosts; none for the family debian
+     * @param environment for {@code HOME} and Ansible's search paths
      */
-    public record Drafting(RoleDrafts.Request request, Function<Path, OpenWorkspace> open) {
+    public record Drafting(
+            List<Path> playbooks, List<String> roles, List<String> systems, Map<String, String> environment) {}
 
-        List<Problem> errors(Path folder) {
-            return open.apply(folder).check().problems();
-        }
+    /** Opens the workspace in a folder anew for each call. */
+    public interface Opener {
+
+        List<Problem> errors(Path folder);
+
+        WorkspaceData data(Path folder);
     }
 
-    private KnownNodes known(Drafting drafting) {
+    private KnownNodes known(Drafting drafting, Opener opener) {
         return new KnownNodes(
                 workspace,
-                drafting.request().playbooks().isEmpty() || !YamlFiles.exists(workspace, CommonFile.FILE)
+                drafting.playbooks().isEmpty() || !YamlFiles.exists(workspace, CommonFile.FILE)
                         ? null
-                        : WorkspaceFacade.layered(drafting.open().apply(workspace))
-                                .data());
+                        : opener.data(workspace));
     }
 
     /** Imports an Ansible inventory. Creates the workspace if there is none. */
@@ -130,7 +133,8 @@ public final class Importer {
             Optional<Path> playbooks,
             Map<String, List<String>> labels,
             List<String> vaultPasswords,
-            Drafting drafting)
+            Drafting drafting,
+            Opener opener)
             throws IOException {
         boolean fresh = !YamlFiles.exists(workspace, CommonFile.FILE);
         Path name = inventory.startsWith(workspace) && !inventory.equals(workspace)
@@ -146,23 +150,23 @@ public final class Importer {
                 workspace,
                 fresh,
                 inventory,
-                playbooks.or(() ->
-                        drafting.request().playbooks().stream().findFirst().map(Path::getParent)),
+                playbooks.or(() -> drafting.playbooks().stream().findFirst().map(Path::getParent)),
                 labels,
                 rest,
                 new Vault(vaultPasswords, recipients),
                 fresh ? SecretSyntax.YAML : SecretSyntaxKey.of(workspace),
-                drafting.request(),
-                known(drafting));
-        AnsibleImport.Result result = AnsibleImport.read(source, new DraftCheck(drafting::errors));
+                new RoleDrafts.Request(
+                        drafting.playbooks(), drafting.roles(), drafting.systems(), drafting.environment()),
+                known(drafting, opener));
+        AnsibleImport.Result result = AnsibleImport.read(source, new DraftCheck(opener::errors));
 
         if (result.roles().isEmpty()) {
             throw Rejections.failed(Messages.text("Importer.noHosts", name), Messages.text("Importer.inventoryHint"));
         }
         if (!result.wanted().isEmpty()) {
-            RoleAddition addition = new RoleAddition(source, result, () -> known(drafting));
+            RoleAddition addition = new RoleAddition(source, result, () -> known(drafting, opener));
             List<String> modules = addition.newModules();
-            List<String> written = addition.write(() -> drafting.errors(workspace));
+            List<String> written = addition.write(() -> opener.errors(workspace));
             return imported(result, written, addition.notes(), modules::contains);
         }
         String file = YamlFiles.stored(workspace, CommonFile.FILE);

@@ -57,8 +57,9 @@ record ResourceComparison(String module, boolean ready) {
                 differences.add(removed(gone.get(0), Difference.Kind.REMOVED));
             }
         });
-        List<Difference.Detail> order =
-                ResourceFields.details(Map.of("order", order(before, after)), Map.of("order", order(after, before)));
+        List<Difference.Detail> order = ResourceFields.details(
+                Map.of("order", order(before, after), "only", only(before)),
+                Map.of("order", order(after, before), "only", only(after)));
         if (!order.isEmpty()) {
             differences.add(difference(Difference.Kind.CHANGED, "order of " + module, order));
         }
@@ -122,8 +123,7 @@ record ResourceComparison(String module, boolean ready) {
         StringBuilder order = new StringBuilder();
         boolean handlers = false;
         for (DeclaredResource one : own.resources()) {
-            if (one.resource() instanceof RunHandlers point) {
-                point.only().forEach(name -> order.append("only ").append(name).append('\n'));
+            if (one.resource() instanceof RunHandlers) {
                 handlers = true;
             } else if (waiting.remove(one.resource().id())) {
                 order.append(handlers && !order.isEmpty() ? "run_handlers\n" : "")
@@ -136,6 +136,16 @@ record ResourceComparison(String module, boolean ready) {
                 .order()
                 .forEach(name -> order.append("handler ").append(name).append('\n'));
         return order + (own.timing().deferred() ? "defer_handlers\n" : "");
+    }
+
+    /** The handlers that each {@code run_handlers} names. */
+    private static String only(Declarations own) {
+        return own.resources().stream()
+                .flatMap(one -> one.resource() instanceof RunHandlers point
+                                && !point.only().isEmpty()
+                        ? Stream.of(String.join(", ", point.only()))
+                        : Stream.empty())
+                .collect(Collectors.joining("; "));
     }
 
     static boolean isSame(DeclaredResource one, DeclaredResource other) {

@@ -486,7 +486,7 @@ public final class AnsibleImport {
         });
     }
 
-    /** What each node with an imported role needs, if the workspace has some of the nodes already. */
+    /** What each node needs, if the workspace has some of the nodes already. */
     private List<RoleAddition.Wanted> wanted() {
         List<RoleAddition.Wanted> wanted = new ArrayList<>();
         Map<Host, String> names = names();
@@ -507,8 +507,7 @@ public final class AnsibleImport {
                     .removeIf(path -> !path.segments().get(0).equals(DEPLOYMENT)
                             && !(path.segments().get(0).equals(MODULE)
                                     && (read.contains(path.segments().get(1))
-                                            || (ofHost.contains(path)
-                                                    && !source.known().hasAny(List.of(node))))));
+                                            || !source.known().hasAny(List.of(node)))));
             wanted.add(new RoleAddition.Wanted(
                     node,
                     name(groups.role(host)),

@@ -189,6 +189,8 @@ final class DraftData {
         roles.neededVariables()
                 .forEach(
                         one -> data.note(Note.Kind.NEEDED_VARIABLE, one.place(), KeyPath.of(one.name()), one.reader()));
+        roles.neededRoles()
+                .forEach(one -> data.note(Note.Kind.NEEDED_ROLE, one.place(), KeyPath.of(one.name()), one.reader()));
         roles.neededHandlers()
                 .forEach(one -> data.note(Note.Kind.NEEDED_HANDLER, one.place(), KeyPath.of(one.name()), one.reader()));
         for (ImportedHost host : hosts.values()) {

@@ -18,6 +18,7 @@ import dev.suil.internal.support.data.BareWords;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.text.TextFiles;
 import dev.suil.internal.support.text.YamlFiles;
+import dev.suil.problem.ProblemCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -31,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The nodes and modules that a workspace has at one moment, with their data as it is written. */
@@ -76,7 +78,10 @@ public final class KnownNodes {
         if (data != null) {
             for (String name : data.nodeNames()) {
                 LoadedNode node = data.load(name, Map.of());
-                SuilException.throwIfAny(node.problems());
+                // A module is missing if its folder was deleted for a new draft.
+                if (node.problems().stream().noneMatch(problem -> problem.code() == ProblemCode.MODULE_UNKNOWN)) {
+                    SuilException.throwIfAny(node.problems());
+                }
                 all.put(
                         name,
                         new Known(
@@ -187,14 +192,27 @@ public final class KnownNodes {
                         .orElse(Map.of());
             }
 
-            /** Nothing is added to {@code vars} for a play, because the modules that are there would see it. */
+            /**
+             * Nothing is added to {@code vars} for a play, because the modules that are there would see it. A value that an
+             * earlier import has put there for this play stands for it, also after an edit.
+             */
             @Override
-            public boolean allows(String host, String name, Value value) {
+            public boolean allows(String host, String play, String name, Value value) {
                 Known node = nodes().get(names.get(host));
                 Written own = node == null ? null : node.get(KeyPath.of(RoleDefaults.VARS, name));
-                boolean inInventory =
-                        Objects.requireNonNull(byName.get(host)).variables().containsKey(name);
-                return node == null || (inInventory ? value.equals(own) : isSame(own, value));
+                if (node == null || own == null) {
+                    return node == null;
+                }
+                Value ofInventory =
+                        Objects.requireNonNull(byName.get(host)).variables().get(name);
+                List<String> modules = node.plays().get(play);
+                return (ofInventory == null ? isSame(own, value) : value.equals(own))
+                        || (modules != null
+                                && !isSame(own, ofInventory)
+                                // A parameter shows that the value in 'vars' is that of another play.
+                                && modules.stream()
+                                        .flatMap(module -> Stream.ofNullable(node.get(KeyPath.of(module, name))))
+                                        .allMatch(seen -> seen.origin().equals(own.origin())));
             }
         };
     }

@@ -76,7 +76,7 @@ public final class RoleAddition {
         this.before = source.known();
         this.changes = new LayerChanges(source.workspace(), source.syntax());
         this.wanted = result.wanted().stream()
-                .filter(node -> !imported(node).isEmpty())
+                .filter(node -> !imported(node).isEmpty() || !before.nodes().containsKey(node.node()))
                 .toList();
     }
 
@@ -117,7 +117,9 @@ public final class RoleAddition {
             changes.write();
             addValues(open.get());
             changes.write();
-            noteConflicts(open.get());
+            KnownNodes after = open.get();
+            noteConflicts(after);
+            noteMissingModules(after);
             SuilException.throwIfAny(errors.get().stream()
                     .filter(error -> !known.contains(error.message()))
                     .map(error -> error.withHint(
@@ -140,7 +142,7 @@ public final class RoleAddition {
                         result.notes().stream()
                                 .filter(note -> note.kind().compareTo(Note.Kind.COMPUTED) < 0
                                         || note.kind() == Note.Kind.VAULT
-                                        || read.contains(note.path())))
+                                        || (read.contains(note.path()) && note.kind() != Note.Kind.UNREAD)))
                 .sorted(Comparator.comparing(Note::kind))
                 .toList();
     }
@@ -349,14 +351,29 @@ public final class RoleAddition {
         }
     }
 
+    /** A role that has left a play, or that was not asked for, reaches a new host only through the role of its node. */
+    private void noteMissingModules(KnownNodes now) {
+        for (Wanted node : wanted) {
+            node.plays()
+                    .forEach((play, modules) -> Stream.concat(
+                                    modules.stream(),
+                                    before.nodes().values().stream()
+                                            .flatMap(other -> other.plays().getOrDefault(play, List.of()).stream()))
+                            .filter(module -> !before.nodes().containsKey(node.node())
+                                    && before.isDraft(module)
+                                    && !known(now, node.node()).modules().contains(module))
+                            .forEach(module -> notes.add(new Note(
+                                    Note.Kind.MISSING_MODULE,
+                                    Origin.file("modules/" + module),
+                                    KeyPath.ROOT,
+                                    now.data().nodeFile(node.node())))));
+        }
+    }
+
     private void noteConflicts(KnownNodes now) {
         for (Wanted node : wanted) {
             Map<KeyPath, Written> all = new LinkedHashMap<>(node.values());
             all.keySet().removeIf(path -> !path.segments().get(0).equals(VARS));
-            // A variable of a play that an earlier import has put into 'vars'.
-            node.parameters()
-                    .forEach((path, value) ->
-                            all.putIfAbsent(KeyPath.of(VARS, path.segments().get(1)), value));
             all.putAll(node.parameters());
             all.forEach((path, value) -> {
                 Written own = known(now, node.node()).get(path);

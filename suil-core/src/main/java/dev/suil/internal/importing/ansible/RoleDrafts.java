@@ -20,13 +20,7 @@ import java.util.stream.Stream;
 /** Gives the hosts of an inventory to the draft of their playbooks. */
 public final class RoleDrafts {
 
-    /**
-     * The playbooks to import.
-     *
-     * @param roles those to import; none for all
-     * @param systems the operating systems of the hosts; none for the family debian
-     * @param environment for {@code HOME} and Ansible's search paths
-     */
+    /** The playbooks to import, with the options for them. */
     public record Request(
             List<Path> playbooks, List<String> roles, List<String> systems, Map<String, String> environment) {}
 

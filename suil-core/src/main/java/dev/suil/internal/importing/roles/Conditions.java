@@ -15,11 +15,16 @@ final class Conditions {
     private Conditions() {}
 
     /** Whether Ansible runs it only if the command line names one of its tags. */
-    static boolean isNeverRun(AnsibleTask task, PlaybookDraft draft) {
+    static boolean hasTagNever(AnsibleTask task) {
         List<String> tags = Plain.strings(task.get("tags"))
                 .flatMap(one -> Stream.of(one.split("\\s*,\\s*")))
                 .toList();
-        boolean never = tags.contains("never") && !tags.contains("always");
+        return tags.contains("never") && !tags.contains("always");
+    }
+
+    /** The same, with a note in the summary. */
+    static boolean isNeverRun(AnsibleTask task, PlaybookDraft draft) {
+        boolean never = hasTagNever(task);
         if (never) {
             draft.remark(PlaybookDraft.Remark.NOT_RUN, task.place());
         }

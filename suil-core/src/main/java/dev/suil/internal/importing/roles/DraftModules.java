@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Names and writes the modules of one draft. All uses of a role are one module, unless a host runs it twice in two ways. */
@@ -48,6 +49,11 @@ final class DraftModules {
     /** A text as a part of a name. */
     static String word(String text) {
         return text.replaceAll("[^A-Za-z0-9_-]+", "-").replaceAll("^-+|-+$", "");
+    }
+
+    /** The usual module for a role as a play names it. */
+    static String ofRole(String role) {
+        return word(role.replaceFirst("^.*/(?=.)|^\\w+\\.\\w+\\.", ""));
     }
 
     private void choose(DraftModule use) {
@@ -171,7 +177,17 @@ final class DraftModules {
                         .map(place -> place.file() + ":" + place.line())
                         .findFirst()
                         .orElse("");
-        return CompiledTexts.reason(error.withMessage(
-                Messages.text("DraftModules.refused", error.message()) + (other.isEmpty() ? "" : " (" + other + ")")));
+        Problem refused = error.withMessage(
+                Messages.text("DraftModules.refused", error.message()) + (other.isEmpty() ? "" : " (" + other + ")"));
+        return CompiledTexts.reason(
+                hasSecretName(item) ? refused.withHint(Messages.text("DraftModules.secretName")) : refused);
+    }
+
+    private static boolean hasSecretName(DraftItem item) {
+        return !item.type().equals("command")
+                && Stream.of(item.type(), "owner", "group", "groups", "user", "key", "keys")
+                        .flatMap(field -> Stream.ofNullable(item.fields.get(field)))
+                        .flatMap(value -> Samples.texts(value, item.scope).stream())
+                        .anyMatch(text -> text.contains(CompiledTexts.SECRET));
     }
 }

@@ -303,6 +303,22 @@ public final class DraftedRoles {
         return all.stream().distinct().toList();
     }
 
+    /** Its roles that the remaining roles depend on or include. */
+    public List<Needed> neededRoles() {
+        List<Needed> all = new ArrayList<>();
+        staying()
+                .filter(use -> !draft.workspace.has(modules.name(use)))
+                .forEach(use -> roles().stream()
+                        .filter(role -> !role.equals(use.role)
+                                && (isRunBy(use, role)
+                                        || use.tasks.stream()
+                                                .anyMatch(task ->
+                                                        task.file().startsWith(draft.files.shown(role) + "/tasks/"))))
+                        .forEach(role -> all.add(new Needed(
+                                ProjectFiles.name(role), Origin.file(draft.files.shown(role)), modules.name(use)))));
+        return all.stream().distinct().toList();
+    }
+
     private List<Path> roles() {
         return uses().flatMap(use -> Stream.ofNullable(use.role)).distinct().toList();
     }

@@ -110,6 +110,15 @@ record IncludedFiles(Map<OsFacts, Path> bySystem, boolean dependsOnSystem, boole
             if (tag.group(1) == null || TargetSystems.decide(tag.group(), scope.texts())) {
                 return Matcher.quoteReplacement(tag.group());
             }
+            Optional<String> ofSystem = scope.candidates(tag.group(1).strip()).stream()
+                    .findFirst()
+                    .filter(one -> one.level() == Assignment.Level.TASK
+                            && one.value() instanceof String text
+                            && TargetSystems.decide(text, scope.texts()))
+                    .map(one -> one.value().toString());
+            if (ofSystem.isPresent()) {
+                return Matcher.quoteReplacement(ofSystem.get());
+            }
             List<DraftVariable> reads = DraftVariable.complete(scope.reads(tag.group()));
             List<Object> values = Samples.withoutConditions(tag.group(), reads, scope);
             String expression = Expressions.operand(tag.group(1).strip());

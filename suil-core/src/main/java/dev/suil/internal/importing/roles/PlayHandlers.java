@@ -25,6 +25,9 @@ final class PlayHandlers {
 
     private static final String FLUSH = "run_handlers";
 
+    /** The keyword for the conditions of a handler's role. */
+    private static final String OF_ROLE = "when of the role";
+
     /** @param topics the names by which tasks notify it */
     private record Handler(AnsibleTask task, TaskScope scope, String name, List<String> topics) {}
 
@@ -55,9 +58,17 @@ final class PlayHandlers {
         return new DraftItem(task, scope, Plain.fields(FLUSH, true), "");
     }
 
-    /** A later definition replaces an earlier one from the same place. */
+    /**
+     * A later definition replaces an earlier one from the same place.
+     *
+     * @param around its {@code when} has the conditions of the role
+     */
     void define(List<Value> handlers, Path file, TaskScope around) {
-        define(handlers, file, around, List.of());
+        define(
+                handlers,
+                file,
+                around.withKeyword(OF_ROLE, Plain.list(around.keywords().get("when"))),
+                List.of());
     }
 
     /** @param conditions those of the blocks around them */
@@ -256,9 +267,26 @@ final class PlayHandlers {
                         .forEach(one -> here.put(new Action(one.name, "", one.builtIn, one.definition), ""));
                 write(item, "only", here);
             });
+            notifying.keySet().stream().filter(DraftItem::isGap).forEach(gap -> keepHandlers(gap, module));
             module.items.removeIf(item -> points.containsKey(item) && !item.fields.containsKey("only"));
         }
         sequence.state();
+    }
+
+    /** Keeps the commands that the task of a gap notifies, for the person who closes it. */
+    private void keepHandlers(DraftItem gap, DraftModule module) {
+        List<String> names = Plain.strings(gap.task.get("notify")).toList();
+        for (Handler handler : defined) {
+            try {
+                if (names.contains(handler.name) || !Collections.disjoint(names, handler.topics)) {
+                    actions(handler, module).stream()
+                            .filter(one -> !one.builtIn)
+                            .forEach(one -> add(one, module));
+                }
+            } catch (GapException e) {
+                // That handler is a part of the gap.
+            }
+        }
     }
 
     private static void write(DraftItem item, String field, Map<Action, String> actions) {
@@ -338,6 +366,12 @@ final class PlayHandlers {
     private static List<Action> actions(Handler handler, DraftModule module) {
         module.play.draft.requireAccepted(handler.task, handler.scope);
         TaskScope scope = handler.name.isEmpty() ? handler.scope : handler.scope.now();
+        // The items of the role itself have its conditions already.
+        if (module.role == null || !scope.folders().contains(module.role)) {
+            Map<String, Object> keywords = scope.keywords();
+            scope = scope.withKeyword(
+                    "when", Plain.concat(Plain.list(keywords.get(OF_ROLE)), Plain.list(keywords.get("when"))));
+        }
         return new HandlerRules(handler.task, scope.in(module.use), module).actions();
     }
 }

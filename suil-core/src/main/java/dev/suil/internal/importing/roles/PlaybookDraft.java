@@ -49,7 +49,7 @@ public final class PlaybookDraft {
         Map<String, List<String>> plays(String host);
 
         /** Whether {@code vars} of a host can stand for this variable of a play. */
-        boolean allows(String host, String name, Value value);
+        boolean allows(String host, String play, String name, Value value);
     }
 
     final Workspace workspace;

@@ -126,6 +126,7 @@ final class Plays {
         if (source.entries().get("remote_user") instanceof Scalar user) {
             draft.shared.offer(
                     List.of(new Assignment("ansible_ssh_user", Level.PLAY, user.text(), user, null)),
+                    play.name,
                     hosts.stream()
                             .filter(host -> host.setting("", "ansible_user", "ansible_ssh_user")
                                     .isEmpty())
@@ -169,7 +170,7 @@ final class Plays {
                 .map(entry -> entry instanceof Mapping named
                         ? Plain.text(named.entries().get(named.entries().has("role") ? "role" : "name"))
                         : Plain.text(entry))
-                .map(role -> DraftModules.word(role.replaceFirst("^.*/(?=.)|^\\w+\\.\\w+\\.", "")))
+                .map(DraftModules::ofRole)
                 .toList();
         Map<String, Set<String>> known = new LinkedHashMap<>();
         hosts.forEach(host -> draft.workspace
@@ -227,6 +228,7 @@ final class Plays {
         }
         play.modules.forEach(module -> module.lastChecks.forEach(Runnable::run));
         play.modules.forEach(DownloadGaps::join);
+        roles.noteLeaks(entries, source.file());
     }
 
     /** suil keeps the login in {@code deployment}, where no template can read it. */
@@ -248,7 +250,8 @@ final class Plays {
     }
 
     private List<Assignment> offered(Entries<Value> entries, PlayState play) {
-        return draft.shared.offer(Assignment.all(entries, Level.PLAY, draft.files), play.names, isForAll(play.source));
+        return draft.shared.offer(
+                Assignment.all(entries, Level.PLAY, draft.files), play.name, play.names, isForAll(play.source));
     }
 
     private TaskScope variables(AnsibleTask source, TaskScope around, TaskWalk own) {

@@ -140,7 +140,12 @@ final class Roles {
         find(use, scope).ifPresent(role -> {
             TaskScope inside = (use.repeats() ? scope : scope.through(use.source()))
                     .inRole(role)
-                    .inheriting(use.source().values());
+                    .inheriting(use.source().values())
+                    .withKeyword(
+                            "when",
+                            Plain.concat(
+                                    Plain.list(scope.keywords().get("when")),
+                                    Plain.list(use.source().get("when"))));
             dependencies(role, use).forEach(other -> visit(other, inside, visitor));
             visitor.accept(use, inside);
         });
@@ -155,18 +160,40 @@ final class Roles {
 
     List<Assignment> exported(Use use, TaskScope scope) {
         List<Assignment> all = new ArrayList<>();
-        visit(
-                use,
-                scope,
-                (one, inside) -> Stream.of("defaults", "vars")
-                        .forEach(kind -> all.addAll(variables(inside.folders().get(0), kind, one, new ArrayList<>()))));
+        visit(use, scope, (one, inside) -> all.addAll(own(one, inside)));
         return all;
+    }
+
+    private List<Assignment> own(Use use, TaskScope inside) {
+        return Stream.of("defaults", "vars")
+                .flatMap(kind -> variables(inside.folders().get(0), kind, use, new ArrayList<>()).stream())
+                .toList();
+    }
+
+    /** Older versions of Ansible let the whole play see the {@code vars} of an entry. */
+    void noteLeaks(List<Value> entries, Path file) {
+        for (Value entry : entries) {
+            for (Assignment given : entry(entry, file).parameters()) {
+                if (given.level() == Level.ROLE
+                        && play.modules.stream()
+                                .anyMatch(module -> module.reads().stream()
+                                                .anyMatch(read -> read.name().equals(given.name()))
+                                        && module.use.seen().stream()
+                                                .noneMatch(seen -> seen.name().equals(given.name())
+                                                        && seen.level().compareTo(Level.ROLE) >= 0))) {
+                    play.draft.remark(PlaybookDraft.Remark.OLDER_ANSIBLE, given.place());
+                }
+            }
+        }
     }
 
     /** A task can notify the handler of a role that comes later. */
     void defineHandlers(List<Value> entries, Path file, TaskScope scope) {
-        entries.forEach(entry ->
-                visit(entry(entry, file), scope, (use, inside) -> defineHandlers(use, inside.with(use.parameters()))));
+        entries.forEach(entry -> visit(
+                entry(entry, file),
+                scope,
+                (use, inside) ->
+                        defineHandlers(use, inside.with(own(use, inside)).with(use.parameters()))));
     }
 
     private void defineHandlers(Use use, TaskScope scope) {
@@ -179,8 +206,12 @@ final class Roles {
         List<String> conditions = use.repeats()
                 ? Conditions.split(Plain.list(around.keywords().get("when")))
                 : Conditions.all(use.source(), around);
-        if (conditions.stream().anyMatch(one -> isForOtherSystem(one, around))) {
-            play.draft.remark(PlaybookDraft.Remark.OTHER_SYSTEM, use.source().place());
+        Optional<String> never =
+                conditions.stream().filter(one -> isForOtherSystem(one, around)).findFirst();
+        if (never.isPresent()) {
+            play.draft.remark(
+                    never.get().contains("ansible_") ? PlaybookDraft.Remark.OTHER_SYSTEM : PlaybookDraft.Remark.NOT_RUN,
+                    use.source().place());
         } else {
             use(use, around.giving().withKeyword(OF_PLAY, conditions), null, Assignment.Giver.PLAY);
         }
@@ -206,7 +237,10 @@ final class Roles {
      */
     private Optional<DraftModule> use(Use use, TaskScope around, @Nullable DraftModule into, Assignment.Giver giver) {
         AnsibleTask source = use.source();
-        if (Conditions.isNeverRun(source, play.draft)) {
+        // A role that has moved keeps its place with the tag 'never'.
+        if (play.draft.workspace.hasDefaults(DraftModules.ofRole(use.name()))
+                ? Conditions.hasTagNever(source)
+                : Conditions.isNeverRun(source, play.draft)) {
             return Optional.empty();
         }
         Optional<Path> found = find(use, around);

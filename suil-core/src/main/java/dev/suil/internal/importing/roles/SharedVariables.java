@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class SharedVariables {
 
     /** @param hosts the hosts that get it */
-    private record Offer(Assignment assignment, Set<String> hosts) {}
+    private record Offer(Assignment assignment, String play, Set<String> hosts) {}
 
     private final Map<String, Map<Origin, Offer>> offers = new LinkedHashMap<>();
 
@@ -36,10 +36,10 @@ final class SharedVariables {
     }
 
     /** Notes variables of a play. Returns them as its tasks see them. */
-    List<Assignment> offer(List<Assignment> assignments, Set<String> hosts, boolean forAll) {
+    List<Assignment> offer(List<Assignment> assignments, String play, Set<String> hosts, boolean forAll) {
         for (Assignment one : assignments) {
             offers.computeIfAbsent(one.name(), name -> new LinkedHashMap<>())
-                    .computeIfAbsent(one.place(), place -> new Offer(one, new HashSet<>()))
+                    .computeIfAbsent(one.place(), place -> new Offer(one, play, new HashSet<>()))
                     .hosts()
                     .addAll(hosts);
             ofAll.addAll(forAll ? List.of(one.place()) : List.of());
@@ -88,7 +88,8 @@ final class SharedVariables {
                         .allMatch(other -> other.assignment().value().equals(own.value())
                                 || Collections.disjoint(other.hosts(), offer.hosts()))
                 && offer.hosts().stream()
-                        .allMatch(host -> workspace.allows(host, own.name(), Objects.requireNonNull(own.written())));
+                        .allMatch(host -> workspace.allows(
+                                host, offer.play(), own.name(), Objects.requireNonNull(own.written())));
     }
 
     /** The shared values that outrank a host's inventory. */

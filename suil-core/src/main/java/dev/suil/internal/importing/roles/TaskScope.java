@@ -149,11 +149,10 @@ record TaskScope(
     }
 
     Optional<Registered> registered(String name) {
-        return candidates(name).stream()
-                .findFirst()
-                .map(Assignment::value)
-                .filter(Registered.class::isInstance)
-                .map(Registered.class::cast);
+        Optional<Assignment> found =
+                candidates(name).stream().findFirst().filter(one -> one.value() instanceof Registered);
+        found.ifPresent(use.seen()::add);
+        return found.map(one -> (Registered) one.value());
     }
 
     /** The variables that a value needs, each after those that it needs itself. */
