@@ -247,6 +247,21 @@ final class RoleImportTest {
     }
 
     @Test
+    void nameFromTheVaultGetsAHint() throws IOException {
+        write(
+                "host_vars/a/vault.yml",
+                Files.readString(Path.of("../suil-cli/src/test/resources/nodes/moving/group_vars/all/vault.yml")));
+        write("site.yml", "- {hosts: a, become: yes, roles: [app]}");
+        write(TASKS, "- user: name={{ db_password }}");
+
+        assertThat(gaps(source().withVaultPasswords(List.of("example"))
+                        .withRecipients(List.of(WorkspaceSecrets.keygen().recipient()))))
+                .singleElement()
+                .asString()
+                .contains("cannot be a secret");
+    }
+
+    @Test
     void mappingsThatAnsibleMergesAreAGap() throws IOException {
         write("ansible.cfg", "[defaults]\nhash_behaviour = merge");
         write("roles/app/defaults/main.yml", "limits: {files: 1}");
