@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -123,7 +124,7 @@ record ResourceComparison(String module, boolean ready) {
         StringBuilder order = new StringBuilder();
         boolean handlers = false;
         for (DeclaredResource one : own.resources()) {
-            if (one.resource() instanceof RunHandlers) {
+            if (point(one).isPresent()) {
                 handlers = true;
             } else if (waiting.remove(one.resource().id())) {
                 order.append(handlers && !order.isEmpty() ? "run_handlers\n" : "")
@@ -141,11 +142,14 @@ record ResourceComparison(String module, boolean ready) {
     /** The handlers that each {@code run_handlers} names. */
     private static String only(Declarations own) {
         return own.resources().stream()
-                .flatMap(one -> one.resource() instanceof RunHandlers point
-                                && !point.only().isEmpty()
-                        ? Stream.of(String.join(", ", point.only()))
-                        : Stream.empty())
+                .flatMap(one -> point(one).stream())
+                .map(point -> String.join(", ", point.only()))
+                .filter(names -> !names.isEmpty())
                 .collect(Collectors.joining("; "));
+    }
+
+    private static Optional<RunHandlers> point(DeclaredResource one) {
+        return one.resource() instanceof RunHandlers point ? Optional.of(point) : Optional.empty();
     }
 
     static boolean isSame(DeclaredResource one, DeclaredResource other) {
