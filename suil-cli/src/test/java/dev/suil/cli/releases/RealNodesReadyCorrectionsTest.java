@@ -334,6 +334,84 @@ final class RealNodesReadyCorrectionsTest {
     }
 
     @Test
+    void nginxDropsForwardedHeadersOnlyFromUntrustedPeers() {
+        start(BOOKWORM);
+        shell("apt-get -qy install curl");
+        released(V060, """
+                modules: [nginx]
+                nginx:
+                  trusted_proxies: [127.0.0.2]
+                  sites:
+                    shop: {proxy: "127.0.0.1:8080"}
+                    own: {proxy: "127.0.0.1:8080", settings: {proxy_set_header: X-Forwarded-Host $host}}
+                    127.0.0.1: {proxy: "127.0.0.1:8080"}
+                """);
+        shell("""
+                echo 'server { listen 8080; return 200 "$http_forwarded/$http_x_forwarded_host"; }' >/etc/nginx/conf.d/echo.conf
+                systemctl restart nginx""");
+        String seen = """
+                ask() { curl -fsS --interface $1 -H "Host: $2" -H 'Forwarded: for=a' -H 'X-Forwarded-Host: b' 127.0.0.1; echo; }
+                ask 127.0.0.2 shop; ask 127.0.0.3 shop; ask 127.0.0.3 own; ask 127.0.0.2 127.0.0.1""";
+        assertThat(shell(seen).lines()).containsExactly("for=a/b", "for=a/b", "for=a/own", "for=a/b");
+
+        site.apply("--all");
+        shell("systemctl restart nginx");
+
+        assertThat(shell(seen).lines()).containsExactly("for=a/b", "/", "/own", "for=a/b");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {BOOKWORM, TRIXIE})
+    void journalSurvivesTheFirstReboot(String name) {
+        start(name);
+        shell("rm -r /var/log/journal");
+        nodes.reboot(host);
+        released(V060, "modules: [logs]\n");
+        assertThat(shell("ls /var/log")).doesNotContain("journal");
+
+        applyRestartsNothing();
+        shell("logger first order");
+        nodes.reboot(host);
+
+        assertThat(shell("journalctl -g 'first order'")).contains("first order");
+        site.apply("--all", "--detailed-exit-code");
+    }
+
+    @Test
+    void journalOnTheDiskStaysAsItIs() {
+        start(BOOKWORM);
+        released(V060, "modules: [logs]\n");
+
+        assertThat(site.apply("--all", "--detailed-exit-code").all()).contains("nothing to do");
+    }
+
+    @Test
+    void restartThatEmptiesRedisIsARisk() {
+        start(BOOKWORM);
+        String risk = "Redis has no persistence, and loses its keys";
+        String role = "modules: [redis]\nredis: {persistence: %s, %s}\n";
+        released(V060, role.formatted("none", "memory: 64mb"));
+        role(role.formatted("none", "settings: {timeout: 9}"));
+        assertThat(plan()).contains("+timeout 9").doesNotContain(risk);
+        shell("redis-cli set color green");
+
+        assertThat(plan()).contains(risk, "a new redis.conf restarts it");
+        role(role.formatted("snapshots", "settings: {timeout: 9}"));
+        assertThat(plan()).contains(risk);
+        role(role.formatted("none", "settings: {masterauth: " + secret("Sesame") + " }"));
+        assertThat(plan()).contains(risk, "masterauth").doesNotContain("Sesame");
+        role(role.formatted("none", "memory: 32mb"));
+        assertThat(applyRestartsNothing()).doesNotContain(risk);
+        role(role.formatted("snapshots", "memory: 32mb"));
+        assertThat(applyRestartsNothing()).doesNotContain(risk);
+        assertThat(role(role.formatted("snapshots", "settings: {timeout: 9}"))
+                        .apply("--all")
+                        .all())
+                .doesNotContain(risk);
+        assertThat(shell("redis-cli get color")).isEqualTo("green");
+    }
+
+    @Test
     void haproxyWithAddressesAndItsOwnHeaderHasNothingToDo() {
         start(BOOKWORM);
         released(V050, """

@@ -19,6 +19,12 @@ resources:
   - assert: no other file overrides the settings of the journal
     command: '{% include "later-settings.sh" %}'
     message: remove that line, or set the same value
+  # On a host that has booted without /var/log/journal, a restart alone leaves the journal in memory.
+  - when: settings.Storage | default("") == "persistent"
+    name: move the journal to the disk
+    command: systemctl restart systemd-journald && journalctl --flush
+    creates: /run/systemd/journal/flushed
+    optional: yes
 
   - package: logrotate
   - each: files

@@ -9,6 +9,7 @@ vars:
     {% include "suil/wrote.sh" %}
     {% include "config.sh" %}
     {% include "lost-limits.sh" %}
+  public_conf: '{% set without_secrets = true %}{% include "redis.conf" %}'
   path_text: '{% include "paths" %}'
   paths: "{{ path_text | from_yaml }}"
   data: '{{ paths.dir | default("/var/lib/redis") }}'
@@ -43,6 +44,13 @@ resources:
       {% include "client.sh" %}
       [ -e /etc/redis/redis.conf ] && ! is_empty || exit 0
       [ "$(setting appendonly)" != yes ] && [ "$(client CONFIG GET save 2>/dev/null)" = save ] || echo 'redis.persistence is none'
+  - risk: Redis has no persistence, and loses its keys
+    command: |
+      new={{ public_conf | sh }}
+      secrets=' {% for setting in settings if (setting.value | json) is secret %}{{ setting.key | split | first | regex_replace("[^\\w.-]", "") }} {% endfor %}'
+      {% include "config.sh" %}
+      {% include "client.sh" %}
+      {% include "lost-keys.sh" %}
   - risk: the apply will stop before it replaces redis.conf
     command: "{{ lost_limits }}"
   - risk: redis.conf is replaced, and the server will lose these settings

@@ -1,0 +1,21 @@
+# After client.sh: prints why the server restarts, if it has its keys only in memory. $new is the next redis.conf without
+# the settings $secrets, because the command of a risk can hold no secret.
+# shellcheck shell=sh
+# shellcheck disable=SC2154 # set earlier
+file=/etc/redis/redis.conf
+[ -e $file ] && systemctl -q is-active redis-server && ! is_empty || exit 0
+save=$(client CONFIG GET save 2>/dev/null)
+case $save in
+  save) client CONFIG GET appendonly | grep -qx no || exit 0 ;;
+  save*) exit 0 ;;
+  *) grep -qs '^save ""' $file /etc/redis/limits.conf && [ -z "$(setting save)" ] && [ "$(setting appendonly)" != yes ] || exit 0 ;;
+esac
+
+public() { awk -v secrets="$secrets" '!index(secrets, " " $1 " ")'; }
+if [ "$(public <$file)" != "$(printf '%s\n' "$new" | public)" ] || [ "$(find $file -cnewer "$(setting unixsocket)" 2>/dev/null)" ]; then
+  echo 'a new redis.conf restarts it'
+elif [ "$save" != save ]; then
+  echo 'it refuses CONFIG, so a new password or limit restarts it'
+elif [ "$secrets" != ' ' ]; then
+  echo "it restarts if a secret has changed:${secrets% }"
+fi
