@@ -34,12 +34,15 @@ resources:
     content: |
       #!/bin/sh
       {% include "local-login.sh" %}
-      suil_local_mariadb 'mysqldump mariadb-dump' mariadb-dump "$@" --max-allowed-packet=1G
+      {% include "dump.sh" %}
     mode: "0755"
   - file: /usr/local/sbin/mariadb-restore
     content: |
       #!/bin/sh
       {% include "local-login.sh" %}
+      {% include "suil/restore-options.sh" %}
+      {% include "restore-checks.sh" %}
+      {% include "restore-definers.sh" %}
       {% include "restore.sh" %}
     mode: "0755"
   - when: folders.datadir is defined

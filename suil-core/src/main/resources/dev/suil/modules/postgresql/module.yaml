@@ -71,6 +71,9 @@ resources:
   - file: /usr/local/sbin/postgresql-restore
     content: |
       #!/bin/sh
+      version={{ major }}
+      {% include "suil/restore-options.sh" %}
+      {% include "restore-checks.sh" %}
       {% include "restore.sh" %}
     mode: "0755"
 

@@ -3,4 +3,4 @@ restic:
   repository: sftp:backup@backup.example.com:/srv/backup/{node}
   password: correct horse battery staple    # encrypt it with 'suil encrypt'
   paths: [/var/www]
-# On the host, 'restic-backup restore latest --target /srv/restored' restores the last backup.
+# On the host, 'restic-restore' shows what a restore would do.

@@ -80,8 +80,24 @@ resources:
         mode: "0700"
         validate: sh -n %s && sh %s --prepare
         notify: try new dumps
+      - file: /usr/local/sbin/restic-restore
+        content: |
+          #!/bin/bash
+          # Changes made here by hand are undone by the next apply.
+          node={{ node.name | sh }}
+          {% include "restore-text.sh" %}
+          {% include "restore-snapshot.sh" %}
+          {% include "restore-rules.sh" %}
+          {% include "restore-plan.sh" %}
+          {% include "restore-files.sh" %}
+          {% include "restore-host.sh" %}
+        mode: "0755"
       - file: /usr/local/sbin/redis-restore
-        source: redis-restore
+        content: |
+          #!/bin/sh
+          # Changes made here by hand are undone by the next apply.
+          {% include "suil/restore-options.sh" %}
+          {% include "redis-restore.sh" %}
         mode: "0755"
         when: dumps.redis | default("")
       - file: /etc/systemd/system/restic-backup.service

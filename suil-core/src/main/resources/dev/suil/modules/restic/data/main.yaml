@@ -7,6 +7,6 @@ restic:
   exclude: [/home/*/.cache, /root/.cache]
   dumps: {}
   schedule: "02:30"
-  keep: {daily: 7, weekly: 5, monthly: 12}
+  keep: {within: 2d, daily: 7, weekly: 5, monthly: 12}
   settings:
     exclude-caches: true
