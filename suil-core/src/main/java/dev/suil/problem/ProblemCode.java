@@ -307,7 +307,12 @@ public enum ProblemCode {
      * A lookup needs a fact that was never read here, has lost its value, or is older than the one that the host got.
      * Run {@code suil facts} as the hint says.
      */
-    LOOKUP_UNKNOWN;
+    LOOKUP_UNKNOWN,
+    /**
+     * A value in {@code .env} is used as it is written, but probably means something else. Write the real value, in
+     * single quotes.
+     */
+    SECRET_LITERAL;
 
     /** The code as it appears in messages and JSON, such as {@code merge.type-mismatch}. */
     public String id() {

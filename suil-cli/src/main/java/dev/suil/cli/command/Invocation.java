@@ -246,6 +246,6 @@ public record Invocation(
 
     /** The settings. Reads {@code .env} each time. */
     public Settings settings() {
-        return Settings.read(context.env(), workspace(), directory);
+        return Settings.read(context.env(), workspace(), directory).warningTo(warning -> warn(List.of(warning)));
     }
 }

@@ -19,6 +19,7 @@ import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** {@code suil secrets}: lists the secrets in the workspace, or checks them. */
@@ -39,11 +40,12 @@ final class SecretsCommand implements Subcommand {
     @Override
     public int run(Invocation invocation) {
         String action = invocation.argument(0).orElseThrow();
+        List<Problem> doubts = Collections.synchronizedList(new ArrayList<>());
         WorkspaceSecrets.Report found = switch (action) {
             case LIST -> WorkspaceSecrets.of(invocation.workspace()).list();
             case CHECK ->
                 AgeSettings.secrets(invocation)
-                        .withEnvironment(invocation.settings()::secret)
+                        .withEnvironment(invocation.settings().warningTo(doubts::add)::secret)
                         .check();
             default ->
                 throw CommandException.usage(
@@ -51,7 +53,7 @@ final class SecretsCommand implements Subcommand {
                         Suggest.hint(action, List.of(LIST, CHECK)));
         };
         reportLeftovers(invocation, found.leftovers());
-        return action.equals(LIST) ? list(invocation, found) : check(invocation, found);
+        return action.equals(LIST) ? list(invocation, found) : check(invocation, found, doubts);
     }
 
     /** Warns about temporary files left behind when suil was killed during a write. */
@@ -116,13 +118,14 @@ final class SecretsCommand implements Subcommand {
         json.writeStringField("path", secret.path().toString());
     }
 
-    private static int check(Invocation invocation, WorkspaceSecrets.Report found) {
+    private static int check(Invocation invocation, WorkspaceSecrets.Report found, List<Problem> doubts) {
         int secrets = found.secrets().size();
         List<Problem> problems = found.problems();
         List<Problem> plain = found.warnings().stream()
                 .filter(warning -> warning.code() == ProblemCode.SECRET_PLAIN)
                 .toList();
         List<Problem> warnings = new ArrayList<>(found.warnings());
+        warnings.addAll(doubts);
         warnings.addAll(editsLeft(invocation));
         if (!problems.isEmpty()) {
             invocation.warn(warnings);

@@ -3,131 +3,117 @@ package dev.suil.cli.process;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.TextFiles;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
+import java.util.LinkedHashSet;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads {@code .env} files, which have lines of the form {@code [export ]NAME=VALUE}. In single quotes, all characters
- * are literal. In double quotes, a backslash makes the next character literal. An unquoted value ends before a
- * {@code #} that follows a space. Empty lines and lines that start with {@code #} are ignored. If a name is set twice,
- * the last value wins.
+ * A {@code .env} file, with lines of the form {@code [export ]NAME=VALUE}. If a name is set twice, the last value wins.
+ * Other programs use the file too, so only the value that suil asks for must be valid, and in UTF-8.
  */
 final class DotEnv {
 
-    private static final Pattern LINE =
-            Pattern.compile("\\s*(?:export\\s+)?([A-Za-z_][A-Za-z0-9_]*)\\s*=[ \\t]*(.*?)\\s*", Pattern.DOTALL);
-    private static final Pattern SINGLE = Pattern.compile("'([^']*)'(?:\\s*|\\s+#.*)");
-    private static final Pattern DOUBLE = Pattern.compile("\"((?:[^\"\\\\]++|\\\\.)*+)\"(?:\\s*|\\s+#.*)");
+    private static final int MAX_MEBIBYTES = 64;
 
-    private static final Pattern EXPANSION = Pattern.compile("\\$[({]|`");
+    /** A name, and unless the line is invalid, a value in quotes or else the rest of the line. */
+    private static final Pattern ASSIGNMENT = Pattern.compile("(?md)^[ \\t]*(?:export[ \\t]+)?(\\w+)(?:[ \\t]*=[ \\t]*"
+            + "((?:'[^']*'|\"(?:[^\"\\\\]++|\\\\.)*+\")(?=[ \\t]*$|[ \\t]+#)|.*))?");
 
-    /** A name, and a value in quotes or else the rest of the line. */
-    private static final Pattern ASSIGNMENT = Pattern.compile("(?md)^[ \\t]*(?:export[ \\t]+)?(\\w+)[ \\t]*=[ \\t]*"
-            + "((?:'[^']*'|\"(?:[^\"\\\\]++|\\\\.)*+\")(?=[ \\t]*$|[ \\t]+#)|.*)");
+    /** One character for each byte. */
+    private final String text;
 
-    private DotEnv() {}
+    private final boolean utf16;
 
-    /** The suil variables in {@code file}; none if the file does not exist. */
-    static Map<String, String> read(Path file) {
-        // Other programs use the file too, and may accept lines that suil cannot read.
-        List<String> lines = text(file)
-                .lines()
-                .map(line -> line.contains("SUIL_") ? line : "")
-                .toList();
-        return parse(lines, file.getFileName() + "");
+    private DotEnv(byte[] bytes) {
+        this.utf16 = TextFiles.isUtf16(bytes);
+        String whole = new String(bytes, StandardCharsets.ISO_8859_1);
+        this.text = TextFiles.plain(whole.startsWith("\u00EF\u00BB\u00BF") ? whole.substring(3) : whole);
     }
 
-    /**
-     * The value of a secret's variable. In quotes, it can have several lines, as a private key does.
-     *
-     * @throws CommandException if the value is invalid, or if other programs would read it differently
-     */
-    static Optional<String> secret(Path file, String name) {
-        String text = text(file);
-        return ASSIGNMENT
-                .matcher(text)
-                .results()
-                .filter(found -> found.group(1).equals(name))
-                .reduce((first, later) -> later)
-                .map(found -> {
-                    int number = (int) text.substring(0, found.end(1)).lines().count();
-                    String value = found.group(2).strip();
-                    String parsed = value(value, file.getFileName() + "", number);
-                    if (isAmbiguous(value, parsed)) {
-                        throw bad(file.getFileName() + "", number, Messages.text("DotEnv.ambiguous"));
-                    }
-                    return parsed;
-                });
-    }
-
-    /** Whether a shell or a dotenv library would expand a part of the value, or take a backslash for something else. */
-    private static boolean isAmbiguous(String written, String parsed) {
-        Matcher quoted = DOUBLE.matcher(written);
-        if (!quoted.matches()) {
-            return !written.startsWith("'") && EXPANSION.matcher(parsed).find();
-        }
-        String unescaped = quoted.group(1).replaceAll("\\\\[\"\\\\$`]", "");
-        return unescaped.contains("\\") || EXPANSION.matcher(unescaped).find();
-    }
-
-    private static String text(Path file) {
+    /** Reads {@code file}. It sets nothing if it does not exist, or is a folder, such as Python's virtual environment. */
+    static DotEnv read(Path file) {
         try {
-            return TextFiles.read(file);
+            int limit = MAX_MEBIBYTES << 20;
+            if (Files.isDirectory(file)) {
+                return new DotEnv(new byte[0]);
+            } else if (Files.size(file) <= limit) {
+                try (InputStream in = Files.newInputStream(file)) {
+                    byte[] bytes = in.readNBytes(limit);
+                    if (in.read() < 0) {
+                        return new DotEnv(bytes);
+                    }
+                }
+            }
+            throw CommandException.usage(
+                    Messages.text("DotEnv.tooLarge", MAX_MEBIBYTES), Messages.text("DotEnv.tooLargeHint", file));
         } catch (NoSuchFileException e) {
-            return "";
-        } catch (TextFiles.NotUtf8Exception e) {
-            throw CommandException.usage(Messages.text("DotEnv.notUtf8"), file + ": " + e.getMessage());
+            return new DotEnv(new byte[0]);
         } catch (IOException e) {
             throw CommandException.usage(
                     Messages.text("DotEnv.unreadable"), Messages.text("DotEnv.unreadableHint", file));
         }
     }
 
-    static Map<String, String> parse(List<String> lines, String file) {
-        Map<String, String> values = new LinkedHashMap<>();
-        int number = 0;
-        for (String line : lines) {
-            number++;
-            String text = number == 1 ? TextFiles.withoutMark(line) : line;
-            if (text.isBlank() || text.stripLeading().startsWith("#")) {
-                continue;
+    /** The names that the file sets and {@code wanted} accepts. */
+    Set<String> names(Predicate<String> wanted) {
+        Set<String> names = new LinkedHashSet<>();
+        for (Matcher found = ASSIGNMENT.matcher(text); found.find(); ) {
+            if (found.start(2) >= 0 && wanted.test(found.group(1))) {
+                names.add(found.group(1));
             }
-            Matcher matcher = LINE.matcher(text);
-            if (!matcher.matches()) {
-                throw bad(file, number, Messages.text("DotEnv.invalidLine"));
-            }
-            values.put(matcher.group(1), value(matcher.group(2), file, number));
         }
-        return values;
+        return names;
     }
 
-    private static String value(String text, String file, int number) {
-        if (text.startsWith("'") || text.startsWith("\"")) {
-            Matcher single = SINGLE.matcher(text);
-            if (single.matches()) {
-                return single.group(1);
-            }
-            Matcher twofold = DOUBLE.matcher(text);
-            if (twofold.matches()) {
-                return twofold.group(1).replaceAll("\\\\(.)", "$1");
-            }
-            throw bad(file, number, Messages.text("DotEnv.unclosedQuote"));
+    /**
+     * The last value of {@code name}.
+     *
+     * @param setting whether it is a setting of suil. Its line also counts inside the quotes of another variable, which
+     *     may lack its last quote, and it loses only ASCII spaces at its end
+     * @throws CommandException if the line is invalid
+     */
+    Optional<DotEnvValue> value(String name, boolean setting) {
+        if (utf16) {
+            throw CommandException.usage(Messages.text("DotEnv.notUtf8"), Messages.text("DotEnv.utf16Hint"));
         }
-        if (text.startsWith("#")) {
-            return "";
+        int start = -1;
+        String written = null;
+        Matcher found = ASSIGNMENT.matcher(text);
+        for (int from = 0; found.find(from); ) {
+            boolean same = found.group(1).equals(name);
+            if (same && (written == null || found.start(2) >= 0)) {
+                start = found.start();
+                written = found.group(2);
+            }
+            from = setting && !same ? found.end(1) : found.end();
         }
-        Matcher comment = Pattern.compile("\\s#").matcher(text);
-        return comment.find() ? text.substring(0, comment.start()).strip() : text;
-    }
-
-    /** An error that does not show the line, because the line may contain a key. */
-    private static CommandException bad(String file, int number, String what) {
-        return CommandException.usage(file + ":" + number + ": " + what, Messages.text("DotEnv.syntaxHint"));
+        if (start < 0) {
+            return Optional.empty();
+        }
+        int line = 1 + (int) text.chars().limit(start).filter(c -> c == '\n').count();
+        if (written == null) {
+            throw DotEnvValue.invalid(line, Messages.text("DotEnv.invalidLine"));
+        }
+        try {
+            String value = StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(written.getBytes(StandardCharsets.ISO_8859_1)))
+                    .toString();
+            return Optional.of(
+                    new DotEnvValue(name, line, setting ? value.replaceFirst("\\s+\\z", "") : value.strip()));
+        } catch (CharacterCodingException e) {
+            throw CommandException.usage(
+                    ".env:" + line + ": " + Messages.text("DotEnv.valueNotUtf8"), Messages.text("DotEnv.utf16Hint"));
+        }
     }
 }

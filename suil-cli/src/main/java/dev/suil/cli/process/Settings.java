@@ -2,14 +2,16 @@ package dev.suil.cli.process;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.TextFiles;
+import dev.suil.problem.Problem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** suil's settings, from the environment and some variables in the workspace's {@code .env}. The environment wins. */
@@ -22,54 +24,88 @@ public final class Settings {
     private static final Set<String> OF_WORKSPACE =
             Set.of("SUIL_AGE_KEY", "SUIL_AGE_KEY_FILE", "SUIL_AGE_RECIPIENT", "SUIL_SUDO_PASSWORD", "SUIL_LOG_COLOR");
 
-    private final Map<String, String> values;
+    private final Map<String, String> environment;
+    private final DotEnv dotEnv;
     private final Path workspace;
-    private final Set<String> ofEnvironment;
     private final Path directory;
+    private final Consumer<Problem> warnings;
+    private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
-    private Settings(Map<String, String> values, Path workspace, Set<String> ofEnvironment, Path directory) {
-        this.values = values;
+    private Settings(
+            Map<String, String> environment,
+            DotEnv dotEnv,
+            Path workspace,
+            Path directory,
+            Consumer<Problem> warnings) {
+        this.environment = environment;
+        this.dotEnv = dotEnv;
         this.workspace = workspace;
-        this.ofEnvironment = ofEnvironment;
         this.directory = directory;
+        this.warnings = warnings;
     }
 
     /**
      * Reads the settings. {@code .env} is optional.
      *
      * @param directory the base for relative paths in {@code env}; those in {@code .env} are relative to the workspace
-     * @throws CommandException if {@code .env} cannot be read, has an invalid line, or sets a suil variable that is not
-     *     allowed there
+     * @throws CommandException if {@code .env} cannot be read, or sets a suil variable that is not allowed there
      */
     public static Settings read(Map<String, String> env, Path workspace, Path directory) {
-        Map<String, String> values = new HashMap<>();
-        DotEnv.read(workspace.resolve(".env")).forEach((name, value) -> {
-            if (OF_WORKSPACE.contains(name)) {
-                values.put(name, value);
-            } else if (name.startsWith("SUIL_") && !env.containsKey(name)) {
+        DotEnv dotEnv = DotEnv.read(workspace.resolve(".env"));
+        for (String name : dotEnv.names(name -> name.startsWith("SUIL_"))) {
+            if (!OF_WORKSPACE.contains(name) && !env.containsKey(name)) {
                 throw CommandException.usage(
                         Messages.text("Settings.envCannotSet", name), Messages.text("Settings.environmentHint"));
             }
-        });
-        values.putAll(env);
-        return new Settings(Map.copyOf(values), workspace, env.keySet(), directory);
+        }
+        return new Settings(Map.copyOf(env), dotEnv, workspace, directory, warning -> {});
     }
 
-    /** The value of {@code name}; empty if it is not set or blank. */
+    /** Returns settings that give {@code receiver} a warning for each doubtful value that they take from {@code .env}. */
+    public Settings warningTo(Consumer<Problem> receiver) {
+        return new Settings(environment, dotEnv, workspace, directory, receiver);
+    }
+
+    /**
+     * The value of {@code name}; empty if it is not set or blank.
+     *
+     * @throws CommandException if its line in {@code .env} is invalid
+     */
     public Optional<String> get(String name) {
-        return Optional.ofNullable(values.get(name)).filter(value -> !value.isBlank());
+        return raw(name).filter(value -> !value.isBlank());
     }
 
-    /** The value of a variable that the data names after {@code !ENV}; null if it is not set. */
+    /**
+     * The value of a variable that the data names after {@code !ENV}; null if it is not set.
+     *
+     * @throws CommandException if its line in {@code .env} is invalid, or if other programs would read it differently
+     */
     public @Nullable String secret(String name) {
-        return ofEnvironment.contains(name)
-                ? values.get(name)
-                : DotEnv.secret(workspace.resolve(".env"), name).orElse(null);
+        if (environment.containsKey(name)) {
+            return environment.get(name);
+        }
+        DotEnvValue value = dotEnv.value(name, false).orElse(null);
+        if (value != null && value.isAmbiguous()) {
+            throw DotEnvValue.invalid(value.line(), Messages.text("DotEnv.ambiguous"));
+        }
+        return value == null ? null : use(value);
     }
 
     /** The value of {@code name}, which may be blank; empty if it is not set. */
     Optional<String> raw(String name) {
-        return Optional.ofNullable(values.get(name));
+        return environment.containsKey(name) || !OF_WORKSPACE.contains(name)
+                ? Optional.ofNullable(environment.get(name))
+                : dotEnv.value(name, true).map(this::use);
+    }
+
+    private String use(DotEnvValue value) {
+        String text = value.text();
+        if (warned.add(value.name())) {
+            value.warning(name -> environment.containsKey(name)
+                            || !dotEnv.names(name::equals).isEmpty())
+                    .ifPresent(warnings);
+        }
+        return text;
     }
 
     /**
@@ -120,7 +156,7 @@ public final class Settings {
 
     /** The path in a setting. Expands {@code ~/}, because no shell does that for {@code .env}. */
     private Path file(String setting, String name) {
-        Path start = ofEnvironment.contains(setting) ? directory : workspace;
+        Path start = environment.containsKey(setting) ? directory : workspace;
         return name.startsWith("~/") ? home().resolve(name.substring(2)) : start.resolve(name);
     }
 

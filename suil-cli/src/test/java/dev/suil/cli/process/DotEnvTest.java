@@ -3,13 +3,29 @@ package dev.suil.cli.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.suil.problem.Problem;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class DotEnvTest {
+
+    private static final String SUDO = "SUIL_SUDO_PASSWORD";
+
+    private final List<Problem> warnings = new ArrayList<>();
+
+    @TempDir
+    private Path workspace;
 
     @ParameterizedTest
     @CsvSource(
@@ -31,22 +47,93 @@ final class DotEnvTest {
                 "A=# comment ~ ``",
                 "\uFEFFA=b ~ b",
             })
-    void lineSetsAVariable(String line, String value) {
-        assertThat(DotEnv.parse(List.of(line), ".env")).isEqualTo(Map.of("A", value));
+    void lineSetsAVariable(String line, String value) throws IOException {
+        assertThat(settings(line).secret("A")).isEqualTo(value);
+        assertThat(settings(line.replaceFirst("A", SUDO)).raw(SUDO)).contains(value);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "   ", "# A=b", "  # A=b"})
-    void emptyLinesAndCommentsAreIgnored(String line) {
-        assertThat(DotEnv.parse(List.of(line), ".env")).isEmpty();
+    void emptyLinesAndCommentsAreIgnored(String line) throws IOException {
+        assertThat(settings(line).secret("A")).isNull();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"AGE-SECRET", "A b=c", "=b", "1A=b", "A='b", "A=\"b", "A='b' c", "A=\"b\\\""})
-    void invalidLineIsReportedByNumberWithoutItsContent(String line) {
-        assertThatThrownBy(() -> DotEnv.parse(List.of("# first", line), ".env"))
+    @ValueSource(strings = {"A", "A b=c", "A: b", "A='b", "A=\"b", "A='b' c", "A=\"b\\\""})
+    void invalidLineIsReportedOnlyWhenItIsNeededAndWithoutItsContent(String line) throws IOException {
+        Settings settings = settings("# first\n" + line.replace("A", SUDO) + "\nOTHER=1");
+
+        assertThat(settings.secret("OTHER")).isEqualTo("1");
+        assertThatThrownBy(() -> settings.get(SUDO))
                 .isInstanceOf(CommandException.class)
                 .hasMessageStartingWith(".env:2: ")
-                .hasMessageNotContaining(line);
+                .hasMessageNotContaining(SUDO);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '~',
+            quoteCharacter = '`',
+            value = {
+                "\"pw$DB\" ~ pw$DB ~ names a variable",
+                "pw$HOME/x ~ pw$HOME/x ~ names a variable",
+                "pw\\nb ~ pw\\nb ~ has a backslash",
+                "pw #7 horse ~ pw ~ ends before a '#'",
+                "op://prod/pw ~ op://prod/pw ~ a reference",
+                "\"encrypted:pw\" ~ encrypted:pw ~ a reference",
+                "'op://pw $DB \\n #7' ~ op://pw $DB \\n #7 ~",
+                "pw$UNSET$2y$ ~ pw$UNSET$2y$ ~",
+                "\"pw\\$DB \\\\ #7\" ~ pw$DB \\ #7 ~",
+                "pw # of $DB \\ ~ pw ~",
+                "https://pw/#7 ~ https://pw/#7 ~",
+            })
+    void doubtfulValueIsKeptWithOneWarningThatDoesNotShowIt(String written, String value, String warning)
+            throws IOException {
+        Settings settings = settings("DB=1\nA=" + written + "\nUNUSED=op://a");
+
+        assertThat(List.of(settings.secret("A"), settings.secret("A"))).containsOnly(value);
+        if (warning == null) {
+            assertThat(warnings).isEmpty();
+        } else {
+            assertThat(warnings)
+                    .singleElement()
+                    .asString()
+                    .contains(".env:2: the value of A", warning)
+                    .doesNotContain("pw");
+        }
+    }
+
+    @Test
+    void keyFileOfThreeLinesAndLatin1InOtherLinesAreRead() throws IOException {
+        String key = "# created: today\n# public key: age1\nAGE-SECRET-KEY-1";
+        Files.writeString(
+                workspace.resolve(".env"), "# für\nB=für\r\nSUIL_AGE_KEY='" + key + "'\n", StandardCharsets.ISO_8859_1);
+        Settings settings = Settings.read(Map.of(), workspace, workspace);
+
+        assertThat(settings.ageKeys()).containsExactly(key);
+        assertThatThrownBy(() -> settings.secret("B")).hasMessage(".env:2: this value is not UTF-8");
+    }
+
+    @Test
+    void folderSetsNothing() throws IOException {
+        Files.createDirectory(workspace.resolve(".env"));
+
+        assertThat(Settings.read(Map.of(), workspace, workspace).ageKeys()).isEmpty();
+    }
+
+    @Test
+    void oversizeFileIsRefused() throws IOException {
+        try (RandomAccessFile file =
+                new RandomAccessFile(workspace.resolve(".env").toFile(), "rw")) {
+            file.setLength(100 << 20);
+        }
+
+        assertThatThrownBy(() -> Settings.read(Map.of(), workspace, workspace))
+                .hasMessage(".env is larger than 64 MiB");
+    }
+
+    private Settings settings(String text) throws IOException {
+        Files.writeString(workspace.resolve(".env"), text);
+        return Settings.read(Map.of("HOME", "/home/ann"), workspace, workspace).warningTo(warnings::add);
     }
 }

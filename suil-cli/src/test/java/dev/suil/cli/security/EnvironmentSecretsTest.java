@@ -159,6 +159,18 @@ final class EnvironmentSecretsTest extends PruningHost {
                 .doesNotContain("tr0ub");
     }
 
+    @Test
+    void doubtfulValueInDotEnvIsWrittenAfterAWarning() throws IOException {
+        write(".env", "SHOP_PASSWORD=tr0ub #4dor");
+
+        assertThat(suil(0, "validate --strict")).doesNotContain("warning");
+        assertThat(suil(0, "secrets check --json")).contains("secret.literal").doesNotContain("tr0ub");
+        assertThat(suil(0, "apply --all --confirm"))
+                .containsOnlyOnce(".env:1: the value of SHOP_PASSWORD ends before")
+                .doesNotContain("tr0ub");
+        assertThat(host.resolve("conf")).hasContent("password=tr0ub");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", "$SHOP", "\"${SHOP}\"", "[SHOP, tr0ub4dor]", "tr0ub4dor-", "SUIL_AGE_KEY"})
     void badNameIsAnErrorThatShowsNoValue(String name) throws IOException {
