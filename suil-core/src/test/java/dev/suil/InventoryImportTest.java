@@ -41,6 +41,33 @@ final class InventoryImportTest {
     }
 
     @Test
+    void oversizeInputsAreRefusedWithTheirFileAndLimit() throws IOException {
+        assertThatThrownBy(() -> of(nested(5000)).into(folder)).hasMessageContainingAll("hosts:", "2000 levels");
+        assertThatThrownBy(() -> of("a x=" + "[".repeat(20_000)).into(folder))
+                .hasMessageContainingAll("hosts:1", "200 levels");
+        Path large = Files.createDirectory(folder.resolve("group_vars")).resolve("all.yml");
+        Files.write(large, new byte[17 << 20]);
+        assertThatThrownBy(() -> of("a").into(folder)).hasMessageContainingAll("group_vars/all.yml", "16 MiB");
+    }
+
+    @Test
+    void deeperGroupWinsWhateverTheOrderOfTheFile() throws IOException {
+        of(nested(1200) + "[g1200:vars]\nport=1\n[g7:vars]\nport=2\nlist=[[[1]], [2]]\n")
+                .into(folder);
+
+        assertThat(Suil.resolve(folder, Run.node("a")).nodes().get(0).get("vars.port", int.class))
+                .isEqualTo(2);
+    }
+
+    private static String nested(int levels) {
+        StringBuilder text = new StringBuilder("[g0]\na\n");
+        for (int i = 0; i < levels; i++) {
+            text.append("[g%d:children]\ng%d\n".formatted(i + 1, i));
+        }
+        return text.toString();
+    }
+
+    @Test
     void badInputWritesNothing() {
         assertThatThrownBy(() -> of("").into(folder)).hasMessageContaining("has no hosts");
         assertThatThrownBy(() -> of("a").withLabel("env", List.of())).hasMessageContaining("at least one group");

@@ -3,6 +3,7 @@ package dev.suil.cli.process;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.testing.Needs;
 import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -44,6 +45,20 @@ final class StartScriptTest {
     void argumentsArePassedUnchanged() throws Exception {
         assertThat(start(script, "a b", "", "*", "'\"$x").lines())
                 .containsSubsequence("dev.suil.cli.Main", "a b", "", "*", "'\"$x");
+    }
+
+    @Test
+    @Needs(linux = true)
+    void localeThatIsNotInstalledIsReplaced() throws Exception {
+        java("17.0.9", "echo \"charset $(locale charmap 2>&1) with ${LC_ALL:-LANG}\"");
+
+        for (Map<String, String> env : List.of(
+                Map.of("LC_CTYPE", "UTF-8"),
+                Map.of("LANG", "C.UTF-8", "LC_TIME", "xx_XX.UTF-8"),
+                Map.of("LANG", "C"))) {
+            assertThat(start(script, folder, env).lines()).contains("charset UTF-8 with C.UTF-8");
+        }
+        assertThat(start(script, folder, Map.of("LANG", "C.UTF-8")).lines()).contains("charset UTF-8 with LANG");
     }
 
     @Test

@@ -1,6 +1,11 @@
 package dev.suil.internal.revision;
 
+import dev.suil.SuilException;
+import dev.suil.data.Origin;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.TemporaryFiles;
+import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Bytes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -10,6 +15,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
@@ -60,9 +66,23 @@ public final class DiskFolder implements FileTree {
         return unix;
     }
 
+    /** @throws SuilException if Java's locale cannot write the name */
+    private Path resolve(String path) {
+        try {
+            return root.resolve(path);
+        } catch (InvalidPathException e) {
+            if (path.chars().allMatch(c -> c < 128)) {
+                throw e;
+            }
+            throw new SuilException(List.of(
+                    Problem.of(ProblemCode.WORKSPACE_UNREADABLE, Origin.file(path), Messages.text("DiskFolder.locale"))
+                            .withHint(Messages.text("DiskFolder.localeHint"))));
+        }
+    }
+
     @Override
     public FileEntry entry(String path) {
-        Path file = root.resolve(path);
+        Path file = resolve(path);
         try {
             FileEntry own = read(file, LinkOption.NOFOLLOW_LINKS);
             return own.link() == null ? own : followed(file, own);
@@ -132,7 +152,7 @@ public final class DiskFolder implements FileTree {
     @Override
     public List<String> names(String folder) throws IOException {
         List<String> names = new ArrayList<>();
-        try (DirectoryStream<Path> entries = Files.newDirectoryStream(root.resolve(folder))) {
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(resolve(folder))) {
             for (Path entry : entries) {
                 String name = String.valueOf(entry.getFileName());
                 if (!TemporaryFiles.matches(name)) {
@@ -148,7 +168,7 @@ public final class DiskFolder implements FileTree {
 
     /** Whether a folder has more than {@code limit} entries. Does not list all of a large one. */
     public boolean hasMore(String folder, int limit) {
-        try (Stream<Path> entries = Files.list(root.resolve(folder))) {
+        try (Stream<Path> entries = Files.list(resolve(folder))) {
             return entries.skip(limit).findAny().isPresent();
         } catch (IOException e) {
             return false;
@@ -157,7 +177,7 @@ public final class DiskFolder implements FileTree {
 
     @Override
     public Optional<Bytes> content(String path, long limit) throws IOException {
-        Path file = root.resolve(path);
+        Path file = resolve(path);
         try (InputStream in = Files.newInputStream(file)) {
             int size = in.available();
             if (size <= limit) {
@@ -190,11 +210,11 @@ public final class DiskFolder implements FileTree {
 
     @Override
     public Optional<Path> location(String path) {
-        return Optional.of(root.resolve(path));
+        return Optional.of(resolve(path));
     }
 
     @Override
     public Path target(String path) throws IOException {
-        return root.resolve(path).toRealPath();
+        return resolve(path).toRealPath();
     }
 }

@@ -1,9 +1,14 @@
 package dev.suil.internal.importing.ansible;
 
+import dev.suil.SuilException;
 import dev.suil.data.Origin;
 import dev.suil.data.Value;
+import dev.suil.internal.support.text.Messages;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,6 +25,8 @@ final class Inventory {
     /** A variable that sets group precedence. Hosts do not inherit it. */
     private static final String PRIORITY = "ansible_group_priority";
 
+    private static final int MAX_DEPTH = 2000;
+
     private final Map<String, Group> groups = new LinkedHashMap<>();
     private final Map<String, Host> hosts = new LinkedHashMap<>();
 
@@ -28,12 +35,15 @@ final class Inventory {
         private final String name;
         private final Origin place;
         private final Set<Group> parents = new LinkedHashSet<>();
+        private final List<Group> children = new ArrayList<>();
         private final Map<String, Value> variables = new LinkedHashMap<>();
         private int priority = 1;
+        private int depth;
 
         private Group(String name, Origin place) {
             this.name = name;
             this.place = place;
+            this.depth = name.equals(ALL) ? 0 : 1;
         }
 
         String name() {
@@ -51,14 +61,12 @@ final class Inventory {
 
         /** The length of the longest path from {@link #ALL}. Deeper groups take precedence. */
         int depth() {
-            return name.equals(ALL)
-                    ? 0
-                    : 1 + parents.stream().mapToInt(Group::depth).max().orElse(0);
+            return depth;
         }
 
         /** Whether this is {@code group} or one of its descendants. */
         boolean isWithin(Group group) {
-            return this == group || parents.stream().anyMatch(parent -> parent.isWithin(group));
+            return withParents(Set.of(this)).contains(group);
         }
 
         @Override
@@ -132,15 +140,31 @@ final class Inventory {
 
     /**
      * Makes {@code child} a subgroup of {@code parent}. Returns false, and does nothing, if that would create a cycle.
+     *
+     * @throws SuilException if that nests a group too deeply
      */
     static boolean nest(Group parent, Group child) {
         if (parent.isWithin(child)) {
             return false;
         }
-        if (!parent.name.equals(ALL)) {
-            child.parents.add(parent);
+        if (!parent.name.equals(ALL) && child.parents.add(parent)) {
+            parent.children.add(child);
+            deepen(child, parent.depth + 1);
         }
         return true;
+    }
+
+    private static void deepen(Group group, int depth) {
+        if (depth > MAX_DEPTH) {
+            throw new SuilException(
+                    List.of(IniSource.bad(group.place, Messages.text("Inventory.tooDeep", group, MAX_DEPTH))
+                            .withHint(Messages.text("Inventory.tooDeepHint"))));
+        } else if (depth > group.depth && !group.name.equals(ALL)) {
+            group.depth = depth;
+            for (Group child : group.children) {
+                deepen(child, depth + 1);
+            }
+        }
     }
 
     /** Sets a group variable. */
@@ -164,18 +188,19 @@ final class Inventory {
 
     /** All groups of {@code host} except {@link #ALL}. Variables from later groups win. */
     static List<Group> groupsOf(Host host) {
-        Set<Group> all = new LinkedHashSet<>();
-        host.groups.forEach(group -> addWithParents(group, all));
-        return all.stream()
+        return withParents(host.groups).stream()
                 .sorted(Comparator.comparingInt(Group::depth)
                         .thenComparingInt(group -> group.priority)
                         .thenComparing(Group::name))
                 .toList();
     }
 
-    private static void addWithParents(Group group, Set<Group> all) {
-        if (all.add(group)) {
-            group.parents.forEach(parent -> addWithParents(parent, all));
+    private static Set<Group> withParents(Set<Group> groups) {
+        Set<Group> all = new LinkedHashSet<>(groups);
+        Deque<Group> open = new ArrayDeque<>(groups);
+        while (!open.isEmpty()) {
+            open.pop().parents.stream().filter(all::add).forEach(open::push);
         }
+        return all;
     }
 }

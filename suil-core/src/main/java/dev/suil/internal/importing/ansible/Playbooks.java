@@ -49,6 +49,9 @@ record Playbooks(Path folder, boolean found, Set<String> groups, Map<String, Set
     private boolean add(Path file, SourceFiles files) {
         Written root;
         try {
+            if (SourceFiles.isTooLarge(file)) {
+                return false;
+            }
             byte[] bytes = Files.readAllBytes(file);
             root = YamlReader.readAnsible(bytes, files.shown(file)).root();
             String text = new String(bytes, StandardCharsets.ISO_8859_1).replace("\0", ""); // also if it is UTF-16

@@ -1,11 +1,14 @@
 package dev.suil.internal.importing.ansible;
 
+import dev.suil.SuilException;
 import dev.suil.data.Entries;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
+import dev.suil.internal.support.data.Contents;
+import dev.suil.internal.support.text.Messages;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -32,6 +35,7 @@ final class PythonLiteral {
     private final String text;
     private final Origin place;
     private int at;
+    private int depth;
 
     private PythonLiteral(String text, Origin place) {
         this.text = text;
@@ -56,7 +60,11 @@ final class PythonLiteral {
         if (at == text.length()) {
             return null;
         }
-        return switch (text.charAt(at)) {
+        if (++depth > Contents.MAX_DEPTH) {
+            throw new SuilException(
+                    List.of(IniSource.bad(place, Messages.text("TreeBuilder.tooDeep", Contents.MAX_DEPTH))));
+        }
+        Value value = switch (text.charAt(at)) {
             case '[' -> list(']');
             case '(' -> list(')');
             case '{' -> mapping();
@@ -64,6 +72,8 @@ final class PythonLiteral {
             case '+', '-', '.', '0', '1', '2', '3', '4', '5', '6', '7', '8', '9' -> number();
             default -> word();
         };
+        depth--;
+        return value;
     }
 
     private @Nullable Value word() {

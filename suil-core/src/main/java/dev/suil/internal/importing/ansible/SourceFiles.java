@@ -17,6 +17,7 @@ import dev.suil.internal.yaml.YamlReader;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,6 +44,8 @@ final class SourceFiles implements ProjectFiles.Parser {
             "yes|Yes|YES|no|No|NO|true|True|TRUE|false|False|FALSE|on|On|ON|off|Off|OFF|~|null|Null|NULL",
             "[-+]?(0[0-7_]+|0b[01_]+|0x[\\da-fA-F_]+|[1-9]\\d*_[\\d_]*|[1-9]\\d*(:[0-5]?\\d)+|\\d+\\.(\\d+0)?)|\\+\\d+",
             TIME.pattern()));
+
+    private static final int MAX_BYTES = 16 * 1024 * 1024;
 
     private final Path workspace;
     private final Vault vault;
@@ -104,12 +107,28 @@ final class SourceFiles implements ProjectFiles.Parser {
     /** Reads a file. Reports a problem and returns empty if it cannot be read. */
     Optional<String> text(Path file) {
         try {
+            if (isTooLarge(file)) {
+                problems.add(IniSource.bad(Origin.file(shown(file)), Messages.text("SourceText.fileTooLarge"))
+                        .withHint(Messages.text("SourceFiles.tooLargeHint")));
+                return Optional.empty();
+            }
             return Optional.of(TextFiles.read(file));
         } catch (IOException e) {
             problems.add(
                     IniSource.bad(Origin.file(shown(file)), Messages.text("ModulesFile.unreadable", e.getMessage()))
                             .withHint(Messages.text("Recipients.unreadableHint")));
             return Optional.empty();
+        }
+    }
+
+    /** Ansible Vault writes a little more than four bytes for each one that it encrypts. */
+    static boolean isTooLarge(Path file) throws IOException {
+        long size = Files.size(file);
+        if (size <= MAX_BYTES) {
+            return false;
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            return size > MAX_BYTES * 4.1 || !Vault.isEncrypted(new String(in.readNBytes(64), StandardCharsets.UTF_8));
         }
     }
 
