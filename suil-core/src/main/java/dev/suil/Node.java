@@ -104,7 +104,7 @@ public interface Node extends NodeView {
      * Returns the value at {@code path} in the data or in {@code deployment} as a {@code type}: a string, number,
      * boolean, enum, duration, record, or a map or list of plain values. The rules are as strict as for the configuration of a
      * Java module. With {@link Value} as the type, the result includes its source location. A secret is returned as its
-     * digest.
+     * digest, unless the node is from {@link OpenWorkspace#reveal(Node, String...)}.
      *
      * @param path a dotted path, such as {@code nginx.sites.0.port}
      * @throws SuilException if the value is absent, empty or of another type; includes the path and location

@@ -1,6 +1,7 @@
 package dev.suil;
 
 import dev.suil.data.KeyPath;
+import dev.suil.data.Secret;
 import dev.suil.data.Value;
 import dev.suil.explain.Explanation;
 import dev.suil.module.Module;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An open workspace: programs use it to resolve, check, plan and apply. It is one revision of the folder. It reads
@@ -95,6 +97,34 @@ public interface OpenWorkspace {
      */
     default Directory typed(Directory directory) {
         throw notOpenedBySuil("typed");
+    }
+
+    /**
+     * Returns {@code node} so that {@code get}, {@code find}, {@code list} and {@code config} bind each secret as its
+     * plain text, to a string, a number or any other type. That holds for {@code !ENC}, {@code !ENV} and
+     * {@link WorkspaceOptions#withSecret}. Only a secret that you bind is read. The node's own text and JSON show none.
+     *
+     * <pre>{@code
+     * Database database = opened.reveal(node, System.getenv("AGE_KEY")).get("app.database", Database.class);
+     * }</pre>
+     *
+     * @param ageKeys the private keys for {@code !ENC}, or the texts of key files; null counts as no key
+     * @throws SuilException if a key is invalid
+     * @since 0.7.0
+     */
+    default Node reveal(Node node, @Nullable String... ageKeys) {
+        throw notOpenedBySuil("reveal");
+    }
+
+    /**
+     * Returns the plain text of any secret in this workspace.
+     *
+     * @param ageKeys as for {@link #reveal(Node, String...)}
+     * @throws SuilException if no key decrypts the secret, or its variable has no value
+     * @since 0.7.0
+     */
+    default String reveal(Secret secret, @Nullable String... ageKeys) {
+        throw notOpenedBySuil("reveal");
     }
 
     /**

@@ -35,7 +35,7 @@ public record Secret(List<Part> parts, Origin origin) implements Value {
 
     /**
      * Returns the plain text. A value of {@code !ENV} or {@code WorkspaceOptions.withSecret} is not encrypted, so no key
-     * decrypts it.
+     * decrypts it: {@link dev.suil.OpenWorkspace#reveal(Secret, String...)} reads every kind.
      *
      * @param ageKeys a private key, or the text of a key file; null is an error, as for a variable that is not set
      * @throws SuilException if no key decrypts the secret, or it is not UTF-8

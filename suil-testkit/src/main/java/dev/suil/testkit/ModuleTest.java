@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a module's tests inside a JUnit test. Every failure throws an {@link AssertionError}. */
@@ -38,15 +39,15 @@ public final class ModuleTest {
     /** The folder that the module was read from; null if it comes from a {@link TestWorkspace}. */
     private final @Nullable Path source;
 
-    private final List<Class<? extends ResourceType>> types;
+    private final WorkspaceOptions options;
 
     private ModuleTest(
             TestWorkspace workspace,
             String module,
             @Nullable Module<?> code,
             @Nullable Path source,
-            List<Class<? extends ResourceType>> types) {
-        this.types = types;
+            WorkspaceOptions options) {
+        this.options = options;
         this.source = source;
         this.workspace = workspace;
         this.module = module;
@@ -59,12 +60,12 @@ public final class ModuleTest {
      * @param workspace a workspace that contains the module
      */
     public static ModuleTest of(TestWorkspace workspace, String module) {
-        return new ModuleTest(workspace, module, null, null, List.of());
+        return new ModuleTest(workspace, module, null, null, WorkspaceOptions.defaults());
     }
 
     /** Creates tests for the module in {@code folder}, such as {@code modules/nginx} in a real workspace. */
     public static ModuleTest of(Path folder) {
-        return of(folder, null, List.of());
+        return of(folder, null, WorkspaceOptions.defaults());
     }
 
     /**
@@ -75,12 +76,12 @@ public final class ModuleTest {
      *     folder's name is the module's name
      */
     public static ModuleTest of(Module<?> code, Path folder) {
-        return of(folder, code, List.of());
+        return of(folder, code, WorkspaceOptions.defaults());
     }
 
-    private static ModuleTest of(Path folder, @Nullable Module<?> code, List<Class<? extends ResourceType>> types) {
+    private static ModuleTest of(Path folder, @Nullable Module<?> code, WorkspaceOptions options) {
         String name = String.valueOf(folder.getFileName());
-        return new ModuleTest(TestWorkspace.empty().folder("modules/" + name, folder), name, code, folder, types);
+        return new ModuleTest(TestWorkspace.empty().folder("modules/" + name, folder), name, code, folder, options);
     }
 
     /**
@@ -89,17 +90,22 @@ public final class ModuleTest {
      * @since 0.5.0
      */
     public ModuleTest withType(Class<? extends ResourceType> type) {
-        List<Class<? extends ResourceType>> more = new ArrayList<>(types);
-        more.add(type);
-        return new ModuleTest(workspace, module, code, source, List.copyOf(more));
+        return new ModuleTest(workspace, module, code, source, options.withType(type));
+    }
+
+    /**
+     * Returns a copy whose applies take the values of {@code !ENV} from {@code values}, as with
+     * {@link WorkspaceOptions#withEnvironment}.
+     *
+     * @since 0.7.0
+     */
+    public ModuleTest withEnvironment(Function<String, @Nullable String> values) {
+        return new ModuleTest(workspace, module, code, source, options.withEnvironment(values));
     }
 
     private OpenWorkspace open(Path folder) {
-        WorkspaceOptions options = WorkspaceOptions.defaults().withCache(folder.resolve("cache"));
-        for (Class<? extends ResourceType> type : types) {
-            options = options.withType(type);
-        }
-        return Suil.open(folder, code == null ? options : options.withModule(module, code));
+        WorkspaceOptions own = options.withCache(folder.resolve("cache"));
+        return Suil.open(folder, code == null ? own : own.withModule(module, code));
     }
 
     /**
@@ -135,7 +141,7 @@ public final class ModuleTest {
                     }
                 }
             }
-            return of(target, code, types);
+            return of(target, code, options);
         });
     }
 

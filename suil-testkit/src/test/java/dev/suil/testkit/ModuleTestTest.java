@@ -44,6 +44,20 @@ class ModuleTestTest {
     }
 
     @Test
+    @Tag(Tier.VERIFY)
+    void applyTakesSecretsFromTheGivenEnvironment() throws IOException {
+        try (EmbeddedNode node = EmbeddedNode.start()) {
+            String config = "m: {root: " + node.root() + ", text: !ENV TEXT }";
+            ModuleTest test = ModuleTest.of(WORKSPACE, "m");
+            assertThatThrownBy(() -> test.apply(node, config)).hasMessageContainingAll("TEXT is not set", "ModuleTest");
+
+            test.withEnvironment(name -> "of " + name).apply(node, config);
+
+            assertThat(node.root().resolve("pages/a")).hasContent("of TEXT");
+        }
+    }
+
+    @Test
     void aModuleWithoutCasesDoesNotPass() {
         TestWorkspace untested = TestWorkspace.empty().module("m", "module.yaml", "resources: []");
 

@@ -171,6 +171,46 @@ final class ArchitectureTest {
     static final ArchRule noStateIsKeptInStaticFields =
             fields().that().areStatic().should().beFinal().because("two runs in one program must not share state");
 
+    /** A static field that can change must be listed here, and nothing in it may come from a workspace. */
+    @ArchTest
+    static void noStaticFieldCanRememberAWorkspace(JavaClasses classes) throws ReflectiveOperationException {
+        assertThat(StaticState.fields(classes))
+                .containsExactlyInAnyOrder(
+                        // constants that are filled once
+                        "AnsibleVariables.ALL",
+                        "CacheFolder.PRIVATE",
+                        "Filters.ALL",
+                        "HostObstacles.STATE",
+                        "Identities.NONE",
+                        "KeyDescriptions.TEXTS",
+                        "ManualPages.EXIT_CODES",
+                        "ManualPages.SETTINGS",
+                        "ModuleScope.ALWAYS",
+                        "OfflineHost.FACTS",
+                        "ReleasedText.DIGESTED",
+                        "Rendered.NOTHING",
+                        "TagForms.NONE",
+                        // suil's own files, as they are needed
+                        "Bundled.SCRIPTS",
+                        "ReadyModules.ALL",
+                        "Texts.LINES",
+                        "Texts.PARSED",
+                        "ReleasedText.ARCHIVES",
+                        "ReleasedText.MODULE_SCRIPTS",
+                        // an entry goes with its exception
+                        "KeptCauses.CAUSES",
+                        // set only during one call
+                        "CallerThread.WAITING",
+                        "Meanings.CURRENT",
+                        "Rendering.WATCHING",
+                        "TimeLimit.END",
+                        // facts of the process
+                        "CompiledCache.TEMPORARY",
+                        "ClassPath.OF_PROCESS",
+                        "HostLock.RUNNING",
+                        "LoginQueue.OF_PROCESS");
+    }
+
     @ArchTest
     static final ArchRule internalPackagesOfCoreAreFreeOfCycles =
             slices().matching("dev.suil.internal.(**)").should().beFreeOfCycles();

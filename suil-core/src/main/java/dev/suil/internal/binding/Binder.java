@@ -1,8 +1,6 @@
 package dev.suil.internal.binding;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.suil.SuilException;
 import dev.suil.TypeOf;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
@@ -12,6 +10,7 @@ import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
+import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.support.data.Kinds;
 import dev.suil.internal.support.data.UnknownFact;
 import dev.suil.internal.support.problem.Problems;
@@ -60,6 +59,8 @@ public final class Binder {
     private final boolean rendered;
     private final Scalars scalars = new Scalars();
     private boolean forProgram;
+    private @Nullable Revealer revealer;
+    private boolean hasRevealed;
 
     /**
      * A binder for one configuration.
@@ -90,10 +91,15 @@ public final class Binder {
         return new Binder("", Secret::digest, confidential, problems, true);
     }
 
-    /** A binder for a program. Unlike a module, it never gets the plain text later, so a digest causes a warning. */
-    public static Binder ofProgram(Problems problems) {
+    /**
+     * A binder for a program.
+     *
+     * @param revealer gives the plain text of secrets; if it is null, the program gets their digests, with a warning
+     */
+    public static Binder ofProgram(Problems problems, @Nullable Revealer revealer) {
         Binder binder = new Binder("", Secret::publicForm, false, problems);
         binder.forProgram = true;
+        binder.revealer = revealer;
         return binder;
     }
 
@@ -145,7 +151,7 @@ public final class Binder {
                     .withPath(path));
             return null;
         } else if (raw == Object.class) {
-            return PlainValues.of(value, reveal);
+            return PlainValues.of(value, secret -> plain(secret, path));
         } else if (raw.isRecord() && !scalars.takes(raw)) {
             return value instanceof Mapping mapping
                     ? new RecordBinding(this, type, mapping, path).bind()
@@ -166,6 +172,7 @@ public final class Binder {
 
     private @Nullable Object other(Value value, Type type, KeyPath path) {
         Class<?> raw = raw(type);
+        int before = found();
         ParsedText known = ParsedText.TYPES.get(raw);
         String text = known == null
                 ? null
@@ -174,14 +181,18 @@ public final class Binder {
                         : value instanceof Scalar scalar ? scalar.text() : null;
         Optional<Object> bound = known == null || text == null ? Optional.empty() : known.parse(text);
         try {
-            bound = bound.or(() -> byJackson(PlainValues.of(value, reveal), type));
+            if (bound.isEmpty() && found() == before) {
+                Object plain = PlainValues.of(value, secret -> plain(secret, path));
+                bound = found() == before ? BeanBinding.bind(plain, type, value, path, problems) : bound;
+            }
         } catch (NoClassDefFoundError e) {
             if (known == null) {
                 problem(value.origin(), path, Messages.text("Binder.needsJackson", raw.getSimpleName()));
-                return null;
             }
         }
-        if (bound.isEmpty() && known != null && value instanceof Scalar && !rendered) {
+        if (found() > before) {
+            return null;
+        } else if (bound.isEmpty() && known != null && value instanceof Scalar && !rendered) {
             problem(value.origin(), path, Messages.text("Binder.suchAs", raw.getSimpleName(), known.example()));
             return null;
         }
@@ -189,11 +200,25 @@ public final class Binder {
     }
 
     private String text(Secret secret, KeyPath path) {
-        if (forProgram) {
+        if (forProgram && revealer == null) {
             System.getLogger(Secret.class.getName())
                     .log(System.Logger.Level.WARNING, Messages.text("Binder.digest", secret.origin(), path));
         }
-        return reveal.apply(secret);
+        return plain(secret, path);
+    }
+
+    /** The string for a secret; empty, with a problem, if it cannot be revealed. */
+    private String plain(Secret secret, KeyPath path) {
+        if (revealer == null) {
+            return reveal.apply(secret);
+        }
+        hasRevealed = true;
+        try {
+            return revealer.forProgram(secret);
+        } catch (SuilException e) {
+            e.problems().forEach(problem -> problems.add(problem.withPath(path)));
+            return "";
+        }
     }
 
     /** Whether a template left a list or a mapping empty. An explicit empty list counts as a value. */
@@ -281,6 +306,13 @@ public final class Binder {
             bound = scalars.read(scalar, raw);
         } else if (value instanceof Secret secret && raw == String.class) {
             bound = text(secret, path);
+        } else if (value instanceof Secret secret && revealer != null) {
+            int before = found();
+            String text = plain(secret, path);
+            if (found() > before) {
+                return null;
+            }
+            bound = scalars.readText(text, raw);
         }
         if (bound == null && !rendered && value instanceof Scalar scalar && scalars.isOfKind(scalar, raw)) {
             problems.add(Problem.of(
@@ -299,6 +331,8 @@ public final class Binder {
     private @Nullable Object wrong(Value value, KeyPath path, Class<?> type, String wanted) {
         if (rendered) {
             problems.add(notRendered(value, path, type, confidential));
+        } else if (value instanceof Secret && revealer != null) {
+            problem(value.origin(), path, Messages.text("Binder.wrongSecret", wanted));
         } else {
             problem(value.origin(), path, Messages.text("Binder.wrongType", wanted, Kinds.one(value)));
         }
@@ -318,7 +352,7 @@ public final class Binder {
     }
 
     boolean confidential() {
-        return confidential;
+        return confidential || hasRevealed;
     }
 
     static Class<?> raw(Type type) {
@@ -336,18 +370,6 @@ public final class Binder {
         return type instanceof ParameterizedType parameterized
                 ? parameterized.getActualTypeArguments()[position]
                 : Object.class;
-    }
-
-    /**
-     * Converts the value with Jackson, or returns empty if that fails. Jackson's message is not shown, because it may
-     * contain the value.
-     */
-    private static Optional<Object> byJackson(@Nullable Object plain, Type type) {
-        try {
-            return Optional.ofNullable(Jackson.MAPPER.convertValue(plain, Jackson.MAPPER.constructType(type)));
-        } catch (IllegalArgumentException e) {
-            return Optional.empty();
-        }
     }
 
     /** Converts {@code value}, a string or a list of strings, to the form that YAML data has for {@code type}. */
@@ -405,12 +427,5 @@ public final class Binder {
         return type == Long.class || type == long.class
                 ? Messages.text("Binder.wholeNumber")
                 : new Scalars().wanted(type);
-    }
-
-    /** Loaded only when it is needed, so that other types work without databind on the class path. */
-    private static final class Jackson {
-        static final ObjectMapper MAPPER = JsonMapper.builder()
-                .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                .build();
     }
 }

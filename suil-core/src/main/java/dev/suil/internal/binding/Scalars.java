@@ -1,5 +1,6 @@
 package dev.suil.internal.binding;
 
+import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.internal.support.data.Overrides;
 import dev.suil.internal.support.data.Truth;
@@ -103,6 +104,16 @@ final class Scalars {
         } catch (ArithmeticException | NumberFormatException e) {
             return null;
         }
+    }
+
+    /** Like {@link #read}, for text that has no type of its own, such as the value of a variable. */
+    @Nullable
+    Object readText(String text, Class<?> type) {
+        String word = type == Bytes.class || type == CharSequence.class ? text : text.strip();
+        Scalar.Type looksLike = !WHOLE.containsKey(type) && !FRACTIONS.contains(type)
+                ? Scalar.Type.TEXT
+                : word.matches("[-+]?\\d+") ? Scalar.Type.INTEGER : Scalar.Type.FLOAT;
+        return read(new Scalar(looksLike, word, Origin.file("")), type);
     }
 
     private static boolean isBoolean(Class<?> type) {

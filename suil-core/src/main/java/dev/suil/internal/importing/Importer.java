@@ -146,8 +146,14 @@ public final class Importer {
         List<String> hierarchy = fresh ? List.of() : hierarchy();
         // Older releases imported groups into the label 'group'.
         String rest = hierarchy.contains("groups/{label.group}.yaml") ? "group" : "groups";
+        if (Stream.concat(playbooks.stream(), drafting.playbooks().stream())
+                .anyMatch(path -> !path.getFileSystem().equals(inventory.getFileSystem()))) {
+            throw Rejections.usage(Messages.text("Importer.twoFileSystems"), null);
+        }
         AnsibleImport.Source source = new AnsibleImport.Source(
-                workspace,
+                inventory.getFileSystem().equals(workspace.getFileSystem())
+                        ? workspace
+                        : Objects.requireNonNull(inventory.toAbsolutePath().getRoot()),
                 fresh,
                 inventory,
                 playbooks.or(() -> drafting.playbooks().stream().findFirst().map(Path::getParent)),

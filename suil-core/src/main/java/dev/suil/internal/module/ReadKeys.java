@@ -16,11 +16,12 @@ public final class ReadKeys {
     public static final ReadKeys ALL = new ReadKeys(Set.of(List.of()));
 
     private final Set<List<String>> paths;
-    private final Map<String, ReadKeys> below = new ConcurrentHashMap<>();
+    private final Map<String, ReadKeys> below;
 
     /** @param paths as {@link DataReads} finds them */
     public ReadKeys(Set<List<String>> paths) {
         this.paths = paths;
+        this.below = isAll() ? Map.of() : new ConcurrentHashMap<>();
     }
 
     public boolean isAll() {
@@ -46,20 +47,17 @@ public final class ReadKeys {
 
     /** What is read of the value of {@code key}, if this value is a mapping. */
     public ReadKeys at(String key) {
-        return below.computeIfAbsent(key, unknown -> step(key, false));
+        return isAll() ? ALL : below.computeIfAbsent(key, unknown -> step(key, false));
     }
 
     /** What is read of any item, if this value is a list. */
     public ReadKeys items() {
-        return below.computeIfAbsent(PathUse.ANY, unknown -> step(PathUse.ANY, true));
+        return isAll() ? ALL : below.computeIfAbsent(PathUse.ANY, unknown -> step(PathUse.ANY, true));
     }
 
     private ReadKeys step(String key, boolean list) {
         Set<List<String>> rests = new HashSet<>();
         for (List<String> path : paths) {
-            if (path.isEmpty()) {
-                return ALL;
-            }
             String first = path.get(0);
             List<String> rest = path.subList(1, path.size());
             if (first.equals(PathUse.LOOPED) && !list) {

@@ -1,21 +1,25 @@
 package dev.suil.internal.open;
 
 import dev.suil.Directory;
+import dev.suil.Node;
 import dev.suil.OpenWorkspace;
 import dev.suil.OsFacts;
 import dev.suil.Run;
 import dev.suil.Shell;
 import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
+import dev.suil.data.Secret;
 import dev.suil.data.Value;
 import dev.suil.internal.check.WholeWorkspace;
 import dev.suil.internal.check.mistakes.LikelyMistakes;
 import dev.suil.internal.module.ModuleSchemas;
 import dev.suil.internal.plan.node.ShellPlanner;
 import dev.suil.internal.resolve.LayeredWorkspace;
+import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.revision.CheckoutGaps;
 import dev.suil.internal.revision.GitFromFiles;
+import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.ModuleHomes;
@@ -26,12 +30,14 @@ import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The implementation of {@link OpenWorkspace}. */
 public final class WorkspaceFacade implements OpenWorkspace {
@@ -64,6 +70,26 @@ public final class WorkspaceFacade implements OpenWorkspace {
     @Override
     public Directory typed(Directory directory) {
         return ModuleSchemas.typed(layered, directory);
+    }
+
+    @Override
+    public Node reveal(Node node, @Nullable String... ageKeys) {
+        return ResolvedNode.of(node).revealedBy(revealer(ageKeys));
+    }
+
+    @Override
+    public String reveal(Secret secret, @Nullable String... ageKeys) {
+        return revealer(ageKeys).forProgram(secret);
+    }
+
+    private Revealer revealer(@Nullable String @Nullable [] ageKeys) {
+        List<String> keys = new ArrayList<>();
+        for (String key : ageKeys == null ? new String[0] : ageKeys) {
+            if (key != null) {
+                keys.add(key);
+            }
+        }
+        return new Revealer(layered.surroundings().identities(keys));
     }
 
     @Override

@@ -14,6 +14,7 @@ import dev.suil.data.Value;
 import dev.suil.internal.binding.Binder;
 import dev.suil.internal.resolve.lookup.Environments;
 import dev.suil.internal.resolve.lookup.NodeLookup;
+import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.support.data.Kinds;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.problem.Suggest;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param lookups the lookups in {@code config} and {@code deployment}, with the nodes on which they found values
  * @param factsFolder the folder below {@code facts} with its saved facts; usually its name
+ * @param revealer gives the plain text of secrets that a program binds; null if it gets their digests
  */
 public record ResolvedNode(
         String name,
@@ -45,10 +47,58 @@ public record ResolvedNode(
         Mapping data,
         List<NodeLookup> lookups,
         Environments environments,
-        String factsFolder)
+        String factsFolder,
+        @Nullable Revealer revealer)
         implements Node {
 
     private static final String DEPLOYMENT = "deployment";
+
+    public ResolvedNode(
+            String name,
+            String role,
+            String phase,
+            Map<String, String> labels,
+            @Nullable OsFacts os,
+            List<NodeModule> modules,
+            Mapping deployment,
+            Mapping config,
+            Mapping data,
+            List<NodeLookup> lookups,
+            Environments environments,
+            String factsFolder) {
+        this(
+                name,
+                role,
+                phase,
+                labels,
+                os,
+                modules,
+                deployment,
+                config,
+                data,
+                lookups,
+                environments,
+                factsFolder,
+                null);
+    }
+
+    /** Returns a copy that binds secrets as their plain text. */
+    public ResolvedNode revealedBy(Revealer secrets) {
+        return new ResolvedNode(
+                name,
+                role,
+                phase,
+                labels,
+                os,
+                modules,
+                deployment,
+                config,
+                data,
+                lookups,
+                environments,
+                factsFolder,
+                secrets);
+    }
 
     /** Casts {@code node} to this class, its only implementation. */
     public static ResolvedNode of(Node node) {
@@ -152,8 +202,8 @@ public record ResolvedNode(
     public <T> T get(String path, TypeOf<T> type) {
         KeyPath parsed = parsed(path);
         Problems problems = new Problems();
-        Optional<T> bound =
-                present(parsed).flatMap(value -> Binder.ofProgram(problems).bind(value, parsed, type));
+        Optional<T> bound = present(parsed)
+                .flatMap(value -> Binder.ofProgram(problems, revealer).bind(value, parsed, type));
         throwIfAny(problems);
         return bound.orElseThrow(() -> new SuilException(List.of(missing(parsed))));
     }
@@ -181,7 +231,7 @@ public record ResolvedNode(
         Problems problems = new Problems();
         List<T> items = new ArrayList<>();
         for (Value one : sequence.items()) {
-            Binder.ofProgram(problems).bind(one, parsed, item).ifPresent(items::add);
+            Binder.ofProgram(problems, revealer).bind(one, parsed, item).ifPresent(items::add);
         }
         throwIfAny(problems);
         return List.copyOf(items);
@@ -199,7 +249,7 @@ public record ResolvedNode(
 
     private <T> Optional<T> bound(Value value, KeyPath path, Class<T> type) {
         Problems problems = new Problems();
-        Optional<T> bound = Binder.ofProgram(problems).bind(value, path, type);
+        Optional<T> bound = Binder.ofProgram(problems, revealer).bind(value, path, type);
         throwIfAny(problems);
         return bound;
     }

@@ -1,12 +1,16 @@
 package dev.suil.internal.secret;
 
+import dev.suil.SuilException;
 import dev.suil.data.Secret;
 import dev.suil.internal.secret.SecretException.Kind;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -43,6 +47,26 @@ public final class Revealer implements Function<Secret, String>, Masking {
             }
         }
         return text.toString();
+    }
+
+    /**
+     * Like {@link #apply}, for a program that has asked for the plain text.
+     *
+     * @throws SuilException if the secret has no value that can be read
+     */
+    public String forProgram(Secret secret) {
+        try {
+            return apply(secret);
+        } catch (SecretException e) {
+            ProblemCode code = e.code().orElse(ProblemCode.SECRET_WRONG_KEY);
+            throw new SuilException(List.of(Problem.of(code, secret.origin(), String.valueOf(e.getMessage()))
+                    .withHint(
+                            switch (code) {
+                                case SECRET_NO_VALUE -> Messages.text("Revealer.noValueHint");
+                                case SECRET_NO_KEY -> Messages.text("Revealer.noKeyHint");
+                                default -> null;
+                            })));
+        }
     }
 
     @Override

@@ -19,8 +19,10 @@ public record MemoryLayers(Map<String, String> layers) implements LayerSource {
     public MemoryLayers {
         layers = Map.copyOf(layers);
         for (String path : layers.keySet()) {
-            if (!path.matches("(data|facts)(/[^/.][^/]*)+\\.yaml")) {
+            if (!path.matches("(data|facts)(/[^/.][^/]*)+\\.(yaml|json)")) {
                 throw new IllegalArgumentException(Messages.text("MemoryLayers.invalidPath", path));
+            } else if (path.endsWith(".json") && layers.containsKey(asYaml(path))) {
+                throw new IllegalArgumentException(Messages.text("MemoryLayers.twice", path, asYaml(path)));
             }
         }
     }
@@ -38,12 +40,21 @@ public record MemoryLayers(Map<String, String> layers) implements LayerSource {
     public Set<String> names(String folder) {
         return layers.keySet().stream()
                 .filter(path -> path.startsWith(folder + "/"))
-                .map(path -> path.substring(folder.length() + 1).split("/", 2)[0])
+                .map(path -> asYaml(path).substring(folder.length() + 1).split("/", 2)[0])
                 .collect(Collectors.toSet());
     }
 
     @Override
     public Optional<Text> read(String path) {
-        return Optional.ofNullable(layers.get(path)).map(text -> new Text(path, text.getBytes(StandardCharsets.UTF_8)));
+        String given = layers.containsKey(path) ? path : path.replaceFirst("\\.yaml$", ".json");
+        return path.endsWith(".json")
+                ? Optional.empty()
+                : Optional.ofNullable(layers.get(given))
+                        .map(text -> new Text(given, text.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /** A source serves each layer under the name of a YAML file. */
+    private static String asYaml(String path) {
+        return path.replaceFirst("\\.json$", ".yaml");
     }
 }

@@ -31,6 +31,7 @@ public final class NewWorkspace {
 
     /** Creates an empty workspace. Returns the files that were written. */
     public static List<String> create(Path workspace) throws IOException {
+        Rejections.requireFiles(workspace);
         refuseWorkspace(workspace);
         complete(workspace);
         String deployment = Messages.text("NewWorkspace.deployment", name(workspace));

@@ -28,8 +28,16 @@ public final class Rejections {
         return new SuilException(List.of(Problem.of(code, null, message).withHint(hint)));
     }
 
+    /** Refuses a path in a workspace that has only layers. Its root is in Java's own image. */
+    public static void requireFiles(Path path) {
+        if (path.getFileSystem().provider().getScheme().equals("jrt")) {
+            throw usage(Messages.text("Rejections.onlyLayers"), Messages.text("Rejections.onlyLayersHint"));
+        }
+    }
+
     /** Returns the absolute path of {@code folder}. Without this check, a mistyped path looks like an empty workspace. */
     public static Path requireFolder(Path folder) {
+        requireFiles(folder);
         if (!Files.isDirectory(folder)) {
             throw usage(Messages.text("Rejections.noSuchFolder", folder), null);
         }

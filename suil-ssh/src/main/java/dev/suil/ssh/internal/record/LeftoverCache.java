@@ -16,6 +16,7 @@ import dev.suil.resource.Removal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.ReadOnlyFileSystemException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -100,7 +101,7 @@ public final class LeftoverCache {
                         YamlWriter.write(
                                 new TreeMap<>(Map.of("leftovers", items, "dependencies", expected.dependencies()))));
             }
-        } catch (IOException e) {
+        } catch (IOException | ReadOnlyFileSystemException e) {
             // A dry run also works in a read-only workspace.
         }
     }

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.record;
 
+import dev.suil.internal.support.text.Messages;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AtomicMoveNotSupportedException;
@@ -55,6 +56,9 @@ final class PrivateFiles {
 
     /** Creates {@code folder} and its parents. */
     static void folders(Path folder) throws IOException {
+        if (folder.getFileSystem().isReadOnly()) {
+            throw new IOException(Messages.text("PrivateFiles.readOnly"));
+        }
         Files.createDirectories(folder, permissions(folder, "rwx------"));
     }
 

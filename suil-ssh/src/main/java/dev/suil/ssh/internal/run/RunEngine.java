@@ -33,7 +33,6 @@ import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.Transport;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.nio.file.ReadOnlyFileSystemException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -272,7 +271,7 @@ public final class RunEngine {
     private RunFolder folder() {
         try {
             return RunFolder.create(state, started, run.shard(), operator.holder());
-        } catch (IOException | ReadOnlyFileSystemException e) {
+        } catch (IOException e) {
             throw unrecorded(e);
         }
     }
