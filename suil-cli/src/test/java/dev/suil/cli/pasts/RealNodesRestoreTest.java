@@ -85,7 +85,7 @@ final class RealNodesRestoreTest {
             assertThat(nodes.shell(OLD, servers)).isEqualTo(before);
         }
         nodes.reset(OLD);
-        nodes.shell(NEW, "useradd -m first && useradd -m second && useradd -r third");
+        nodes.shell(NEW, "useradd -m first && useradd -m second && useradd -r third && rm /root/.ssh/authorized_keys");
         site.file(OWN, RESOURCES.formatted("new"))
                 .file(ROLE, Files.readString(site.folder().resolve(ROLE)).replace("192.0.2.11", "192.0.2.12"))
                 .file(NODE, node(NEW))
@@ -132,9 +132,8 @@ final class RealNodesRestoreTest {
                 .containsExactly("new", "ann:x", "old", "root 755", "1", "16777216", "5001", "3", "/srv/shop/log");
         // Only a snapshot with a ledger says which content has left the data.
         assertThat(nodes.shell(NEW, """
-                        grep -c '^alias \\(own\\|l\\)=' /home/ann/.bashrc; ls /srv/site | grep -c tokens
-                        mariadb blog -Ne 'SELECT count(*) FROM posts FOR SYSTEM_TIME ALL'""").lines())
-                .containsExactlyElementsOf(fromRelease ? List.of("1", "1", "3") : List.of("2", "0", "4"));
+                        grep -c '^alias \\(own\\|l\\)=' /home/ann/.bashrc; ls /srv/site | grep -c tokens || :""").lines())
+                .containsExactlyElementsOf(fromRelease ? List.of("1", "1") : List.of("2", "0"));
         nodes.shell(NEW, "systemctl restart mariadb && mariadb blog -e 'SHOW EVENTS' && mariadb-check -s mysql");
         assertThat(nodes.shell(NEW, "systemctl start restic-backup && restic-backup snapshots"))
                 .contains(lost);

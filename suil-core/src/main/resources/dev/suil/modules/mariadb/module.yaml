@@ -34,7 +34,7 @@ resources:
     content: |
       #!/bin/sh
       {% include "local-login.sh" %}
-      {% include "dump.sh" %}
+      suil_local_mariadb 'mysqldump mariadb-dump' mariadb-dump "$@" --max-allowed-packet=1G
     mode: "0755"
   - file: /usr/local/sbin/mariadb-restore
     content: |

@@ -40,9 +40,10 @@ lacking() {
 missing=$({ needed locale; needed collation | sed -n 's/^[a-z]*_[A-Z]*$/&.UTF-8/p; t; /^[a-z]*_[A-Z]*[.@]/p'; } | sort -u |
   lacking "SELECT set_config('lc_time', :'name', false)")
 if [ "$missing" ]; then
-  names=$(printf '%s\n' "$missing" | sed 's/[.]utf-\{0,1\}8/.UTF-8/I' | sort -u | paste -sd ' ')
-  refuse "PostgreSQL lacks the locales of the dump: $names. To add them, run
-  apt-get -y install locales && for name in $names; do grep \"^\$name \" /usr/share/i18n/SUPPORTED; done >>/etc/locale.gen && locale-gen && systemctl restart postgresql@$version-main
+  names=$(printf '%s\n' "$missing" | sed 's/[.]utf-\{0,1\}8/.UTF-8/I' | sort -u)
+  add=$(echo "$names" | sed 's/^[^.]*$/& ISO-8859-1/; t done; s/[.]\([^@]*\).*/& \1/; :done; s|.*|echo & >>/etc/locale.gen \&\&|' | paste -sd ' ')
+  refuse "PostgreSQL lacks the locales of the dump: $(echo "$names" | paste -sd ' '). To add them, run
+  apt-get -y install locales && $add locale-gen && systemctl restart postgresql@$version-main
 Then try again"
 fi
 missing=$(needed extension | lacking "SELECT 1 FROM pg_available_extensions WHERE name = :'name'" | paste -sd ' ')

@@ -96,12 +96,11 @@ show_files() {
   printf '\nFiles to restore:\n'
   columns '$3 != "d" && $1 != "skip" {
       match($8, /^(\/(usr|var|var\/lib))?\/[^\/]*/); top = substr($8, 1, RLENGTH)
-      count[top]++; size[top] += $4; replaced[top] += $1 == "replace"
+      count[top]++; size[top] += $4
     }
-    END {
-      for (top in count) printf "  %s: %d files, %.1f MiB%s\n", top, count[top], size[top] / 1048576,
-        replaced[top] ? "; " replaced[top] " replace a file of this host" : ""
-    }' "$work/plan" | sort | grep . || echo '  none'
+    END { for (top in count) printf "  %s: %d files, %.1f MiB\n", top, count[top], size[top] / 1048576 }' "$work/plan" | sort | grep . || echo '  none'
+  columns '$1 == "replace" && $3 != "d" { if (!count++) print "\nFiles of this host that are replaced:"; if (count <= 20) print "  " $8 }
+    END { if (count > 20) print "  and " count - 20 " more" }' "$work/plan"
 }
 
 # Reads the bytes that are needed and a path, for the databases. Fails if a file system lacks room for all of the restore.
