@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag(Subject.PASTS)
 @Needs(
         hosts = {"web-01", "web-02", "web-03@trixie"},
-        packages = {Debs.READY, "acl locales"})
+        packages = {Debs.READY, "acl locales sqlite3"})
 final class RealNodesRestoreTest {
 
     private static final String OLD = "web-01.example.com";
@@ -109,6 +109,7 @@ final class RealNodesRestoreTest {
             run(NEW, "kill.sh " + step);
         }
         assertThat(nodes.shell(NEW, "! restic-backup")).contains("restic-restore is unfinished");
+        assertThat(site.suil().run("apply", "--all", "--dry-run").all()).contains("no restore is unfinished");
         site.file(NODE, node(OLD));
         FollowedPage.of(Path.of("../docs/cookbook.md"))
                 .with(Map.of("192.0.2.22", address(OLD), "192.0.2.23", address(NEW)))
@@ -180,6 +181,30 @@ final class RealNodesRestoreTest {
         site.apply("--all");
         assertThat(nodes.shell(OLD, "restic-backup >/dev/null && ! restic-restore --confirm"))
                 .contains("this host made the newest snapshot", "The last one of the host before it is");
+    }
+
+    @Test
+    void secondRestoreGivesANewAccountItsHomeAndSqliteItsRows() {
+        nodes.reset(OLD);
+        site().file(ROLE, "{modules: [restic], restic: {repository: /var/backup, password: x}}\n")
+                .file(NODE, node(OLD))
+                .apply("--all");
+        nodes.shell(OLD, """
+                set -e
+                apt-get -qy install acl sqlite3
+                useradd -m bob; setfacl -m u:bob:rx /srv; echo 1 >/srv/text
+                sqlite3 /srv/db 'PRAGMA journal_mode = wal; CREATE TABLE users (id); INSERT INTO users VALUES (1), (2)'
+                restic-backup
+                userdel -r bob; rm /srv/db; echo 2 | tee /srv/text >/srv/text-journal; apt-get -qy remove acl
+                sqlite3 /srv/db 'PRAGMA journal_mode = wal' 'CREATE TABLE users (id)' '.shell kill -9 $PPID' || test -s /srv/db-wal""");
+
+        assertThat(nodes.shell(OLD, "! restic-restore --include /etc")).contains("include only what you need");
+        assertThat(nodes.shell(OLD, "! restic-restore --confirm")).contains("install the package acl");
+        nodes.shell(OLD, "apt-get -qy install acl && restic-restore --confirm");
+
+        assertThat(nodes.shell(OLD, "sqlite3 /srv/db 'SELECT count(*) FROM users'; cat /srv/text*; stat -c %U /home/bob"))
+                .isEqualTo("2\n1\n2\nroot");
+        nodes.shell(OLD, "useradd -u 2222 bob && restic-restore --confirm && runuser -u bob -- touch /home/bob/new");
     }
 
     private ExampleSite oldHost(boolean fromRelease) {

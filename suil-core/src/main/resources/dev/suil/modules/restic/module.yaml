@@ -129,6 +129,10 @@ resources:
       [ -z "$missing" ]
     message: no backup is complete until you create it, or remove it from paths
     optional: yes
+  - assert: no restore is unfinished
+    command: test ! -e /var/cache/restic/restore
+    message: files and databases may be half restored; repeat restic-restore --confirm before applications use them
+    optional: yes
   # Assertions are judged after all modules, so a later one can still set up the database.
   - assert: the new dumps can log in and read
     command: |

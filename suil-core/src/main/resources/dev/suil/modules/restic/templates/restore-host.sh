@@ -56,6 +56,9 @@ read_options() {
   } >"$work/options"
   path=$(columns 'FILENAME != ARGV[2] { left[$3]; next } { delete left[$5] } END { for (path in left) print path }' "$work/options" "$work/listing")
   [ -z "$path" ] || refuse "the snapshot has no ${path//$'\n'/, }"
+  path=$(columns 'FILENAME != ARGV[2] { if ($1 == "include") wanted[$3]; next }
+    $2 == "system" && $3 in wanted { print $3; exit }' "$work/options" "$work/rules")
+  [ -z "$path" ] || refuse "all of $path would bring back the old system: include only what you need from it"
   for name in "${skipped_dumps[@]}"; do has_file "$dumps/$name" || refuse "the snapshot has no dump $name"; done
 }
 
@@ -69,7 +72,7 @@ choose_dumps() {
     if [[ " ${skipped_dumps[*]} " = *" $name "* ]]; then
       echo "  $name: skipped by --skip"
     elif [[ $name =~ ^(postgresql|mariadb|redis)$ ]] && [ -x "/usr/local/sbin/$name-restore" ]; then
-      echo "  $name: $(numfmt --to=iec "$size"), replaces the data of the running server"
+      echo "  $name: $(numfmt --to=iec-i --suffix=B "$size"), replaces the data of the running server"
       databases+=("$name")
       data=$(database_paths "$name" | sed -n 1p)
       used=$(du -sB1 -- "$data/" 2>/dev/null | cut -f 1) || used=0
@@ -113,15 +116,16 @@ restore() {
   touch $state/restored
   [ -z "${units[*]}" ] || systemctl start "${units[@]}" || failed=yes
   rm -r $state/restore
+  ! systemctl -q is-enabled restic-backup.timer || systemctl start restic-backup.timer || failed=yes
   echo "Restored the snapshot $id. Now apply the data"
   [ -z "$failed" ]
 }
 
 choose_snapshot "$snapshot"
 read_snapshot
-read_options
 match_accounts
 write_rules
+read_options
 decide "$work/listing" >"$work/plan"
 show_skipped
 show_files

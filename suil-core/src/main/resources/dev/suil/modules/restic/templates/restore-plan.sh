@@ -62,7 +62,7 @@ decide() {
       if (reason && path in above && !folder) reason = ""
       if (reason == "below") next
       if (reason) action = "skip"
-      else if (folder && (path in link || place in kept || path in home && is[2] != owner[$3])) action = "keep"
+      else if (folder && (path in link || place in kept || path in home && is[2] != 0 && is[2] != owner[$3])) action = "keep"
       else action = path in here ? "replace" : "new"
       print action, mount, $1, $2, $3, $4, reason ? reason : is[3], path
     }' "$work"/{options,rules,here,links,mounts,accounts} "$1"
@@ -98,7 +98,7 @@ show_files() {
       match($8, /^(\/(usr|var|var\/lib))?\/[^\/]*/); top = substr($8, 1, RLENGTH)
       count[top]++; size[top] += $4
     }
-    END { for (top in count) printf "  %s: %d files, %.1f MiB\n", top, count[top], size[top] / 1048576 }' "$work/plan" | sort | grep . || echo '  none'
+    END { for (top in count) printf "  %s: %d file%s, %.1f MiB\n", top, count[top], (count[top] > 1 ? "s" : ""), size[top] / 1048576 }' "$work/plan" | sort | grep . || echo '  none'
   columns '$1 == "replace" && $3 != "d" { if (!count++) print "\nFiles of this host that are replaced:"; if (count <= 20) print "  " $8 }
     END { if (count > 20) print "  and " count - 20 " more" }' "$work/plan"
 }

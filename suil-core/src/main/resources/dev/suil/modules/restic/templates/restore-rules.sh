@@ -1,7 +1,7 @@
 # Finds what a restore must not touch. A rule has a kind, a reason and a path. The kinds:
 #   skip    the path, with all below it      prefix  each path that starts like this
 #   keys    a pattern for files of SSH keys  keep    the owner and mode of a folder
-#   home    the same, if the snapshot has another owner
+#   home    the same, if it belongs to another user than in the snapshot
 # shellcheck shell=bash
 # shellcheck disable=SC2154,SC2016 # set earlier: $id, $state, $dumps, $work, $json_awk; programs for awk
 ledger=/var/lib/suil
