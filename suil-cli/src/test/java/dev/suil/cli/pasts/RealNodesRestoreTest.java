@@ -100,7 +100,7 @@ final class RealNodesRestoreTest {
         assertThat(shown.lines().map(String::strip))
                 .contains("/etc", "/srv/site/index.html", "/srv/site/.htpasswd", "/home/ann/.ssh/authorized_keys")
                 .contains("/srv/postgresql", "/root/.rhosts", "shop.service", "user bob: 6 files and folders")
-                .doesNotContain("/srv/seed");
+                .containsSubsequence("Files of this host that are replaced:", "/srv/seed");
         assertThat(nodes.shell(NEW, "cat /srv/seed; ls /home /var/backups/restic || :"))
                 .contains("first", "No such file")
                 .doesNotContain("bob");
