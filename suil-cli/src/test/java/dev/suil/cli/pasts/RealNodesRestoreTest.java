@@ -202,7 +202,8 @@ final class RealNodesRestoreTest {
         assertThat(nodes.shell(OLD, "! restic-restore --confirm")).contains("install the package acl");
         nodes.shell(OLD, "apt-get -qy install acl && restic-restore --confirm");
 
-        assertThat(nodes.shell(OLD, "sqlite3 /srv/db 'SELECT count(*) FROM users'; cat /srv/text*; stat -c %U /home/bob"))
+        assertThat(nodes.shell(
+                        OLD, "sqlite3 /srv/db 'SELECT count(*) FROM users'; cat /srv/text*; stat -c %U /home/bob"))
                 .isEqualTo("2\n1\n2\nroot");
         nodes.shell(OLD, "useradd -u 2222 bob && restic-restore --confirm && runuser -u bob -- touch /home/bob/new");
     }
