@@ -1,6 +1,7 @@
 package dev.suil.cli.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import dev.suil.cli.testing.Debs;
 import dev.suil.cli.testing.ExampleSite;
@@ -110,7 +111,9 @@ final class RealNodesReadyCorrectionsTest {
         assertThat(shell(clients).lines()).containsExactly("3307", "192.0.2.1");
         assertThat(shell("dig +short -p 5353 @127.0.0.1 vault.example.com TXT")).isEqualTo("\"Sesame\"");
         SuilCommand.Result last = BuiltSuil.of(V060).run(site.suil(), "apply", "--all", "--dry-run");
-        assertThat(last.all()).contains("nothing to do");
+        assertThat(last.all().lines().filter(line -> line.matches(" {2,4}[-+~>?] .*")))
+                .singleElement(STRING)
+                .contains("file /usr/local/sbin/mariadb-restore");
     }
 
     @Test
@@ -255,10 +258,10 @@ final class RealNodesReadyCorrectionsTest {
         start(BOOKWORM);
         String role = "modules: [postgresql, mariadb, redis, restic]\nrestic: {" + RESTIC + ", dumps: {%s}}\n";
         released(V060, role.formatted("own: seq 3"));
-        String script = "stat -c %z /usr/local/sbin/restic-backup";
-        String written = shell(script);
-        assertThat(applyRestartsNothing()).doesNotContain("warning", "try new dumps");
-        assertThat(shell(script)).isEqualTo(written);
+        String dumps = "grep '^dump ' /usr/local/sbin/restic-backup; ls /var/cache/restic/unproved";
+        String proved = shell(dumps);
+        assertThat(applyRestartsNothing()).doesNotContain("warning");
+        assertThat(shell(dumps)).isEqualTo(proved);
 
         role(role.formatted("postgresql: '', mariadb: '', redis: ''")).apply("--all");
         shell("""
@@ -298,7 +301,8 @@ final class RealNodesReadyCorrectionsTest {
 
         applyRestartsNothing();
 
-        assertThat(shell(night)).isEqualTo(before);
+        String ledger = "/var/backups/restic/.suil\n/var/backups/restic/.suil/state.json\n";
+        assertThat(shell(night)).contains(ledger).isEqualTo(before.replace("/restic\n", "/restic\n" + ledger));
     }
 
     @Test

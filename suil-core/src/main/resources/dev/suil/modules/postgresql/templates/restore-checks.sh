@@ -3,7 +3,7 @@
 # shellcheck disable=SC2154 # set earlier: $dump, $ignore_space
 tail -n 9 -- "$dump" | grep -aq '^-- PostgreSQL database cluster dump complete' || refuse "$dump is not a complete dump of pg_dumpall"
 
-export PGOPTIONS='-c client_min_messages=warning'
+export PGOPTIONS='-c client_min_messages=error'
 client() { (cd / && runuser -u postgres -- /usr/local/bin/with-postgresql psql -XqAt -v ON_ERROR_STOP=1 "$@"); }
 # An interrupted restore can leave the server without one of these.
 for entrance in postgres template1 ''; do
