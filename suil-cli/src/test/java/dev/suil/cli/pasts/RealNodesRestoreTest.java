@@ -193,9 +193,11 @@ final class RealNodesRestoreTest {
                 set -e
                 apt-get -qy install acl sqlite3
                 useradd -m bob; setfacl -m u:bob:rx /srv; echo 1 >/srv/text
+                mkdir /srv/keys; touch /srv/keys/bob /home/bob/.keys /home/bob/akeys
+                echo 'AuthorizedKeysFile .ssh/authorized_keys /srv/keys/%u %h/.keys' >/etc/ssh/sshd_config.d/keys.conf
                 sqlite3 /srv/db 'PRAGMA journal_mode = wal; CREATE TABLE users (id); INSERT INTO users VALUES (1), (2)'
                 restic-backup
-                userdel -r bob; rm /srv/db; echo 2 | tee /srv/text >/srv/text-journal; apt-get -qy remove acl
+                userdel -r bob; rm /srv/db /srv/keys/bob; echo 2 | tee /srv/text >/srv/text-journal; apt-get -qy remove acl
                 sqlite3 /srv/db 'PRAGMA journal_mode = wal' 'CREATE TABLE users (id)' '.shell kill -9 $PPID' || test -s /srv/db-wal""");
 
         assertThat(nodes.shell(OLD, "! restic-restore --include /etc")).contains("include only what you need");
@@ -205,6 +207,8 @@ final class RealNodesRestoreTest {
         assertThat(nodes.shell(
                         OLD, "sqlite3 /srv/db 'SELECT count(*) FROM users'; cat /srv/text*; stat -c %U /home/bob"))
                 .isEqualTo("2\n1\n2\nroot");
+        assertThat(nodes.shell(OLD, "find /srv/keys /home/bob -type f ! -name '.bash*' ! -name .profile"))
+                .isEqualTo("/home/bob/akeys");
         nodes.shell(OLD, "useradd -u 2222 bob && restic-restore --confirm && runuser -u bob -- touch /home/bob/new");
     }
 

@@ -42,9 +42,10 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
 
     /** A template that every module has. It defines the shell function {@code suil_wrote}. */
     private static final String WROTE = "templates/suil/wrote.sh";
-    /** The others that every module has. */
-    private static final Set<String> SHARED =
-            Set.of("templates/suil/service-checks.sh", "templates/suil/restore-options.sh");
+    /** Another one, with checks of a service's folders and ports. */
+    private static final String SERVICE_CHECKS = "templates/suil/service-checks.sh";
+    /** Another one, with the options of a command that loads a dump. */
+    private static final String RESTORE_OPTIONS = "templates/suil/restore-options.sh";
     /** A comment that needs no quoting. */
     private static final Pattern COMMENT = Pattern.compile("(?m)^# [\\w ,.:;()/-]{12,}");
 
@@ -58,9 +59,11 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
                         if (name.equals(WROTE) && !folder.files().isFile(name)) {
                             return Optional.of(wrote(folder));
                         }
-                        if (SHARED.contains(name) && !folder.files().isFile(name)) {
-                            return Optional.of(
-                                    Bundled.script(ModuleContent.class, name.substring(name.lastIndexOf('/') + 1)));
+                        if (name.equals(SERVICE_CHECKS) && !folder.files().isFile(name)) {
+                            return Optional.of(Bundled.script(ModuleContent.class, "service-checks.sh"));
+                        }
+                        if (name.equals(RESTORE_OPTIONS) && !folder.files().isFile(name)) {
+                            return Optional.of(Bundled.script(ModuleContent.class, "restore-options.sh"));
                         }
                         int slash = name.indexOf('/');
                         folder.files().need(name);

@@ -87,6 +87,9 @@ resources:
           node={{ node.name | sh }}
           {% include "restore-text.sh" %}
           {% include "restore-snapshot.sh" %}
+          sshd_settings() (
+          {% include "sshd-settings.sh" %}
+          )
           {% include "restore-rules.sh" %}
           {% include "restore-plan.sh" %}
           {% include "restore-files.sh" %}

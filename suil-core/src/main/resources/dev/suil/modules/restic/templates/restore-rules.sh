@@ -94,7 +94,7 @@ write_rules() {
     sed '/[.]$/d' "$work/databases" | tr '\n' '\0' | with_targets | rule skip database
     # shellcheck disable=SC1091 # a file of the host
     (. /etc/restic/environment; [ ! -d "$RESTIC_REPOSITORY" ] || printf '%s\0' "$RESTIC_REPOSITORY") | with_targets | rule skip repository
-    { sshd -T 2>/dev/null || :; } | awk '$1 ~ /^authorized(keys|principals)file$/ { for (i = 2; i <= NF; i++) if ($i != "none") print $i }' |
+    { sshd_settings || :; } | awk '$1 ~ /^authorized(keys|principals)file$/ { for (i = 2; i <= NF; i++) if ($i != "none") print $i }' |
       sed 's|^%h/||; s|[^[:alnum:]%/]|[&]|g; s|%[uU]|[^/]+|g; s|^/|^/|; s|^[^^]|/&|; s|^|keys\tkeys\t|; s|$|$|'
     getent passwd | cut -d : -f 6 | sed 'p; s|$|/.ssh|' | tr '\n' '\0' | rule home -
     managed_rules
