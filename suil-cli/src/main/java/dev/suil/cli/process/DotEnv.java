@@ -32,10 +32,10 @@ final class DotEnv {
     /** One character for each byte. */
     private final String text;
 
-    private final boolean utf16;
-
     private DotEnv(byte[] bytes) {
-        this.utf16 = TextFiles.isUtf16(bytes);
+        if (TextFiles.isUtf16(bytes)) {
+            throw CommandException.usage(Messages.text("DotEnv.utf16"), Messages.text("DotEnv.encodingHint"));
+        }
         String whole = new String(bytes, StandardCharsets.ISO_8859_1);
         this.text = TextFiles.plain(whole.startsWith("\u00EF\u00BB\u00BF") ? whole.substring(3) : whole);
     }
@@ -83,9 +83,6 @@ final class DotEnv {
      * @throws CommandException if the line is invalid
      */
     Optional<DotEnvValue> value(String name, boolean setting) {
-        if (utf16) {
-            throw CommandException.usage(Messages.text("DotEnv.notUtf8"), Messages.text("DotEnv.utf16Hint"));
-        }
         int start = -1;
         String written = null;
         Matcher found = ASSIGNMENT.matcher(text);
@@ -113,7 +110,7 @@ final class DotEnv {
                     new DotEnvValue(name, line, setting ? value.replaceFirst("\\s+\\z", "") : value.strip()));
         } catch (CharacterCodingException e) {
             throw CommandException.usage(
-                    ".env:" + line + ": " + Messages.text("DotEnv.valueNotUtf8"), Messages.text("DotEnv.utf16Hint"));
+                    ".env:" + line + ": " + Messages.text("DotEnv.valueNotUtf8"), Messages.text("DotEnv.encodingHint"));
         }
     }
 }

@@ -23,7 +23,8 @@ class SshdReaderTest {
     void noOtherScriptAsksSshdForItsSettings() throws IOException {
         List<String> calls = new ArrayList<>();
         for (Path file : mainFiles()) {
-            if (!file.endsWith(READER)) {
+            // A golden file repeats the scripts that its module installs.
+            if (!file.endsWith(READER) && !file.toString().endsWith(".golden")) {
                 Files.readAllLines(file, StandardCharsets.ISO_8859_1).stream()
                         .filter(line ->
                                 line.contains("sshd") && !COMMENT.matcher(line).matches())
