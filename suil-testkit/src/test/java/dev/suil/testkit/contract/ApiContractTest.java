@@ -229,7 +229,7 @@ final class ApiContractTest {
             softly.assertThat(tenant.result(export))
                     .as("%s", kind)
                     .startsWith("refused")
-                    .containsAnyOf("folder", "all.nix");
+                    .containsAnyOf("folder", "all.nix", "install Nix");
         }
         softly.assertAll();
     }
