@@ -5,4 +5,4 @@ steps:
     holds: chronyc -n tracking | grep 'Stratum.* 7$'
   - role: {modules: [chrony], chrony: {servers: [127.0.0.9], settings: {refclock: PHC /dev/ptp-missing}}}
     exit: 1
-    says: [/dev/ptp-missing, went back]
+    says: [/dev/ptp-missing, rolled back]

@@ -16,7 +16,7 @@ steps:
   - role: {modules: [prometheus], prometheus: {retention: 1y, listen: "127.0.0.1:90", options: *path}}
     exit: 1
     says: [may not listen on port 90]
-    hides: [went back]
+    hides: [rolled back]
   - role: {modules: [prometheus], prometheus: {retention: 1y, options: {storage.tsdb.path: /home/metrics}}}
     reviewed: yes
     exit: 1

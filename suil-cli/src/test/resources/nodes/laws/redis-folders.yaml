@@ -22,7 +22,7 @@ steps:
     says: [may not listen on port 637]
   - role: {modules: [redis, restic], redis: {settings: {<<: *moved, rename-command: 'SYNC ""'}}, restic: *restic}
     exit: 1
-    says: [restic.dumps.redis ends with status 1, went back]
+    says: [restic.dumps.redis ends with status 1, rolled back]
   - before: systemctl stop redis-server; cp -a '/srv/100% redis' /srv/other
     role: {modules: [redis, restic], redis: {persistence: log, settings: {dir: /srv/other/, pidfile: /var/run/redis.pid}}, restic: *restic}
     holds: |

@@ -5,4 +5,4 @@ steps:
     holds: test "$(dig +short @127.0.0.1 new.example.com)" = 192.0.2.8
   - role: {modules: [unbound], unbound: {records: ["new.example.com. A 192.0.2.9"], settings: {port: 5353}}}
     exit: 1
-    says: [Address already in use, went back]
+    says: [Address already in use, rolled back]

@@ -51,6 +51,13 @@ final class InventoryImportTest {
     }
 
     @Test
+    void iniInventoryMayBeLargerThanAYamlFile() throws IOException {
+        of(("# " + "-".repeat(1021) + "\n").repeat(17 << 10) + "a\n").into(folder);
+
+        assertThat(Suil.open(folder).nodeNames()).containsExactly("a");
+    }
+
+    @Test
     void deeperGroupWinsWhateverTheOrderOfTheFile() throws IOException {
         of(nested(1200) + "[g1200:vars]\nport=1\n[g7:vars]\nport=2\nlist=[[[1]], [2]]\n")
                 .into(folder);

@@ -311,6 +311,21 @@ final class RoleAdditionTest {
         assertThat(files()).isEqualTo(before);
     }
 
+    /** A file that is written in place could be left empty by a kill. A second name for the old file shows which it is. */
+    @Test
+    void dataFileIsReplacedInOneStepAndItsLinkStays() throws IOException {
+        move("site.yml", "common");
+        Path role = workspace.resolve("data/roles/web.yaml");
+        Path target = Files.move(role, workspace.resolve("web.yaml"));
+        Files.createSymbolicLink(role, target);
+        Path old = Files.createLink(workspace.resolve("old.yaml"), target);
+
+        move("site.yml", "site");
+
+        assertThat(role).isSymbolicLink().content().contains("site");
+        assertThat(Files.readString(old)).isNotEqualTo(Files.readString(role));
+    }
+
     @Test
     void inventoryForAnsibleHasNoDefault() throws IOException {
         move("site.yml");

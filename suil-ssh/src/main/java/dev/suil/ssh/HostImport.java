@@ -25,6 +25,7 @@ public final class HostImport {
     private final String node;
     private final String module;
     private final boolean dryRun;
+    private List<String> unencrypted = List.of();
 
     /**
      * The result of an import.
@@ -79,7 +80,16 @@ public final class HostImport {
             return new Result(result, List.of(), Map.of(), Map.of());
         }
         Importer.Drafted draft = importer.host(node, module, outputs.get(0), dryRun);
+        unencrypted = draft.unencrypted();
         return new Result(result, draft.files(), draft.groups(), draft.leftOut());
+    }
+
+    /**
+     * After {@link #run}, the module's files that are plain text although they are private on the host. They may have
+     * secrets that suil did not recognize. The paths are relative to the workspace.
+     */
+    public List<String> unencrypted() {
+        return unencrypted;
     }
 
     /** See {@link SuilRun#stop}. */

@@ -50,7 +50,7 @@ final class ImportHost {
         return HostCommands.print(
                 invocation,
                 new HostCommands.Job(work, host::stop, host::stopNow),
-                () -> drafts.get(0).files().isEmpty() ? "" : report(drafts.get(0)),
+                () -> drafts.get(0).files().isEmpty() ? "" : report(drafts.get(0), host.unencrypted()),
                 "",
                 json -> {
                     json.writeArrayFieldStart("written");
@@ -58,6 +58,11 @@ final class ImportHost {
                         for (String file : draft.files()) {
                             json.writeString(file);
                         }
+                    }
+                    json.writeEndArray();
+                    json.writeArrayFieldStart("unencrypted");
+                    for (String file : host.unencrypted()) {
+                        json.writeString(file);
                     }
                     json.writeEndArray();
                     json.writeObjectFieldStart("left_out");
@@ -97,7 +102,7 @@ final class ImportHost {
         }
     }
 
-    private String report(HostImport.Result draft) {
+    private String report(HostImport.Result draft, List<String> unencrypted) {
         List<List<String>> groups = new ArrayList<>();
         draft.groups().forEach((group, count) -> groups.add(List.of("  " + group, RunText.count(count, "resource"))));
         List<List<String>> leftOut = new ArrayList<>();
@@ -111,6 +116,13 @@ final class ImportHost {
                         module,
                         node,
                         module)
-                + "\n";
+                + "\n"
+                + (unencrypted.isEmpty()
+                        ? ""
+                        : Messages.text(
+                                "ImportHost.unencrypted",
+                                Columns.of(unencrypted.stream()
+                                        .map(file -> List.of("  " + file))
+                                        .toList())));
     }
 }

@@ -222,7 +222,7 @@ final class RealNodesPitfallsTest {
                 .apply("--all");
         shell("systemctl reset-failed; systemctl start app");
         site.file("modules/m/module.yaml", module.formatted("bad", ", " + step));
-        assertThat(attempt().all()).contains("went back").doesNotContain("go_back");
+        assertThat(attempt().all()).contains("rolled back").doesNotContain("go_back");
         assertThat(shell("systemctl is-active app; cat /srv/built")).isEqualTo("active\ngood");
     }
 

@@ -148,7 +148,7 @@ final class RealNodesUnitFilesTest {
         assertThat(limitOfUnit()).isEqualTo("4321");
 
         assertThat(apply(1, DIRECTORY, DROP_IN.formatted("5000\\nExecStartPre=/bin/false", RESTART)))
-                .contains("went back");
+                .contains("rolled back");
         assertThat(limitOfUnit()).isEqualTo("4321");
         assertThat(apply(0, DIRECTORY, DROP_IN.formatted(4321, RESTART))).contains("1 unchanged");
     }

@@ -148,7 +148,7 @@ class RealNodesComposeTest {
         assertThat(shop.applyShop(1, "db: broken, irreversible: no")).contains("old containers");
         assertThat(shop.engine("exec DB cat /version")).isEqualTo("1");
 
-        assertThat(shop.applyShop(1, "db: '2', web: broken")).contains("will not go back", "did not go back");
+        assertThat(shop.applyShop(1, "db: '2', web: broken")).contains("will not roll back", "did not roll back");
         assertThat(shop.engine("exec DB cat /version")).isEqualTo("2");
     }
 

@@ -75,7 +75,7 @@ final class RealNodesAppFleetTest {
         assertThat(log(ONE)).containsOnlyOnce("migrate v2");
 
         assertThat(release(1, "broken-too", "--set", "app.apps.shop.before_switch.migrate.reversible=no"))
-                .containsIgnoringWhitespaces("did not go back, because command shop: migrate is irreversible");
+                .containsIgnoringWhitespaces("did not roll back, because command shop: migrate is irreversible");
         assertThat(nodes.shell(ONE, "readlink /opt/shop/current; ls /opt/shop/releases"))
                 .startsWith("releases/broken-too")
                 .contains("v1", "v2");

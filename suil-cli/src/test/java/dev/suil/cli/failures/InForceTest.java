@@ -70,7 +70,7 @@ final class InForceTest {
         Files.writeString(host.resolve("override"), "small");
         data("large", "one");
 
-        assertThat(run(1, "--confirm")).contains("does not hold", "it is small", "went back");
+        assertThat(run(1, "--confirm")).contains("does not hold", "it is small", "rolled back");
         assertThat(host.resolve("conf")).hasContent("small");
 
         run(1, "--confirm --set deployment.on_failure=keep");
@@ -133,7 +133,7 @@ final class InForceTest {
         Files.writeString(host.resolve("override"), "small");
         write("modules/z/module.yaml", "resources: [{command: exit 1, unless: exit 2}]");
         write("data/roles/web.yaml", "modules: [m, z]\nm: {size: large, note: one}");
-        assertThat(run(1, "--confirm")).contains("does not hold", "went back");
+        assertThat(run(1, "--confirm")).contains("does not hold", "rolled back");
         assertThat(run(1, "--confirm --set deployment.on_failure=keep")).doesNotContain("does not hold");
 
         data("large", "one");

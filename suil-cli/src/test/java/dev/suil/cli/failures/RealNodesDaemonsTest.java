@@ -129,7 +129,7 @@ final class RealNodesDaemonsTest {
         softly.assertThat(result.exit() + " " + answer)
                 .as("%s%n%s", what, result.all())
                 .isEqualTo(exit + " answer");
-        softly.assertThat(result.all()).as(what).doesNotContain("going back failed");
+        softly.assertThat(result.all()).as(what).doesNotContain("the rollback failed");
         return result.all();
     }
 

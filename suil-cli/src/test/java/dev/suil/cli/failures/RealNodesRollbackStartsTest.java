@@ -75,7 +75,7 @@ final class RealNodesRollbackStartsTest {
     void nginxServesAgainAfterAFailedPrune() {
         apply(SITE + ZONE, 0);
 
-        assertThat(apply(SITE, 1)).contains("a-zone.conf").doesNotContain("going back failed");
+        assertThat(apply(SITE, 1)).contains("a-zone.conf").doesNotContain("the rollback failed");
 
         assertThat(nodes.shell(HOST, "bash -c 'exec 3<>/dev/tcp/127.0.0.1/81; echo GET / >&3; cat <&3'"))
                 .isEqualTo("served");
@@ -86,7 +86,7 @@ final class RealNodesRollbackStartsTest {
         String service = "  - {service: nginx, running: yes}\n";
         apply(SITE + ZONE + service, 0);
 
-        assertThat(apply(SITE + service, 1)).doesNotContain("going back failed");
+        assertThat(apply(SITE + service, 1)).doesNotContain("the rollback failed");
 
         assertThat(nodes.shell(HOST, "systemctl is-active nginx")).isEqualTo("active");
     }
@@ -102,7 +102,7 @@ final class RealNodesRollbackStartsTest {
                 "systemctl start pools; until systemctl status pools | grep -q 'sleep 0'; do :; done; rm /etc/pool");
         apply(module.formatted("  - {file: /etc/pool, content: good, notify: " + handler + "}"), 0);
 
-        assertThat(apply(module.formatted(""), 1)).doesNotContain("going back failed");
+        assertThat(apply(module.formatted(""), 1)).doesNotContain("the rollback failed");
 
         assertThat(nodes.shell(HOST, "systemctl is-active pools; cat /etc/pool"))
                 .isEqualTo("active\ngood");
@@ -125,7 +125,7 @@ final class RealNodesRollbackStartsTest {
         apply(POOLS.formatted(pool.formatted("good")), 0);
 
         for (String rejected : new String[] {pool.formatted("bad"), ""}) {
-            assertThat(apply(POOLS.formatted(rejected), 1)).doesNotContain("going back failed");
+            assertThat(apply(POOLS.formatted(rejected), 1)).doesNotContain("the rollback failed");
 
             assertThat(nodes.shell(HOST, "systemctl is-active pools; cat /etc/pool"))
                     .isEqualTo("active\ngood");

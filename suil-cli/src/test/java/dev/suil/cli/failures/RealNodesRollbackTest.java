@@ -76,7 +76,7 @@ final class RealNodesRollbackTest {
         String said = apply("bad", "v2", deployment, 1);
 
         assertThat(said)
-                .contains("shop refuses it", "went back to the old /srv/current, /etc/shop.conf")
+                .contains("shop refuses it", "rolled back to the old /srv/current, /etc/shop.conf")
                 .contains("these stay changed: directory /srv/v2", "file /etc/other.conf");
         assertThat(serves()).isEqualTo("good v1");
         assertThat(nodes.shell(HOST, "cat /announced /run/other /var/lib/suil/rejected/etc/shop.conf"))
@@ -115,7 +115,7 @@ final class RealNodesRollbackTest {
     void keepLeavesTheRejectedFiles() {
         apply("good", "v1", "{on_failure: keep}", 0);
 
-        assertThat(apply("bad", "v2", "{on_failure: keep}", 1)).doesNotContain("went back");
+        assertThat(apply("bad", "v2", "{on_failure: keep}", 1)).doesNotContain("rolled back");
 
         assertThat(nodes.shell(HOST, "cat /etc/shop.conf")).isEqualTo("bad");
     }

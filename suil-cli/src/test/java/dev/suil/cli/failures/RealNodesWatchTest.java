@@ -65,7 +65,7 @@ final class RealNodesWatchTest {
     void lateCrashGoesBackBeforeAnythingOldIsRemoved() {
         handlers = "{clean up: {command: touch /cleaned}}";
         assertThat(apply(1, "{file: /etc/shop.d/main, content: late, notify: [restart shop, clean up]}"))
-                .contains("shop.service ended soon after its start", "no such library", "went back");
+                .contains("shop.service ended soon after its start", "no such library", "rolled back");
         assertThat(shell("cat /run/shop/serves; ls / /var/lib/suil"))
                 .startsWith("v1")
                 .doesNotContain("cleaned", "owed");
@@ -96,7 +96,7 @@ final class RealNodesWatchTest {
         assertThat(shell("systemctl is-active shop shop.path worker || :"))
                 .as(failure)
                 .isEqualTo("active\nactive\nactive");
-        assertThat(failure).contains("bad setting").doesNotContain("going back failed");
+        assertThat(failure).contains("bad setting").doesNotContain("the rollback failed");
     }
 
     @Test
@@ -130,7 +130,7 @@ final class RealNodesWatchTest {
                         FILE.formatted("v2"),
                         FAILS.formatted(""),
                         "{file: /etc/shop.d/more, content: x, notify: restart shop}"))
-                .contains("'restart shop' did not run", "went back")
+                .contains("'restart shop' did not run", "rolled back")
                 .doesNotContain("rejected", "pending");
         assertThat(shell("cat /etc/shop.d/*; ls /var/lib/suil"))
                 .startsWith("v1")
@@ -201,7 +201,7 @@ final class RealNodesWatchTest {
                 "{file: /etc/systemd/system/blog.service, content: \"[Service]\\nExecStart=/bin/cat /etc/blog\\n\"}",
                 "{file: /etc/systemd/system/blog.timer, content: \"[Timer]\\nOnActiveSec=1d\\n[Install]\\nWantedBy=timers.target\\n\"}",
                 "{service: blog.timer, running: yes, enabled: yes}");
-        assertThat(said).doesNotContain("going back failed");
+        assertThat(said).doesNotContain("the rollback failed");
         assertThat(serves()).isEqualTo("v1");
         assertThat(shell("find /etc -name 'blog*'; ls /etc/cron.d; systemctl list-timers"))
                 .contains("other")
@@ -281,8 +281,8 @@ final class RealNodesWatchTest {
                 systemctl -q enable --now part; systemctl start job""");
         for (String setting : List.of("job", "part")) {
             assertThat(apply(1, FILE.formatted(setting), RUNNING, "{service: job, running: yes}"))
-                    .contains(setting + ".service ended", "went back")
-                    .doesNotContain("going back failed");
+                    .contains(setting + ".service ended", "rolled back")
+                    .doesNotContain("the rollback failed");
             assertThat(shell("systemctl is-active shop job part")).isEqualTo("active\nactive\nactive");
         }
     }

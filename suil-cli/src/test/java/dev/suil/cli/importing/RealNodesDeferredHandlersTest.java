@@ -41,7 +41,7 @@ final class RealNodesDeferredHandlersTest {
         SuilCommand.Result step = apply(site, "two", "false", "return 200 two;");
         assertThat(step.exit()).isOne();
         assertThat(step.all())
-                .contains("'restart nginx' did not run", "went back to the old /etc/nginx/conf.d/site.conf");
+                .contains("'restart nginx' did not run", "rolled back to the old /etc/nginx/conf.d/site.conf");
         assertThat(nodes.shell(HOST, "systemctl restart nginx; echo") + answer())
                 .endsWith("one 1");
 

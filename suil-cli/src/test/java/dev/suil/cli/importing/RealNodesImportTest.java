@@ -79,10 +79,12 @@ final class RealNodesImportTest {
     @Test
     void freshHostServesTheSameContent() throws Exception {
         write("data/recipients.txt", key.recipient() + "\n");
+        nodes.shell(OLD, "echo 4711 >/etc/shop/pin && chmod 600 /etc/shop/pin");
 
         String imported = run("import", "host", OLD, "--module", "shop");
 
         assertThat(imported).contains("Created modules/shop", "/etc/shop/large.bin", "/etc/machine-id");
+        assertThat(imported).containsSubsequence("private on the host", "modules/shop/files/etc/shop/pin");
         assertThat(imported + workspace()).doesNotContain("plain-", "plain Shop", "PRIVATE KEY-----");
         write("data/roles/old.yaml", "modules: [shop]\n");
         assertThat(run("apply", "--node", OLD, "--dry-run", "--detailed-exit-code"))

@@ -109,6 +109,14 @@ final class RealNodesRestoreTest {
             run(NEW, "kill.sh " + step);
         }
         assertThat(nodes.shell(NEW, "! restic-backup")).contains("restic-restore is unfinished");
+        SuilCommand.Result early = site.suil().run("apply", "--all", "--confirm");
+        assertThat(early.exit()).as(early.all()).isEqualTo(1);
+        assertThat(early.all()).contains("half of their data");
+        assertThat(nodes.shell(NEW, "! systemctl is-active shop")).isEqualTo("inactive");
+        String plan = scratch.resolve("repair.json").toString();
+        assertThat(site.suil().run("apply", "--all", "--dry-run", "--out", plan).all())
+                .contains("half of their data");
+        assertThat(site.suil().run("apply", "--plan", plan, "--confirm").exit()).isZero();
         assertThat(site.suil().run("apply", "--all", "--dry-run").all()).contains("no restore is unfinished");
         site.file(NODE, node(OLD));
         FollowedPage.of(Path.of("../docs/cookbook.md"))
@@ -210,6 +218,48 @@ final class RealNodesRestoreTest {
         assertThat(nodes.shell(OLD, "find /srv/keys /home/bob -type f ! -name '.bash*' ! -name .profile"))
                 .isEqualTo("/home/bob/akeys");
         nodes.shell(OLD, "useradd -u 2222 bob && restic-restore --confirm && runuser -u bob -- touch /home/bob/new");
+    }
+
+    @Test
+    void foldersOfSuilKeepTodaysFilesAndGetThoseOfOthersBack() {
+        nodes.reset(OLD);
+        nodes.shell(OLD, """
+                set -e
+                apt-get -qy install git; mkdir /var/code; cd /var/code; git init -q; git config user.email a@b; git config user.name a
+                for version in 1 2; do
+                  rm -f only-*; mkdir -p lib; echo $version | tee lib/code >only-$version
+                  tar -cf /var/code-$version.tar lib only-*; git add -A; git commit -qm $version; git tag v$version
+                done""");
+        String module = """
+                resources:
+                  - {archive: /srv/archive, url: "file:///var/code-VERSION.tar"}
+                  - {git: /srv/git, repository: "file:///var/code", version: vVERSION}
+                  - {directory: /srv/sync, source: vVERSION, sync: yes}
+                """;
+        ExampleSite site = site().file(ROLE, "{modules: [restic, own], restic: {repository: /var/backup, password: x}}")
+                .file(NODE, node(OLD))
+                .file(OWN, module.replace("VERSION", "1"));
+        for (String version : List.of("1", "2")) {
+            site.file("modules/own/files/v" + version + "/lib/code", version + "\n")
+                    .file("modules/own/files/v" + version + "/only-" + version, version + "\n");
+        }
+        site.apply("--all");
+        nodes.shell(
+                OLD, "echo up | tee /srv/archive/lib/upload /srv/git/lib/upload /srv/sync/lib/upload; restic-backup");
+        nodes.shell(OLD, "rm /srv/*/lib/upload");
+        site.file(OWN, module.replace("VERSION", "2")).apply("--all");
+
+        nodes.shell(OLD, "restic-restore --confirm");
+
+        for (String folder : List.of("archive", "git", "sync")) {
+            assertThat(nodes.shell(OLD, "cd /srv/" + folder + " && grep -r . -- * | sort")
+                            .lines())
+                    .as(folder)
+                    .containsExactly("lib/code:2", "lib/upload:up", "only-2:2");
+        }
+        assertThat(nodes.shell(OLD, "cd /srv/git && git describe --tags --dirty && git fsck"))
+                .isEqualTo("v2");
+        site.apply("--all", "--detailed-exit-code");
     }
 
     private ExampleSite oldHost(boolean fromRelease) {

@@ -6,6 +6,8 @@ import dev.suil.cli.testing.PruningHost;
 import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,6 +55,29 @@ final class PlanRisksTest extends PruningHost {
         assertThat(apply()).doesNotContain("Risks");
         write("modules/m/files/tls", key("rotated"));
         assertThat(apply()).contains("~ file HOST/tls").doesNotContain("Risks");
+    }
+
+    @Test
+    void modeThatOpensAKeyOfTheHostIsARisk() throws IOException {
+        Path closed = Files.createDirectory(host.resolve("closed"));
+        Files.setPosixFilePermissions(closed, PosixFilePermissions.fromString("rwx------"));
+        for (String name : List.of("opened", "edited", "for-group", "closed/below", "plain.key")) {
+            Path file = Files.writeString(host.resolve(name), name.startsWith("plain") ? "no key\n" : key("found"));
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        }
+        resources(
+                "{file: HOST/opened, mode: '0644'}",
+                "{line: HOST/edited, text: '# for the shop'}",
+                "{file: HOST/edited, mode: '0644'}",
+                "{file: HOST/for-group, mode: '0640'}",
+                "{file: HOST/closed/below, mode: '0644'}",
+                "{file: HOST/plain.key, mode: '0644'}");
+
+        assertThat(suil(0, DRY_RUN))
+                .contains("HOST/opened holds a private key, and every user", "HOST/edited holds a private key")
+                .doesNotContain("for-group holds", "below holds", "plain.key holds");
+        apply();
+        assertThat(suil(0, DRY_RUN)).doesNotContain("Risks");
     }
 
     @Test

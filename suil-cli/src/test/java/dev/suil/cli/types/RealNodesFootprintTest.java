@@ -168,7 +168,8 @@ final class RealNodesFootprintTest {
                 handlers: {restart broker: {command: "! ip link show lo | grep 1400 && touch /serves"}}
                 """);
 
-        assertThat(site.suil().run(ExampleSite.applyArguments("--all")).all()).contains("went back to the old mtu lo");
+        assertThat(site.suil().run(ExampleSite.applyArguments("--all")).all())
+                .contains("rolled back to the old mtu lo");
         assertThat(nodes.shell(ONE, "ls /serves")).isEqualTo("/serves");
     }
 

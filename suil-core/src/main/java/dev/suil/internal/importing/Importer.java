@@ -46,6 +46,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Runs an import and writes its files: all of them or none. Replaces no file, but can extend {@code common.yaml}. */
@@ -66,7 +67,8 @@ public final class Importer {
     }
 
     /** A module that describes a host. The files are relative to the workspace. */
-    public record Drafted(List<String> files, Map<String, Integer> groups, Map<String, String> leftOut) {}
+    public record Drafted(
+            List<String> files, Map<String, Integer> groups, Map<String, String> leftOut, List<String> unencrypted) {}
 
     /** Returns the folder for a new module. Throws an error if the name is invalid or taken. */
     public Path requireNewModule(String module) {
@@ -90,12 +92,12 @@ public final class Importer {
             if (!dryRun) {
                 NewFiles.writeFolder(folder, files);
             }
+            UnaryOperator<String> inWorkspace = file -> "modules/" + module + "/" + file;
             return new Drafted(
-                    files.keySet().stream()
-                            .map(file -> "modules/" + module + "/" + file)
-                            .toList(),
+                    files.keySet().stream().map(inWorkspace).toList(),
                     draft.groups(),
-                    draft.leftOut());
+                    draft.leftOut(),
+                    draft.unencrypted().stream().map(inWorkspace).toList());
         } catch (FactException e) {
             throw Rejections.failed(node + ": " + e.getMessage(), Messages.text("Importer.nothingWritten"));
         }

@@ -61,6 +61,10 @@ public final class PlainSecretMask {
     private static final Pattern USUAL_PATH =
             Pattern.compile(BEFORE_PATH + "/(etc|home|mnt|opt|root|run|srv|tmp|usr|var)/" + IN_PATH);
 
+    /** A random password can start with a slash. A path has a dot, or starts with a name that does not mix cases. */
+    private static final Pattern RANDOM_AFTER_SLASH =
+            Pattern.compile("/(?![A-Z]?[a-z0-9_-]*+(?:/|$)|[A-Z0-9_-]++(?:/|$))[^\\s.{]{8,}+");
+
     private static final Pattern PATH_OF_EDIT = Pattern.compile("(\\w+ )?/.*?: ");
 
     private static final Pattern MORE_NAMES = Pattern.compile("(?i).*PASSWORD|requirepass|masterauth|(bind|root)pw"
@@ -140,7 +144,8 @@ public final class PlainSecretMask {
 
     private static boolean isPrivate(String value) {
         String bare = value.replaceAll("^[\"']|[\"']$", "");
-        return PlainSecrets.isText(bare) && !PUBLIC.matcher(bare).matches();
+        return PlainSecrets.isText(bare) && !PUBLIC.matcher(bare).matches()
+                || RANDOM_AFTER_SLASH.matcher(bare).matches();
     }
 
     /** The name of a resource. That of an edit has a line after its path. */

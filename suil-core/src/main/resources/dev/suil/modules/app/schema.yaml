@@ -87,7 +87,7 @@ properties:
               once: {description: Run it on one host of the role. The others wait for it., type: boolean, default: no}
               reversible:
                 description: >-
-                  Whether the old version still works after this step. Only then does suil go back to it if the new one
+                  Whether the old version still works after this step. Only then does suil roll back to it if the new one
                   fails.
                 type: boolean
                 default: no

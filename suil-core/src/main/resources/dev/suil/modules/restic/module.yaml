@@ -25,6 +25,10 @@ resources:
       keep={{ keep_options | sh }} node={{ node.name | sh }}
       {% include "snapshot-ids.sh" %}
       {% include "lost-snapshots.sh" %}
+  # restic-restore stops the timer, so this module has a change until it has finished.
+  - risk: applications may start with half of their data
+    needs_review: yes
+    command: test ! -e /var/cache/restic/restore || echo 'repeat restic-restore --confirm first'
   - risk: restic starts an empty repository
     command: |
       place={{ (repository is secret ? "" : place) | sh }} node={{ node.name | sh }}

@@ -32,6 +32,8 @@ final class PlainSecretMaskTest {
                 "+password: |\n+  s3cr3t",
                 "+password: |\n+  first\n+  s3cr3t\n+port: 1",
                 " config: |\n   password: |\n     first\n-    s3cr3t",
+                "+password = /s3cr3tXk9+Qa/Zr8w==",
+                "+DB_PASS='/s3cr3t!!'",
                 "+url: postgres://shop:s3cr3t@db/shop"
             })
     void hidesAPasswordOnce(String line) {
@@ -49,6 +51,10 @@ final class PlainSecretMaskTest {
                 "+password requisite pam_pwquality.so retry=3",
                 "+PasswordAuthentication yes",
                 "+PASSWORD=***",
+                "+password = /run/secrets/DbPassword1",
+                "+credentials: /Users/ann/key",
+                "+credentials: /DATA/shop/login",
+                "+credentials: /myShop/login.json",
                 "+url: postgres://shop:***@db/shop",
                 "+password = $PASSWORD",
                 " passwd: files systemd",

@@ -74,7 +74,7 @@ final class InventoryReader {
         if (Files.isDirectory(path)) {
             sources(path).forEach(this::add);
         } else {
-            files.text(path).ifPresent(text -> add(path, text));
+            files.inventoryText(path).ifPresent(text -> add(path, text));
         }
     }
 

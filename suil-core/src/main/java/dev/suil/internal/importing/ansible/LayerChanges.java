@@ -6,8 +6,10 @@ import dev.suil.internal.support.problem.Rejections;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.YamlFiles;
 import dev.suil.internal.workspace.NewFiles;
+import dev.suil.internal.workspace.secrets.Replacement;
 import dev.suil.resource.Bytes;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,8 +88,9 @@ final class LayerChanges {
             } else if (!Files.isWritable(path)) {
                 throw new AccessDeniedException(layer.file());
             } else {
-                before.putIfAbsent(layer.file(), Optional.of(Files.readAllBytes(path)));
-                Files.writeString(path, layer.text());
+                byte[] old = Files.readAllBytes(path);
+                Replacement.replace(path, layer.text().getBytes(StandardCharsets.UTF_8));
+                before.putIfAbsent(layer.file(), Optional.of(old));
             }
         }
         edited.clear();
@@ -100,7 +103,8 @@ final class LayerChanges {
     void undo() throws IOException {
         for (Map.Entry<String, Optional<byte[]>> file : before.entrySet()) {
             if (file.getValue().isPresent()) {
-                Files.write(workspace.resolve(file.getKey()), file.getValue().get());
+                Replacement.replace(
+                        workspace.resolve(file.getKey()), file.getValue().get());
             } else {
                 Files.delete(workspace.resolve(file.getKey()));
             }

@@ -106,8 +106,17 @@ final class SourceFiles implements ProjectFiles.Parser {
 
     /** Reads a file. Reports a problem and returns empty if it cannot be read. */
     Optional<String> text(Path file) {
+        return text(file, MAX_BYTES);
+    }
+
+    /** Like {@link #text}. Only the heap limits an INI inventory, which needs several times its size there. */
+    Optional<String> inventoryText(Path file) {
+        return text(file, Runtime.getRuntime().maxMemory() / 4);
+    }
+
+    private Optional<String> text(Path file, long allowed) {
         try {
-            if (isTooLarge(file)) {
+            if (Files.size(file) > allowed && isTooLarge(file)) {
                 problems.add(IniSource.bad(Origin.file(shown(file)), Messages.text("SourceText.fileTooLarge"))
                         .withHint(Messages.text("SourceFiles.tooLargeHint")));
                 return Optional.empty();

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Drafts manually created users and groups with their keys, and each user's files that programs read. */
@@ -161,19 +162,26 @@ final class DraftedAccounts {
     }
 
     private static final Pattern KEY = Pattern.compile(
-            "(.*[ \\t])?(ssh-|ecdsa-sha2-|sk-ssh-|sk-ecdsa-)[A-Za-z0-9@.-]+[ \\t]+AAAA[A-Za-z0-9+/]+={0,3}([ \\t].*)?");
+            "(.*[ \\t])?(ssh-|ecdsa-sha2-|sk-ssh-|sk-ecdsa-)[A-Za-z0-9@.-]+[ \\t]+(?<key>AAAA[A-Za-z0-9+/]+)={0,3}([ \\t].*)?");
 
-    /** The keys in a file, with their options. */
+    /** The keys in a file, with their options. A file that has one key in different lines is drafted as a file. */
     private List<String> keys(String path, DraftedFiles files) {
-        String text = files.take(path).orElse("");
+        String text = files.text(path).orElse("");
+        List<Matcher> lines = text.lines()
+                .map(String::strip)
+                .filter(line -> !line.startsWith("#") && ModuleDraft.isLiteral(line))
+                .distinct()
+                .map(KEY::matcher)
+                .filter(Matcher::matches)
+                .toList();
+        if (lines.stream().map(line -> line.group("key")).distinct().count() < lines.size()) {
+            return List.of();
+        }
+        files.take(path);
         if (!FoundSecrets.parts(path, text).isEmpty()) {
             draft.leaveOut(Messages.text("DraftedAccounts.keysWithSecrets"), path);
             return List.of();
         }
-        return text.lines()
-                .map(String::strip)
-                .filter(line -> !line.startsWith("#") && KEY.matcher(line).matches() && ModuleDraft.isLiteral(line))
-                .map(ModuleDraft::literal)
-                .toList();
+        return lines.stream().map(line -> ModuleDraft.literal(line.group())).toList();
     }
 }

@@ -3,6 +3,7 @@ package dev.suil.internal.importing.draft;
 import dev.suil.internal.importing.draft.FoundSecrets.Part;
 import dev.suil.internal.importing.draft.HostReport.Entry;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.Check;
 import dev.suil.resource.Bytes;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -103,6 +104,11 @@ final class DraftedFiles {
         } catch (CharacterCodingException e) {
             return Optional.empty();
         }
+    }
+
+    /** The content of the entry at {@code path}, if it is text and not drafted yet. */
+    Optional<String> text(String path) {
+        return Optional.ofNullable(byHand.get(path)).flatMap(this::text);
     }
 
     /** Removes the entry at {@code path} from this list, and returns its content if it is text. */
@@ -222,7 +228,7 @@ final class DraftedFiles {
             if (!path.matches(KEYRING) || !othersCanRead) {
                 return Optional.of(Messages.text("DraftedFiles.notText"));
             }
-            item.put("source", draft.file("files", path, content));
+            item.put("source", draft.file("files", path, content, false));
             return Optional.empty();
         }
         String text = decoded.get();
@@ -233,7 +239,7 @@ final class DraftedFiles {
             secret.ifPresent(expression -> item.put("content", expression));
             return secret.isPresent() ? Optional.empty() : Optional.of(ModuleDraft.SECRETS);
         } else if (parts.isEmpty()) {
-            item.put("source", draft.file("files", path, content));
+            item.put("source", draft.file("files", path, content, isPrivate(entry)));
             return Optional.empty();
         } else if (!draft.hasRecipients()) {
             return Optional.of(ModuleDraft.SECRETS);
@@ -243,8 +249,15 @@ final class DraftedFiles {
                 parts,
                 part -> draft.secret(secretName(entry, part.name()), text.substring(part.from(), part.to()))
                         .orElseThrow());
-        item.put("template", draft.file("templates", path, Bytes.of(template)));
+        item.put("template", draft.file("templates", path, Bytes.of(template), isPrivate(entry)));
         return Optional.empty();
+    }
+
+    private boolean isPrivate(Entry entry) {
+        return (Integer.parseInt(entry.mode(), 8) & 04) == 0
+                || Stream.iterate(Check.parent(entry.path()), path -> !path.equals("/"), Check::parent)
+                        .anyMatch(path -> folders.containsKey(path)
+                                && (Integer.parseInt(folders.get(path).mode(), 8) & 01) == 0);
     }
 
     /** The secrets in a string, including those that were only recognized in another file. */

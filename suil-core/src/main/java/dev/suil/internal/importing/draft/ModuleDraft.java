@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +50,7 @@ public final class ModuleDraft {
 
     private final Map<String, List<String>> leftOut = new LinkedHashMap<>();
     private final Set<String> usual = new HashSet<>();
+    private final Set<String> unencrypted = new TreeSet<>();
 
     /**
      * @param host what the module describes, such as {@code web-01.example.com (Debian 12)}
@@ -73,9 +75,16 @@ public final class ModuleDraft {
         handlers.put(handler, Map.of("command", command));
     }
 
-    /** Adds a file to the module, and returns its name for the field {@code source} or {@code template}. */
-    String file(String folder, String path, Bytes content) {
+    /**
+     * Adds a file to the module, and returns its name for the field {@code source} or {@code template}.
+     *
+     * @param isPrivate whether other users of the host cannot read it
+     */
+    String file(String folder, String path, Bytes content, boolean isPrivate) {
         files.put(folder + path, content);
+        if (isPrivate) {
+            unencrypted.add(folder + path);
+        }
         return literal(path.substring(1));
     }
 
@@ -148,6 +157,11 @@ public final class ModuleDraft {
             words.put(kind, all.size() > most ? Messages.text("Suggest.andMore", listed, all.size() - most) : listed);
         });
         return words;
+    }
+
+    /** The files that are private on the host and plain text in the module, by their path in its folder. */
+    public List<String> unencrypted() {
+        return List.copyOf(unencrypted);
     }
 
     /** The number of resources in each group. */

@@ -125,7 +125,7 @@ public final class NodePlanner {
         questions.addAll(foresight.reads(first));
         AptForecast apt = new AptForecast(due, first);
         questions.addAll(apt.reads());
-        LostKeys keys = new LostKeys(changes, first, ledger);
+        KeyRisks keys = new KeyRisks(changes, first, ledger);
         questions.addAll(keys.reads());
         questions.addAll(Disclosures.reads(due, first));
         Facts facts = questions.isEmpty() ? first : recorded.into(apt.shared(host.facts(questions)));

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Replaces a file atomically, using a temporary file next to it. Owner, group and mode are preserved. Closing deletes
  * the temporary file if it was not used.
  */
-final class Replacement implements AutoCloseable {
+public final class Replacement implements AutoCloseable {
 
     private static final String MARK = ".suil-";
     private static final Pattern LEFTOVER = Pattern.compile("\\..+\\.suil-[0-9a-f]{16}");
@@ -39,6 +39,13 @@ final class Replacement implements AutoCloseable {
     /** Whether {@code name} is a temporary file left by a process that ended before it could replace the file. */
     static boolean isLeftover(String name) {
         return LEFTOVER.matcher(name).matches();
+    }
+
+    /** Gives the file {@code content}, or leaves it as it is. A link to it stays a link. */
+    public static void replace(Path file, byte[] content) throws IOException {
+        try (Replacement replacement = write(file.toRealPath(), content)) {
+            replacement.commit();
+        }
     }
 
     /** Writes {@code content} to a temporary file next to {@code target}, and waits until it is on the disk. */

@@ -101,7 +101,7 @@ restore() {
   cat "$work/units" >>$state/restore/units
   sync -f $state
   mapfile -t units < <(sort -u $state/restore/units)
-  [ -z "${units[*]}" ] || systemctl stop "${units[@]}"
+  systemctl stop restic-backup.timer "${units[@]}"
   trap 'rm -rf $dumps; echo "The restore is unfinished${units[*]:+, and ${units[*]} stays stopped}. Run the same command again" >&2' EXIT
 
   each_stage place_files

@@ -93,6 +93,38 @@ final class HostDraftTest {
     }
 
     @Test
+    void privateFilesThatStayPlainTextAreListed() {
+        ModuleDraft draft = draft(
+                DEBIAN
+                        + "entry\t/etc/closed\td\t700\troot\troot\t1900000000.5\t0\t=\t=\n"
+                        + entry("/etc/closed/pin", "644", "root", "4711\n")
+                        + entry("/etc/pin", "640", "root", "4711\n")
+                        + entry("/etc/shop.conf", "600", "shop", "pin 4711\npassword=tr0ub4dor\n")
+                        + entry("/etc/shop.key", "600", "shop", "encrypted as a whole\n")
+                        + entry("/etc/notes", "644", "root", "4711\n")
+                        + "end\n",
+                RECIPIENTS);
+
+        assertThat(draft.unencrypted())
+                .containsExactly("files/etc/closed/pin", "files/etc/pin", "templates/etc/shop.conf");
+    }
+
+    @Test
+    void keyWithTwoSetsOfOptionsKeepsItsFileWhole() {
+        String key = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIMXrQTb4zjlL4NnbE3hLaXwq1mOvBkDq8Yy8mN6nWQ0B\n";
+        String ann = "user\t=ann:x:1001:1001::/home/ann:/bin/sh\n";
+        String path = "/home/ann/.ssh/authorized_keys";
+
+        assertThat(module(ann + entry(path, "600", "ann", "from=\"192.0.2.1\" " + key + "restrict " + key)))
+                .contains("file: " + path)
+                .doesNotContain("authorized_key:");
+        assertThat(module(ann + entry(path, "600", "ann", key + key)))
+                .contains("authorized_key: ann")
+                .containsOnlyOnce("AAAAC3")
+                .doesNotContain("file: " + path);
+    }
+
+    @Test
     void withoutRecipientsAFileWithASecretIsLeftOut() {
         ModuleDraft draft = draft(
                 DEBIAN

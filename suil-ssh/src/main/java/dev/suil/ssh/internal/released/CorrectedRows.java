@@ -136,7 +136,7 @@ public record CorrectedRows(SavedPlan plan, NodePlan planned, UnaryOperator<Stri
         ReleasedPlan.risks(
                         planned.modules(),
                         step -> true,
-                        risk -> risk.is("LostKeys.risk") || risk.is("OpenSecret.key"),
+                        risk -> risk.is("KeyRisks.lost") || risk.is("OpenSecret.key"),
                         wording)
                 .forEach(risks::remove);
         planned.modules()

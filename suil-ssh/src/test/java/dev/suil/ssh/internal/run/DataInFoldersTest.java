@@ -42,7 +42,7 @@ final class DataInFoldersTest {
         reject(next, ":");
 
         assertThat(host.root.resolve("app-2/uploads/a")).hasContent("photo");
-        assertThat(host.message()).contains("app-2 stays, because it has files").doesNotContain("going back failed");
+        assertThat(host.message()).contains("app-2 stays, because it has files").doesNotContain("the rollback failed");
         host.apply(next);
         assertThat(shell("cat app-2/code app-2/uploads/a")).isEqualTo("2\nphoto\n");
     }
@@ -171,8 +171,8 @@ final class DataInFoldersTest {
                 .filteredOn(RunEvent.RiskPlanned.class::isInstance)
                 .singleElement()
                 .asString()
-                .contains("cannot go back", "/app");
-        assertThat(host.message()).contains("going back failed", "these stay changed: archive");
+                .contains("cannot roll back", "/app");
+        assertThat(host.message()).contains("the rollback failed", "these stay changed: archive");
         assertThat(host.root.resolve("app/10001")).exists();
     }
 

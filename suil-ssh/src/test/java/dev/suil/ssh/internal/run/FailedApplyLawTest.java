@@ -137,7 +137,7 @@ final class FailedApplyLawTest {
             List<String> before = state(host);
             host.apply(module(host, 2), how, operation, then == Then.OTHERS_WRITE ? OTHERS : ":");
             String story = name + "\n" + host.message();
-            assertThat(host.message()).as(name).isNotEmpty().doesNotContain("going back failed");
+            assertThat(host.message()).as(name).isNotEmpty().doesNotContain("the rollback failed");
             List<String> after = state(host);
             List<Integer> byHand = new ArrayList<>();
             if (then == Then.OTHERS_WRITE) {

@@ -265,7 +265,8 @@ class RunEngineOnceTest extends RunEngineFixture {
 
             for (String node : List.of("web-2", "web-3")) {
                 assertThat(root.resolve(node)).as("%s", ended(node)).hasContent(version);
-                assertThat(ended(node).message()).contains("did not go back, because command migrate is irreversible");
+                assertThat(ended(node).message())
+                        .contains("did not roll back, because command migrate is irreversible");
             }
         }
 
