@@ -76,7 +76,6 @@
         <includes>
           <include>*.md</include>
           <include>reference/**/*.md</include>
-          <include>upgrading/*.md</include>
         </includes>
         <excludes>
           <exclude>CONTRIBUTING.md</exclude>

@@ -17,7 +17,6 @@ FOLDERS = {
     "reference/resources.md": "reference/types/",
     "reference/ready-modules.md": "reference/ready/",
     "schemas/README.md": "schemas/output/",
-    "CHANGELOG.md": "upgrading/",
 }
 
 
@@ -51,12 +50,10 @@ def entries(readme: str, pages: set[str]) -> dict[str, tuple[str, str]]:
 
 
 def pages_below(parent: str, pages: set[str], docs: Path) -> dict[str, str]:
-    """The titles of the pages below another: the newest version first, otherwise by title."""
+    """The titles of the pages below another, sorted."""
     below = [page for page in pages if parent in FOLDERS and page.startswith(FOLDERS[parent])]
     titles = {page: heading(docs / page) or Path(page).parent.name.capitalize() for page in below}
     below.sort(key=lambda page: titles[page].lower())
-    if parent == "CHANGELOG.md":
-        below.sort(key=lambda page: [int(number) for number in re.findall(r"\d+", page)], reverse=True)
     return {page: titles[page] for page in below}
 
 

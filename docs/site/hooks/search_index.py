@@ -29,7 +29,7 @@ WEIGHTS = {
     "resource-types.md": 0.6,
     "schemas/": 0.5,
     "security.md": 0.8,
-    "upgrading/": 0.35,
+    "upgrading.md": 0.35,
 }
 HEADINGS = ("h1", "h2", "h3", "h4", "h5", "h6")
 

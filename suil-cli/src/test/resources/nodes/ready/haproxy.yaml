@@ -72,13 +72,15 @@ works: |
 change:
   haproxy:
     frontends:
-      www: {backend: web}
+      www: {backend: web, settings: {http-request: [del-header Forwarded, del-header X-Forwarded-Host]}}
       database: {port: 5433, backend: database}
     backends:
       web: {servers: ["127.0.0.1:8081"]}
       database: {mode: tcp, servers: ["127.0.0.1:8081"]}
 then: |
   curl -fsS http://shop.example.com/ | grep 'port 8081'
+  curl -fsS -H 'Forwarded: for=forged' -H 'X-Forwarded-Host: forged' -H 'X-Own: kept' http://shop.example.com/ >/root/answer
+  test "$(grep -o -e forged -e kept /root/answer)" = kept
   test ! -e /etc/haproxy/tls/shop.example.com.pem
   curl -fsS http://localhost:5433/ | grep 'port 8081'
   test "$(curl -s -o /dev/null -w '%{http_code}' http://localhost:5432/ || :)" = 000

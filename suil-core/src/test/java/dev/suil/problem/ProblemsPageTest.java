@@ -45,7 +45,7 @@ final class ProblemsPageTest {
             text.append("\n### " + code.id() + "\n\n" + sentences[0] + "\n")
                     .append(part("(?s)\n```.*```\n", old))
                     .append("\n**What to do:** " + sentences[1] + "\n")
-                    .append(part("\nThe rule is .*\n", old));
+                    .append(part("\nSee \\[.*\n", old));
         }
 
         if (Expected.REWRITE) {

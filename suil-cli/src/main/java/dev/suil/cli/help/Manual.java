@@ -20,7 +20,14 @@ import java.util.stream.Stream;
 final class Manual {
 
     /** Names that a release explained, each with the name of that text now. */
-    private static final Map<String, String> MOVED = Map.of("questions", "migration", "going-back", "rollback");
+    private static final Map<String, String> MOVED = Map.of(
+            "questions", "migration",
+            "going-back", "rollback",
+            "from-0.1.0", "upgrading",
+            "from-early-0.2.0", "upgrading",
+            "from-0.2.0", "upgrading",
+            "from-0.3.0", "upgrading",
+            "from-0.4.0", "upgrading");
 
     /** If a name has several meanings, the first kind is the likeliest. */
     static final List<String> KINDS = List.of(

@@ -58,6 +58,6 @@ final class ManualSearch {
         long times = word.matcher(text).results().count();
         boolean heads = entry.row().isEmpty() && word.matcher(section.anchor()).find();
         double score = (heads ? 1 : 0) + times / (times + 0.4 + text.length() / 3000.0);
-        return section.path().matches("CHANGELOG.*|upgrading/.*") ? score / 2 : score;
+        return section.path().matches("CHANGELOG.md|upgrading.md") ? score / 2 : score;
     }
 }

@@ -41,12 +41,11 @@ final class LinksTest {
 
         assertThat(Pages.all())
                 .filteredOn(page -> page.startsWith(Pages.DOCS) && !page.equals(index))
-                .isSubsetOf(Stream.of(
-                                "README.md", "CHANGELOG.md", "reference/resources.md", "reference/ready-modules.md")
+                .isSubsetOf(Stream.of("README.md", "reference/resources.md", "reference/ready-modules.md")
                         .flatMap(page -> links(Pages.DOCS.resolve(page)).stream()
                                 .map(Link::file)
                                 .filter(file -> page.equals("README.md")
-                                        || file.toString().matches(".*/(types|ready|upgrading)/.*")))
+                                        || file.toString().matches(".*/(types|ready)/.*")))
                         .toList());
     }
 

@@ -19,11 +19,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the reference snippets that show only part of a workspace, or files that suil writes. */
 @Tag(Tier.VERIFY)
 final class SnippetsTest {
+
+    private static final String ROLE = "data/roles/web.yaml";
 
     @TempDir
     Path scratch;
@@ -33,9 +34,11 @@ final class SnippetsTest {
         SuilCommand suil = SuilCommand.in(Files.createDirectory(scratch.resolve("workspace")), scratch);
         printed(suil, "suil init");
 
+        Files.writeString(suil.folder().resolve(ROLE), Pages.block("../README.md", "modules: [base"));
+
         // config instead of the dry run, which needs the host
         FollowedPage readme = FollowedPage.of(Path.of("../README.md"))
-                .section("suil")
+                .section("Use it on a host")
                 .with(Map.of("apply --role web --dry-run", "config --role web"));
 
         assertThat(readme.follow(suil, true)).contains("firewall", "upgrades", "127.0.0.1:8080");
@@ -43,14 +46,19 @@ final class SnippetsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"../README.md", "../docs/README.md"})
+    @CsvSource({"../README.md, suil", "../docs/README.md, The suil manual"})
     @Needs(programs = "git")
-    void diffInTheReadmeIsWhatSuilPrints(Path page) throws IOException {
+    void diffInTheReadmeIsWhatSuilPrints(Path page, String title) throws IOException {
         SuilCommand suil = SuilCommand.in(Files.createDirectory(scratch.resolve("workspace")), scratch);
-        FollowedPage readme = FollowedPage.of(page)
-                .with(Map.of(
-                        "suil apply --role web --dry-run",
-                        "git init && git add . && git -c user.name=ann -c user.email=ann@example.com commit -m web"));
+        String edit = String.join(
+                " && ",
+                "echo 'role: web' >data/nodes/web-01.example.com.yaml",
+                "git init -q",
+                "git add .",
+                "git -c user.name=ann -c user.email=ann@example.com commit -qm web",
+                "perl -pi -e s/8080/9000/ " + ROLE);
+        FollowedPage readme =
+                FollowedPage.of(page).section(title).with(Map.of("$ suil diff", "$ " + edit + " && suil diff"));
         printed(suil, "suil init");
 
         assertThat(readme.follow(suil, true)).contains(" data/roles/web.yaml:4");
@@ -58,7 +66,6 @@ final class SnippetsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "migration.md, '- file: /etc/nginx', '{upload_limit: 20m}', client_max_body_size 20m;",
         "reference/resources.md, 'resources:', '{}', client_max_body_size 20m;",
         "reference/modules.md, /etc/issue.net, '{text: Welcome}', Welcome"
     })

@@ -388,6 +388,7 @@ final class ManualHelpTest {
     @Test
     void namesOfTheLastReleaseStillLeadSomewhere() {
         assertThat(explained("questions")).isEqualTo(explained("migration"));
+        assertThat(explained("from-early-0.2.0")).isEqualTo(explained("upgrading"));
         assertThat(explained("failed-applies going-back")).isEqualTo(explained("failed-applies rollback"));
     }
 }

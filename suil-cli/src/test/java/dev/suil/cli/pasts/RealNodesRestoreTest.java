@@ -232,7 +232,7 @@ final class RealNodesRestoreTest {
                 done""");
         String module = """
                 resources:
-                  - {archive: /srv/archive, url: "file:///var/code-VERSION.tar"}
+                  - {archive: /srv/archive, url: "file:///var/code-VERSION.tar", remove_old: yes}
                   - {git: /srv/git, repository: "file:///var/code", version: vVERSION}
                   - {directory: /srv/sync, source: vVERSION, sync: yes}
                 """;
@@ -260,6 +260,43 @@ final class RealNodesRestoreTest {
         assertThat(nodes.shell(OLD, "cd /srv/git && git describe --tags --dirty && git fsck"))
                 .isEqualTo("v2");
         site.apply("--all", "--detailed-exit-code");
+    }
+
+    @Test
+    void dumpThatDoesNotFitTheServerIsRefusedBeforeAnyChange() {
+        nodes.reset(OLD);
+        site().file(ROLE, """
+                        modules: [postgresql, mariadb, redis, restic]
+                        postgresql: {databases: {shop: {}}}
+                        mariadb: {databases: {blog: {}}}
+                        restic: {repository: /var/backup, password: x}
+                        """).file(NODE, node(OLD)).apply("--all");
+        nodes.shell(OLD, """
+                set -e; cd /
+                runuser -u postgres -- psql -q shop -c 'CREATE EXTENSION citext; CREATE TABLE t AS SELECT generate_series(1, 9999)'
+                mariadb blog -e 'CREATE TABLE t (a text) COLLATE utf8mb4_polish_ci'
+                redis-cli set key "$(head -c 9000 /dev/urandom | base64)"
+                restic-backup
+                for name in postgresql mariadb redis; do restic-backup dump latest /var/backups/restic/$name >/root/$name; done
+                sed s/citext/missing/g /root/postgresql >/root/extension
+                sed s/utf8mb4_polish_ci/utf8mb4_missing_ci/ /root/mariadb >/root/collation""");
+
+        assertThat(nodes.shell(OLD, "! postgresql-restore /root/extension")).contains("lacks the extensions missing");
+        assertThat(nodes.shell(OLD, "! mariadb-restore /root/collation")).contains("collations utf8mb4_missing_ci");
+        Map.of("postgresql", "/var/lib/postgresql/15/main", "mariadb", "/var/lib/mysql", "redis", "/var/lib/redis")
+                .forEach((name, data) -> {
+                    // Only this command sees the small disk.
+                    String small =
+                            "unshare -m sh -c 'mount -t tmpfs -o size=4k none %s && mkdir %<s/base && %s-restore "
+                                    .formatted(data, name);
+                    assertThat(nodes.shell(OLD, "! " + small + "/root/" + name + "'"))
+                            .contains("has room for", "Nothing was restored");
+                    nodes.shell(OLD, small + "--check --ignore-space /root/" + name + "'");
+                    nodes.shell(OLD, name + "-restore --check /root/" + name);
+                });
+        assertThat(nodes.shell(OLD, """
+                        cd /; runuser -u postgres -- psql shop -Atc 'SELECT count(*) FROM t'
+                        mariadb blog -Ne 'SELECT count(*) FROM t'; redis-cli exists key""")).isEqualTo("9999\n0\n1");
     }
 
     private ExampleSite oldHost(boolean fromRelease) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class IntendedTest {
 
     /** The pages about the changes since the oldest release that can be the old side. */
-    private static final List<String> PAGES = List.of("CHANGELOG.md", "upgrading/from-0.5.0.md");
+    private static final List<String> PAGES = List.of("CHANGELOG.md", "upgrading.md");
 
     /** One difference of each kind, which no change intends. */
     private static final List<String> UNRELATED = List.of(
@@ -124,7 +124,7 @@ final class IntendedTest {
     @ParameterizedTest
     @CsvSource({"0.5.0, 0.6.0, true", "0.5.0, 0.10.0, true", "0.6.0, 0.7.0, false", "0.5.0, 0.5.0, false"})
     void entryCountsOnlyBetweenTheSides(String old, String next, boolean counts) throws IOException {
-        Intended entry = new Intended("upgrading/from-0.5.0.md", "", List.of());
+        Intended entry = new Intended("upgrading.md", "", List.of());
 
         assertThat(entry.isBetween(Version.parse(old), Version.parse(next))).isEqualTo(counts);
     }
@@ -132,8 +132,8 @@ final class IntendedTest {
     /** The first cell of each row of the table, and each bullet. */
     private static List<String> rows(String page) throws IOException {
         String section = Files.readString(Path.of("../docs", page))
-                .split("\n## Results that change\n", -1)[1]
-                .split("\n## ", -1)[0];
+                .split("\n#+ Results that change\n", -1)[1]
+                .split("\n#+ ", -1)[0];
         return Pattern.compile("(?m)^\\| (?!what is different|---)(.*?) \\| |^- (.*(?:\n  .*)*)")
                 .matcher(section)
                 .results()

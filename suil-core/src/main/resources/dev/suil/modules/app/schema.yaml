@@ -22,7 +22,7 @@ properties:
         version:
           description: >-
             The version to run: a tag or a full commit id of the repository, or what `{version}` stands for in `url`. The
-            last three versions stay on the host, so you can go back without a download.
+            last three versions stay on the host, so returning to one needs no download.
           type: [string, number]
           pattern: "^[A-Za-z0-9][A-Za-z0-9._+-]*$"
         url:

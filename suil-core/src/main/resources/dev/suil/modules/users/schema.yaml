@@ -13,7 +13,7 @@ properties:
       properties:
         name: {description: The full name., type: string}
         keys:
-          description: The public keys with which this person logs in. Other keys are removed, and `[]` removes all.
+          description: The public keys with which this person logs in. Required unless `absent`. Other keys are removed, and `[]` removes all.
           type: array
           items: {type: string, pattern: "^(ssh|ecdsa|sk)-"}
         sudo:

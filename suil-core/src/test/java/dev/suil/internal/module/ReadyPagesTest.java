@@ -102,9 +102,7 @@ final class ReadyPagesTest {
             String name = MODULES.resolve(module).relativize(file).toString();
             text.append("\n`" + name + "`:\n\n```yaml\n" + Files.readString(file) + "```\n");
         }
-        return text.isEmpty()
-                ? ""
-                : "\n## Defaults\n\nYour data [merges](../data.md#merging) with these files of the module.\n" + text;
+        return text.isEmpty() ? "" : "\n## Defaults\n\nYour data [merges](../data.md#merging) with these.\n" + text;
     }
 
     private static List<Path> files(String module) throws IOException {

@@ -50,7 +50,6 @@ import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
 import dev.suil.resource.Resource;
 import dev.suil.resource.Sh;
-import dev.suil.testing.Expected;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Sample;
 import dev.suil.testing.SampleSource;
@@ -124,9 +123,6 @@ class HostileUserTest {
             NO_FILES.put(type, "only runs the client of the database server");
         }
     }
-
-    /** The page that lists the attacks. */
-    private static final Path PAGE = Path.of("..", "docs", "development", "tested-promises.md");
 
     private static final String ACCOUNTS = """
             mkdir -p ann 4711/.ssh
@@ -456,25 +452,7 @@ class HostileUserTest {
                 .allSatisfy(type -> assertThat(attacked.contains(type) != NO_FILES.containsKey(type))
                         .as("add %s to works(), or to NO_FILES", type)
                         .isTrue());
-    }
-
-    @Test
-    void pageListsTheAttacks() throws IOException {
-        StringBuilder table = new StringBuilder("| resource type | names replaced by links during |\n| --- | --- |\n");
-        works().collect(Collectors.groupingBy(
-                        Work::type, TreeMap::new, Collectors.mapping(Work::what, Collectors.joining(", "))))
-                .forEach((type, works) -> table.append("| `" + type + "` | " + works + " |\n"));
-        assertThat(readings().stream().map(Work::type))
-                .containsAll(works().map(Work::type).toList());
-        String page = Files.readString(PAGE);
-        int start = page.indexOf("| resource type |");
-        assertThat(start).isPositive();
-        String old = page.substring(start, page.indexOf("\n\n", start) + 1);
-        if (Expected.REWRITE) {
-            Files.writeString(PAGE, page.replace(old, table));
-        } else {
-            assertThat(old).isEqualTo(table.toString());
-        }
+        assertThat(readings().stream().map(Work::type)).containsAll(attacked);
     }
 
     @ParameterizedTest
