@@ -47,6 +47,21 @@ final class LaterModesTest extends PruningHost {
     }
 
     @Test
+    void testThatWantsAStepForTheModeStillPasses() throws IOException {
+        resources(
+                "{file: /etc/app.env, content: a}",
+                "{line: /etc/b, text: a, create: yes}",
+                "{file: /etc/b, mode: '0640'}");
+        write(
+                "modules/m/tests/main.yaml",
+                "new: {want: {changes: [file /etc/app.env, 'line /etc/b: a', file /etc/b]}}");
+        assertThat(suil(0, "test --module m")).contains("1 test passed");
+
+        write("modules/m/tests/main.yaml", "new: {want: {changes: [file /etc/b]}}");
+        assertThat(suil(1, "test --module m")).contains("file /etc/app.env");
+    }
+
+    @Test
     void laterHandlerIsNotLostIfTheModulesAreAppliedApart() {
         suil(0, "apply --all --confirm --module m");
         assertThat(host.resolve("noted")).doesNotExist();

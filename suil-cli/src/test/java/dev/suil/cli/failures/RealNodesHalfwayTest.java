@@ -73,6 +73,34 @@ final class RealNodesHalfwayTest {
     }
 
     @Test
+    void laterModeTakesNothingFromTheStepsBeforeIt() {
+        nodes.shell(HOST, """
+                useradd -m ann; cd /tmp; cp /bin/true tool; echo word >seed; tar -cf /run/a.tar tool seed
+                echo '[Service]
+                User=ann
+                Type=oneshot
+                RemainAfterExit=yes
+                ExecStart=cat /srv/settings' >/etc/systemd/system/reader.service""");
+
+        apply(
+                0,
+                "{file: /srv/program, url: 'file:///bin/true'}, {file: /srv/symbolic, url: 'file:///bin/true'}",
+                "{archive: /srv/shop, url: 'file:///run/a.tar'}",
+                "{command: /srv/program && /srv/shop/tool && touch /run/ran, creates: /run/ran}",
+                "{group: readers}",
+                "{file: /srv/program, group: readers, mode: '0750'}, {file: /srv/symbolic, group: readers, mode: o-rwx}",
+                "{file: /srv/shop/tool, mode: '0700', notify: restart systemd-journald}",
+                "{file: /srv/seed, content: word}",
+                "{command: cat /srv/seed /srv/shop/seed >/home/ann/read, as: ann, creates: /home/ann/read}",
+                "{file: [/srv/seed, /srv/shop/seed], mode: '0600'}",
+                "{file: /srv/settings, content: word}, {service: reader, running: yes}",
+                "{group: later}, {file: /srv/settings, owner: ann, group: later, mode: '0640'}");
+
+        assertThat(nodes.shell(HOST, "cd /srv; stat -c %a program symbolic shop/tool seed shop/seed settings | xargs"))
+                .isEqualTo("750 750 700 600 600 640");
+    }
+
+    @Test
     void strangerNeverReadsAnUnpackedFileThatEndsUpPrivate() {
         nodes.shell(
                 HOST,

@@ -75,6 +75,18 @@ final class SparedFoldersTest extends PruningHost {
     }
 
     @Test
+    void oldReleaseGoesIfTheVersionComesFromTheCommandLine() throws IOException {
+        write("modules/m/data/main.yaml", "m: {version: v0}");
+        resources("{directory: HOST/releases, purge: yes}", "{directory: 'HOST/releases/{{ version }}'}");
+        suil(0, "apply --all --confirm --set m.version=v1");
+        Files.writeString(host.resolve("releases/v1/built"), "built");
+
+        assertThat(suil(0, "apply --all --confirm --set m.version=v2")).contains("Risks");
+
+        assertThat(host.resolve("releases/v1")).doesNotExist();
+    }
+
+    @Test
     void workspaceNeedsNoName() throws IOException {
         named("");
         Path photo = uploadedBeforeATypo("uploads", "");

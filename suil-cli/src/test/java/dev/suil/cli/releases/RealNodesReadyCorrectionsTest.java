@@ -78,7 +78,6 @@ final class RealNodesReadyCorrectionsTest {
         String processes = shell(PROCESSES);
         assertThat(role(role.formatted("")).apply("--all", "-v").all()).doesNotContain("Sesame");
         assertThat(shell(CONNINFO + ";" + READABLE)).isEmpty();
-        site.apply("--all", "--prune");
         assertThat(shell("grep -rl Sesame /etc || :")).isEmpty();
         assertThat(shell(PROCESSES)).isEqualTo(processes);
     }
@@ -362,6 +361,24 @@ final class RealNodesReadyCorrectionsTest {
         shell("systemctl restart nginx");
 
         assertThat(shell(seen).lines()).containsExactly("for=a/b", "/", "/own", "for=a/b");
+
+        // A header that the user sets for all sites comes only once, wherever that stands.
+        shell("""
+                echo 'proxy_set_header x-forwarded-host $host;' >/etc/nginx/conf.d/own.conf
+                printf 'server {\\nlisten 81;\\nproxy_set_header Forwarded c;\\n}\\n' >/etc/nginx/conf.d/site.conf""");
+        site.apply("--all");
+        shell("systemctl restart nginx");
+        assertThat(shell(seen).lines()).startsWith("for=a/shop", "/shop");
+        shell("rm /etc/nginx/conf.d/own.conf");
+        role("""
+                modules: [nginx]
+                nginx:
+                  trusted_proxies: [127.0.0.2]
+                  settings: {http: {proxy_set_header X-Forwarded-Host: $host}}
+                  sites: {shop: {proxy: "127.0.0.1:8080"}}
+                """).apply("--all");
+        assertThat(shell("nginx -T 2>/dev/null | grep -ci 'proxy_set_header X-Forwarded-Host'"))
+                .isEqualTo("1");
     }
 
     @ParameterizedTest
@@ -413,6 +430,14 @@ final class RealNodesReadyCorrectionsTest {
                         .all())
                 .doesNotContain(risk);
         assertThat(shell("redis-cli get color")).isEqualTo("green");
+
+        String withSecret = "settings: {masterauth: " + secret("Sesame") + " }";
+        role(role.formatted("none", withSecret)).apply("--all");
+        shell("redis-cli set color green");
+        role(role.formatted("none", "memory: 32mb, " + withSecret));
+        assertThat(applyRestartsNothing()).doesNotContain(risk);
+        role(role.formatted("none", "memory: 32mb, settings: {masterauth: " + secret("Other") + " }"));
+        assertThat(plan()).contains(risk, "masterauth");
     }
 
     @Test

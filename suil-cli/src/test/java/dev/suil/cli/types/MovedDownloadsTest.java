@@ -101,6 +101,22 @@ final class MovedDownloadsTest extends PruningHost {
         assertThat(copies()).isEmpty();
     }
 
+    @Test
+    void downloadOfAnEarlierReleaseIsKnownWhenTheLinkReturns() throws IOException {
+        Files.createDirectory(host.resolve("r1"));
+        Files.createDirectory(host.resolve("r2"));
+        String output = "";
+        for (String step : List.of("r1 one", "r2 two", "r1 two", "r1 three")) {
+            resources(
+                    "{link: HOST/current, target: " + step.substring(0, 2) + "}",
+                    "{file: HOST/current/tool, url: '" + url(step.substring(3)) + "'}");
+            output += apply();
+        }
+
+        assertThat(output).doesNotContain(STAYS, "Risks", "aside");
+        assertThat(host.resolve("r1/tool")).hasContent("three");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", "prune: no", "follow: yes"})
     void changedDownloadStaysAndEveryRunWarns(String fields) throws IOException {

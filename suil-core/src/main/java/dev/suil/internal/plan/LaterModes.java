@@ -9,6 +9,7 @@ import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.internal.types.source.ArchiveResource;
+import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Resource;
@@ -21,8 +22,16 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The modes that later items set. A new path gets them at once, so that it is never open to more users. */
+/**
+ * The modes that later items set. A new path gets them at once, so that it is never open to more users, unless a step in
+ * between may need it as another user.
+ */
 final class LaterModes {
+
+    /** These can start a program of another user. */
+    private static final Set<String> STARTING = Set.of("package", "service", "run_handlers");
+
+    private static final int STICKY = 01000;
 
     private final List<Desired> modules;
     private final boolean asReleased;
@@ -56,7 +65,7 @@ final class LaterModes {
     }
 
     /** Returns an archive with the modes that hide some of its files. A symbolic one depends on the archive. */
-    Resource unpacking(Resource resource) {
+    Resource unpacking(Resource resource, Desired module, Facts facts) {
         if (!(BuiltInResource.innermost(resource) instanceof ArchiveResource archive)) {
             return resource;
         }
@@ -65,11 +74,12 @@ final class LaterModes {
                 .subMap(archive.path() + "/", archive.path() + "0")
                 .forEach((path, setters) -> setters.stream()
                         .filter(setter -> setter.attributes().hidesFile() && isExact(setter.attributes()))
+                        .filter(setter -> !isNeededBefore(setter, resource, module, facts))
                         .forEach(setter -> hidden.add(new PathAttributes(path, whenUnpacked(setter), false))));
         return hidden.isEmpty() ? resource : BuiltInResource.skipping(resource, hidden);
     }
 
-    /** An item with handlers still needs a step. So it finds the owner's execute bit wrong, which opens nothing. */
+    /** An item with handlers still needs a step. So it finds the sticky bit wrong, which means nothing for a file. */
     private Attributes whenUnpacked(Setter setter) {
         Attributes wanted = setter.attributes();
         Desired.Item item = modules.get(setter.module()).resources().get(setter.item());
@@ -77,7 +87,7 @@ final class LaterModes {
         return new Attributes(
                 wanted.owner(),
                 wanted.group(),
-                FileState.modeText(item.declared().notifies().isEmpty() ? mode : mode ^ 0100));
+                FileState.modeText(item.declared().notifies().isEmpty() ? mode : mode ^ STICKY));
     }
 
     private static boolean isExact(Attributes attributes) {
@@ -86,22 +96,53 @@ final class LaterModes {
 
     private Optional<Later> from(Setter setter, Resource resource, Desired module, Facts facts) {
         Attributes wanted = setter.attributes();
-        int position = modules.stream().map(Desired::module).toList().indexOf(module.module());
+        int position = position(module);
         boolean laterModule = setter.module() > position;
         boolean hides = !asReleased
                 && wanted.hidesFile()
-                && (laterModule || setter.module() == position && isBefore(resource, module, setter.item()));
+                && (laterModule || setter.module() == position && index(resource, module) < setter.item())
+                && !isNeededBefore(setter, resource, module, facts);
         boolean exact = laterModule && isExact(wanted);
         if ((hides || exact) && hasAccounts(wanted, facts)) {
             return Optional.of(new Later(setter.resource(), wanted));
         }
         return hides && !setter.resource().type().equals("directory")
-                ? Optional.of(new Later(null, Attributes.PRIVATE))
+                ? Optional.of(new Later(null, wanted.withoutAccounts()))
                 : Optional.empty();
     }
 
-    private static boolean isBefore(Resource resource, Desired module, int item) {
-        return module.resources().stream().limit(item).anyMatch(one -> one.id().equals(resource.id()));
+    /**
+     * Whether a step between {@code resource} and the setter may read the file as another user. A command with {@code as}
+     * may. So may a service, if the file cannot get its owner or group yet.
+     */
+    private boolean isNeededBefore(Setter setter, Resource resource, Desired module, Facts facts) {
+        boolean unowned = !hasAccounts(setter.attributes(), facts);
+        int first = position(module);
+        for (int at = first; at <= setter.module(); at++) {
+            List<Desired.Item> items = modules.get(at).resources();
+            int end = at == setter.module() ? setter.item() : items.size();
+            for (int i = at == first ? index(resource, module) : 0; i < end; i++) {
+                DeclaredResource item = items.get(i).declared();
+                String type = item.resource().id().type();
+                boolean restarts = at < setter.module() && !item.notifies().isEmpty();
+                if (type.equals("command") && item.fields().containsKey("as")
+                        || unowned && (restarts || STARTING.contains(type))) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private int position(Desired module) {
+        return modules.stream().map(Desired::module).toList().indexOf(module.module());
+    }
+
+    /** The number of items if the module lacks it. */
+    private static int index(Resource resource, Desired module) {
+        return (int) module.resources().stream()
+                .takeWhile(one -> !one.id().equals(resource.id()))
+                .count();
     }
 
     private static boolean hasAccounts(Attributes attributes, Facts facts) {

@@ -366,7 +366,7 @@ public final class Planner {
         Optional<LaterModes.Later> mode = laterModes.of(shown.resource(), module, known);
         UnaryOperator<Resource> adapted = one -> claimed.spared(
                 mode.map(set -> BuiltInResource.creatingWith(one, set.attributes()))
-                        .orElseGet(() -> laterModes.unpacking(one))
+                        .orElseGet(() -> laterModes.unpacking(one, module, known))
                         .among(asked),
                 known);
         Resource publicly = adapted.apply(shown.resource());

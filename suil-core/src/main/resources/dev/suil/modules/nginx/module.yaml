@@ -1,5 +1,7 @@
 description: A web server for files, applications and redirects, with TLS
 supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04], others: warning}
+facts:
+  own_headers: {command: '{% include "own-headers.sh" %}'}
 vars:
   account: '{{ os.family == "redhat" and settings.user == "www-data" ? "nginx" : settings.user }}'
   # The policy of SELinux does not let nginx raise its own limit, so systemd does it.

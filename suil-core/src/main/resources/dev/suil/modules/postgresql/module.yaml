@@ -53,6 +53,12 @@ resources:
       END
         printf 'the role %s does not exist yet: check the name\n' {{ item.owner | sh }}
 
+  # Before any package, so that the plan for a new host knows that the file is missing.
+  - file: "{{ cluster }}/secret-settings.conf"
+    when: not has_secret
+    absent: yes
+    notify: reload or restart postgresql
+
   # A database can use a locale only if the server has started after it.
   - when: locales | trim
     resources:

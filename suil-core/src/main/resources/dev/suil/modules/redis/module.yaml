@@ -46,7 +46,7 @@ resources:
       [ "$(setting appendonly)" != yes ] && [ "$(client CONFIG GET save 2>/dev/null)" = save ] || echo 'redis.persistence is none'
   - risk: Redis has no persistence, and loses its keys
     command: |
-      new={{ public_conf | sh }}
+      new={{ public_conf | sh }} memory={{ memory | default(0) | sh }}
       secrets=' {% for setting in settings if (setting.value | json) is secret %}{{ setting.key | split | first | regex_replace("[^\\w.-]", "") }} {% endfor %}'
       {% include "config.sh" %}
       {% include "client.sh" %}

@@ -163,13 +163,15 @@ public final class ModuleTests {
             if (want != null) {
                 failures.addAll(failures(want, outcome));
                 if (!failures.isEmpty()
-                        && failures(want, outcome.inDeclaredOrder()).isEmpty()) {
+                        && outcome.released().stream()
+                                .anyMatch(plan -> failures(want, new Outcome(plan.get(), List.of()))
+                                        .isEmpty())) {
                     failures.clear();
                 }
             } else {
                 plans.put(test.name(), outcome.text());
                 if (!update) {
-                    failures.addAll(golden.failures(test.name(), outcome.text(), outcome.released(), resources));
+                    failures.addAll(golden.failures(test.name(), outcome.text(), outcome.releasedTexts(), resources));
                 }
             }
             results.add(KeptCauses.keep(
@@ -186,18 +188,18 @@ public final class ModuleTests {
      * What the module would do.
      *
      * @param problems why there is no plan
-     * @param released the texts that releases have written for this plan, where they differ
-     * @param declared the plan with the entries of copied folders in the order of their names, as older tests list them
+     * @param released the plans that releases have made of the same items, as older tests and golden files have them
      */
-    record Outcome(
-            NodePlan plan, List<Problem> problems, List<Supplier<String>> released, Supplier<NodePlan> declared) {
+    record Outcome(NodePlan plan, List<Problem> problems, List<Supplier<NodePlan>> released) {
 
         Outcome(NodePlan plan, List<Problem> problems) {
-            this(plan, problems, List.of(), () -> plan);
+            this(plan, problems, List.of());
         }
 
-        Outcome inDeclaredOrder() {
-            return new Outcome(declared.get(), problems);
+        List<Supplier<String>> releasedTexts() {
+            return released.stream()
+                    .<Supplier<String>>map(older -> () -> PlanText.of(older.get(), false))
+                    .toList();
         }
 
         String text() {
@@ -251,9 +253,9 @@ public final class ModuleTests {
                     plan,
                     List.of(),
                     List.of(
-                            () -> PlanText.of(new FormerOrder(checked.modules()).of(unordered.get()), false),
-                            () -> PlanText.of(Planner.withFoldersAgain(checked.modules(), facts), false)),
-                    unordered);
+                            unordered,
+                            () -> new FormerOrder(checked.modules()).of(unordered.get()),
+                            () -> Planner.withFoldersAgain(checked.modules(), facts)));
         } catch (SuilException e) {
             return new Outcome(nothing, e.problems());
         }

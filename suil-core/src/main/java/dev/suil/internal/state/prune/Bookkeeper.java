@@ -274,7 +274,9 @@ public final class Bookkeeper {
                                                 && claim.item().declared().optional()))
                         ? RecordedFields.keepingSource(old.fields(), claim.item())
                         : RecordedFields.of(claim.item()),
-                stays && old != null ? old.download() : isDownload && download != null ? download : "",
+                stays && old != null
+                        ? old.download()
+                        : isDownload && download != null ? LedgerEntry.downloadAfter(old, download) : "",
                 old == null ? ResolvedPaths.NONE : old.resolved());
         boolean created = was != null && was.how() == LedgerEntry.Provenance.CREATED;
         if (was != null && (created || provenance == LedgerEntry.Provenance.FOUND)) {
@@ -353,7 +355,7 @@ public final class Bookkeeper {
         } else if (removable.acceptsOthers() && was == null) {
             return earlier;
         } else if (removable.acceptsOthers() && !entry.download().isEmpty()) {
-            return entry.download();
+            return entry.written();
         }
         boolean untouched =
                 removable.acceptsOthers() && was != null && was.note().equals(earlier);

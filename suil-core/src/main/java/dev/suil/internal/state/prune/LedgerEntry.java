@@ -7,6 +7,8 @@ import dev.suil.resource.Removal;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param holdReason why it is only listed, whatever the run; empty for no reason
  * @param leftover whether a whole run has seen that it is no longer declared
  * @param fields the {@link RecordedFields} of its resource; null if the suil that applied it did not record them
- * @param download the digest of a file that was downloaded without a checksum, as it arrived; empty if it is not known
+ * @param download the digests of the last downloads without a checksum, as they arrived, with spaces between them and the
+ *     newest first; empty if that one is not known. A link above the file can lead to an earlier one again
  * @param resolved which file its path led to
  */
 public record LedgerEntry(
@@ -99,12 +102,29 @@ public record LedgerEntry(
         return Removables.of(removal, host).asLeftover(provenance == Provenance.CREATED ? found : "", left);
     }
 
+    /** The digests of all contents that suil is known to have given a file. */
+    List<String> allWritten() {
+        return Stream.of((download.isEmpty() ? written() : download).split(" ", -1))
+                .filter(digest -> !digest.isEmpty())
+                .toList();
+    }
+
+    /** The {@link #download} after one more, which has this digest. */
+    static String downloadAfter(@Nullable LedgerEntry old, String digest) {
+        return old == null || old.download.isEmpty() || digest.isEmpty()
+                ? digest
+                : Stream.concat(Stream.of(digest), old.allWritten().stream())
+                        .distinct()
+                        .limit(ResolvedPaths.MOST)
+                        .collect(Collectors.joining(" "));
+    }
+
     /** The digest of the content that suil is known to have given a file; empty if there is none. */
     String written() {
         if (!download.isEmpty()
                 || !removal.kind().equals("file")
                 || removal.arguments().size() < 3) {
-            return download;
+            return download.split(" ", -1)[0];
         }
         // A file that suil has only found, or adjusted, can hold anything.
         boolean decided =

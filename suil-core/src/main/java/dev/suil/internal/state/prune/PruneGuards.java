@@ -47,6 +47,15 @@ record PruneGuards(Circumstances run, Set<String> modules) {
 
     /** Why the object may have left the data by accident, so that its removal waits. */
     Optional<String> of(Unclaimed candidate) {
+        return of(candidate, run.isOverridden());
+    }
+
+    /** The same for a purge, which follows {@code --set} like any other data. */
+    Optional<String> ofPurged(Unclaimed candidate) {
+        return of(candidate, false);
+    }
+
+    private Optional<String> of(Unclaimed candidate, boolean overridden) {
         LedgerEntry entry = candidate.entry();
         Applied applied = entry.applied();
         if (run.overrules(entry.name())) {
@@ -59,7 +68,7 @@ record PruneGuards(Circumstances run, Set<String> modules) {
             return Optional.of(Messages.text("Leftovers.unfinished"));
         } else if (!entry.holdReason().isEmpty() || run.isNarrowed(applied.module())) {
             return Optional.of(Messages.text("Leftovers.lookup"));
-        } else if (run.isOverridden()) {
+        } else if (overridden) {
             return Optional.of(Messages.text("Leftovers.overridden"));
         }
         return of(applied)

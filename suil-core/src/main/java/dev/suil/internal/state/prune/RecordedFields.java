@@ -57,12 +57,11 @@ public final class RecordedFields {
         boolean hasChanged(Facts facts) {
             return !entry.download().isEmpty()
                     && !found(facts).isEmpty()
-                    && !found(facts).equals(entry.download());
+                    && !entry.allWritten().contains(found(facts));
         }
 
         Downloads.Old old(Facts facts) {
-            return new Downloads.Old(
-                    entry.written(), !found(facts).isEmpty() && found(facts).equals(entry.written()));
+            return new Downloads.Old(entry.allWritten(), entry.allWritten().contains(found(facts)));
         }
     }
 

@@ -27,7 +27,7 @@ public record ResolvedPaths(String last, List<Earlier> earlier) {
     public static final ResolvedPaths NONE = new ResolvedPaths("", List.of());
 
     /** How many releases a host can go back and still find their records. */
-    private static final int MOST = 5;
+    static final int MOST = 5;
 
     /** The kinds of removal whose first argument is a path. */
     private static final Set<String> KINDS =

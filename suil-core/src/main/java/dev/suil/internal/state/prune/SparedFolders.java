@@ -79,7 +79,7 @@ final class SparedFolders {
                 Inquiry inquiry = new Inquiry(
                         entry.removal(), false, removable.wholePath().stream().toList());
                 Unclaimed folder = new Unclaimed(entry, removable, Claims.Cover.NONE, inquiry, false);
-                Optional<String> doubt = guards.of(folder);
+                Optional<String> doubt = guards.ofPurged(folder);
                 if (removable.wholePath().isPresent() && (doubt.isPresent() || run.overrules(entry.name()))) {
                     doubted.put(folder, doubt);
                 }

@@ -31,9 +31,6 @@ public record Attributes(
     /** Leaves everything unchanged. */
     public static final Attributes ANY = new Attributes(null, null, null);
 
-    /** For a new file that cannot get its owner or group yet. */
-    public static final Attributes PRIVATE = new Attributes(null, null, "0600");
-
     public Attributes(@Nullable String owner, @Nullable String group, @Nullable String mode) {
         this(owner, group, mode, false);
     }
@@ -41,6 +38,11 @@ public record Attributes(
     /** Whether the mode keeps some users from reading a file that would have the default mode. */
     public boolean hidesFile() {
         return mode != null && (new Mode(mode).of(0644, false) & 044) != 044;
+    }
+
+    /** For a new file that cannot get its owner or group yet. These attributes, set later, give the same result. */
+    public Attributes withoutAccounts() {
+        return new Attributes(null, null, mode == null || Character.isDigit(mode.charAt(0)) ? "go-rwx" : mode);
     }
 
     /** Returns a copy for the existing file {@code before}, which may be a program with special rights. */

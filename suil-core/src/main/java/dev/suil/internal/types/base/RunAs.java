@@ -113,7 +113,7 @@ public record RunAs(Resource resource, String user) implements BuiltInResource {
         if (later.owner() == null && later.group() == null) {
             return new RunAs(BuiltInResource.creatingWith(resource, later), user);
         }
-        return later.hidesFile() && !id().type().equals("directory") ? creatingWith(Attributes.PRIVATE) : this;
+        return later.hidesFile() && !id().type().equals("directory") ? creatingWith(later.withoutAccounts()) : this;
     }
 
     /** The user of a command is a part of what it does. */

@@ -35,10 +35,10 @@ public final class Downloads extends BuiltInSource<ResourceId, Downloads.Old> {
     }
 
     /**
-     * @param digest the {@link PathNote#digest} of what suil put there; empty if it is not known
-     * @param isOwn whether the plan found that content
+     * @param digests the {@link PathNote#digest} of each content that suil is known to have put there
+     * @param isOwn whether the plan found one of them
      */
-    public record Old(String digest, boolean isOwn) {}
+    public record Old(List<String> digests, boolean isOwn) {}
 
     public static Fact<ResourceId, Old> of(ResourceId file) {
         return new Fact<>(INSTANCE, file);
@@ -60,7 +60,7 @@ public final class Downloads extends BuiltInSource<ResourceId, Downloads.Old> {
                 + Bundled.script(Downloads.class, "download-keep.sh");
         return new Effect.AsRoot()
                 .of(Operation.of(Messages.text("Downloads.keep", path), script)
-                        .withInput(Bytes.of(old.digest() + "\n")));
+                        .withInput(Bytes.of(String.join(" ", old.digests()) + "\n")));
     }
 
     @Override

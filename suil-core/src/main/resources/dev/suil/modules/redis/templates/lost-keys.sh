@@ -16,6 +16,7 @@ if [ "$(public <$file)" != "$(printf '%s\n' "$new" | public)" ] || [ "$(find $fi
   echo 'a new redis.conf restarts it'
 elif [ "$save" != save ]; then
   echo 'it refuses CONFIG, so a new password or limit restarts it'
-elif [ "$secrets" != ' ' ]; then
+elif [ "$secrets" != ' ' ] && [ "$(setting maxmemory /etc/redis/limits.conf)" = "$memory" ]; then
+  # The module has a change, and nothing that is not secret explains it.
   echo "it restarts if a secret has changed:${secrets% }"
 fi
