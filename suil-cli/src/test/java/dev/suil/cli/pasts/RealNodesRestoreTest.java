@@ -286,9 +286,9 @@ final class RealNodesRestoreTest {
         Map.of("postgresql", "/var/lib/postgresql/15/main", "mariadb", "/var/lib/mysql", "redis", "/var/lib/redis")
                 .forEach((name, data) -> {
                     // Only this command sees the small disk.
-                    String small =
-                            "unshare -m sh -c 'mount -t tmpfs -o size=4k none %s && mkdir %<s/base && %s-restore "
-                                    .formatted(data, name);
+                    String small = """
+                            unshare -m sh -c 'cd %s; mount -t tmpfs -o size=8k none $PWD; mkdir $PWD/base
+                            cat postmaster.pid >$PWD/postmaster.pid 2>/dev/null; %s-restore\s""".formatted(data, name);
                     assertThat(nodes.shell(OLD, "! " + small + "/root/" + name + "'"))
                             .contains("has room for", "Nothing was restored");
                     nodes.shell(OLD, small + "--check --ignore-space /root/" + name + "'");

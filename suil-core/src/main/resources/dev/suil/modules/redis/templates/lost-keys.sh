@@ -12,11 +12,15 @@ case $save in
 esac
 
 public() { awk -v secrets="$secrets" '!index(secrets, " " $1 " ")'; }
+# The module has a change. Unless a secret setting is new, a new limit explains that.
+may_have_new_secret() {
+  for name in $secrets; do grep -q "^$name " $file || return 0; done
+  [ "$(setting maxmemory /etc/redis/limits.conf)" = "$memory" ]
+}
 if [ "$(public <$file)" != "$(printf '%s\n' "$new" | public)" ] || [ "$(find $file -cnewer "$(setting unixsocket)" 2>/dev/null)" ]; then
   echo 'a new redis.conf restarts it'
 elif [ "$save" != save ]; then
   echo 'it refuses CONFIG, so a new password or limit restarts it'
-elif [ "$secrets" != ' ' ] && [ "$(setting maxmemory /etc/redis/limits.conf)" = "$memory" ]; then
-  # The module has a change, and nothing that is not secret explains it.
+elif [ "$secrets" != ' ' ] && may_have_new_secret; then
   echo "it restarts if a secret has changed:${secrets% }"
 fi
