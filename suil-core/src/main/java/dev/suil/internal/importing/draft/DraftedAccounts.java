@@ -162,9 +162,9 @@ final class DraftedAccounts {
     }
 
     private static final Pattern KEY = Pattern.compile(
-            "(.*[ \\t])?(ssh-|ecdsa-sha2-|sk-ssh-|sk-ecdsa-)[A-Za-z0-9@.-]+[ \\t]+(?<key>AAAA[A-Za-z0-9+/]+)={0,3}([ \\t].*)?");
+            "(?<options>.*[ \\t])?(ssh-|ecdsa-sha2-|sk-ssh-|sk-ecdsa-)[A-Za-z0-9@.-]+[ \\t]+(?<key>AAAA[A-Za-z0-9+/]+)={0,3}([ \\t].*)?");
 
-    /** The keys in a file, with their options. A file that has one key in different lines is drafted as a file. */
+    /** The keys in a file, with their options. A file that has one key with different options is drafted as a file. */
     private List<String> keys(String path, DraftedFiles files) {
         String text = files.text(path).orElse("");
         List<Matcher> lines = text.lines()
@@ -174,7 +174,11 @@ final class DraftedAccounts {
                 .map(KEY::matcher)
                 .filter(Matcher::matches)
                 .toList();
-        if (lines.stream().map(line -> line.group("key")).distinct().count() < lines.size()) {
+        if (lines.stream().map(line -> line.group("key")).distinct().count()
+                < lines.stream()
+                        .map(line -> line.group("options") + line.group("key"))
+                        .distinct()
+                        .count()) {
             return List.of();
         }
         files.take(path);

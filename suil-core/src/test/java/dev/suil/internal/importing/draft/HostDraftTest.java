@@ -122,6 +122,8 @@ final class HostDraftTest {
                 .contains("authorized_key: ann")
                 .containsOnlyOnce("AAAAC3")
                 .doesNotContain("file: " + path);
+        assertThat(module(ann + entry(path, "600", "ann", key + key.strip() + " ann@laptop\n")))
+                .contains("authorized_key: ann");
     }
 
     @Test
