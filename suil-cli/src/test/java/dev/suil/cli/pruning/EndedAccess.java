@@ -34,6 +34,17 @@ final class EndedAccess {
     }
 
     static Map<String, String> inApply(UsedHost host, JsonRun run) {
+        return of(host, run).result();
+    }
+
+    /** The clients whose access the apply ends, and gives again in another way. */
+    static Set<String> moved(UsedHost host, JsonRun run) {
+        EndedAccess all = of(host, run);
+        all.begins.retainAll(all.ends.keySet());
+        return all.begins;
+    }
+
+    private static EndedAccess of(UsedHost host, JsonRun run) {
         EndedAccess all = new EndedAccess(host);
         for (JsonNode step : run.steps()) {
             for (JsonNode access : step.path("access")) {
@@ -46,7 +57,7 @@ final class EndedAccess {
                 }
             }
         }
-        return all.result();
+        return all;
     }
 
     static Map<String, String> inDiff(UsedHost host, PrintedRows diff) {

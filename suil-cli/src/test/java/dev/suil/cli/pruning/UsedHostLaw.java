@@ -23,7 +23,8 @@ import java.util.stream.Stream;
  * Applies one edit to a {@link UsedHost} with pruning, follows the advice, and reverts. The clients judge each apply:
  *
  * <ol>
- *   <li>What is still declared works afterwards, and meanwhile too, apart from a restart that the plan showed.
+ *   <li>What is still declared works afterwards, and meanwhile too, apart from a restart that the plan showed,
+ *       and from access that moves: its old way ends first.
  *   <li>Access that a report calls ended has ended. Access that stays is named, with a step that ends it.
  *   <li>No byte that suil did not write is lost, unless the data asks for that and the plan showed it as a risk.
  *   <li>The advice of each message, followed as written, does what it says.
@@ -159,7 +160,8 @@ final class UsedHostLaw {
             if (!released.or(free).test(client)
                     && !before.failing().containsKey(client)
                     && !now.failing().containsKey(client)
-                    && !isRestarted(client, run)) {
+                    && !isRestarted(client, run)
+                    && !EndedAccess.moved(host, run).contains(client)) {
                 faults.add("works: %s fails during apply %d: %s".formatted(client, runs.size(), error));
             }
         });
