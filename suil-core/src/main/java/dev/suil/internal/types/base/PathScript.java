@@ -277,7 +277,7 @@ public final class PathScript {
      */
     private void validation(String path, Command validate) {
         String file = "/new/" + name(path);
-        calls.append("if suil_show; then\n"
+        calls.append("if suil_show; then\nsuil_validate "
                 + validation(validate, top.equals("/") ? "/" : top + "/", "\"$stage\"", file) + "else\n"
                 + validation(validate, "/proc/", "\"$pid\"", "/fd/8" + file) + "fi </dev/null\n");
     }

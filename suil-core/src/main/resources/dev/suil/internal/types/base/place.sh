@@ -215,16 +215,34 @@ suil_set_if() {
   suil_set "$owners" "$mode" "$keeps_rights" "$@"
 }
 
-# The check. It succeeds if the file can be read by its path. Its includes may name the other files of the folder.
+# The check. suil_show succeeds if the file can be read by its path.
 suil_show() {
   chmod 711 . new || exit
-  if suil_own ..; then
-    ln -s ../../* new/ 2>/dev/null || :
-  else
-    # shellcheck disable=SC2034 # the path for the check has $pid
-    read -r pid rest </proc/self/stat
-    return 1
-  fi
+  ! suil_own .. || return 0
+  # shellcheck disable=SC2034 # the path for the check has $pid
+  read -r pid rest </proc/self/stat
+  return 1
+}
+# The file may include others of its folder by a relative path. The check gets only those that it names in a failure,
+# because it may write beside the file, and the others may be about to change.
+suil_validate() {
+  mkdir -m 700 said || exit
+  while :; do
+    verdict=0
+    "$@" >said/out 2>said/err || verdict=$?
+    if [ $verdict = 0 ] || ! suil_link_named; then break; fi
+  done
+  [ ! -s said/out ] || cat said/out
+  [ ! -s said/err ] || cat said/err >&2
+  return "$verdict"
+}
+suil_link_named() {
+  said=$(cat said/out said/err)
+  set --
+  for other in ../*; do
+    case $said in *"${other#../}"*) suil_is "new/${other#../}" || set -- "$@" "../$other" ;; esac
+  done
+  [ $# != 0 ] && ln -s "$@" new/
 }
 # The line is PathScript.REJECTED. Its status must not pass for one of an outdated file, or of a group that was cut off.
 suil_rejected() {
