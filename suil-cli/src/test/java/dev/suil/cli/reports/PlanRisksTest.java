@@ -3,6 +3,7 @@ package dev.suil.cli.reports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.testing.PruningHost;
+import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,6 +26,27 @@ final class PlanRisksTest extends PruningHost {
 
         Files.writeString(host.resolve("a"), "new");
         assertThat(suil(0, DRY_RUN)).contains("+ file HOST/b").doesNotContain("Risks");
+    }
+
+    @Test
+    void planOfAReleaseAppliesWithoutTheLaterRisksOfReadyModules() throws IOException {
+        resources(
+                "{risk: 'these sites leave the data, and are switched off', command: cat HOST/sites}",
+                "{risk: others go, command: cat HOST/others}",
+                "{file: HOST/a, content: new}");
+        Files.writeString(host.resolve("sites"), "");
+        Files.writeString(host.resolve("others"), "");
+        suil(0, DRY_RUN + " --out plan.json");
+        String applyPlan = "apply --plan plan.json --confirm";
+        Files.writeString(host.resolve("sites"), "shop");
+        assertThat(suil(1, applyPlan)).contains("switched off: shop");
+
+        Path plan = workspace().resolve("plan.json");
+        Files.writeString(plan, Files.readString(plan).replace("\"" + StoredFormat.VERSION + "\"", "\"0.6.0\""));
+        Files.writeString(host.resolve("others"), "blog");
+        assertThat(suil(1, applyPlan)).contains("others go: blog");
+        Files.writeString(host.resolve("others"), "");
+        assertThat(suil(0, applyPlan)).contains("1 changed");
     }
 
     @Test

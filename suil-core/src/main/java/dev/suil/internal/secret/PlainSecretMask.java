@@ -78,7 +78,7 @@ public final class PlainSecretMask {
     /** Public forms of secrets, unknown values without a string, shell code, and settings such as those of nsswitch.conf. */
     private static final Pattern PUBLIC = Pattern.compile(
             "sha256:\\p{XDigit}+.*|env:[A-Za-z_]\\w*.*|<[^']*>|<[(']*sha256:.*>|\\$[({].*|\\$[A-Z_]+|true|false|(files|compat)( .*)?"
-                    + "|\\*\\*\\*.*|\\[unencrypted].*|\\d|null|[|>][-+]?");
+                    + "|\\*\\*\\*.*|\\[(['\"]?\\*\\*\\*['\"]?[, ]*)+]?|\\[unencrypted].*|\\d|null|[|>][-+]?");
 
     private PlainSecretMask() {}
 

@@ -30,7 +30,24 @@ vars:
     declared={{ settings.http | keys | merge(drop) | join(" ") | sh }}
     {% include "suil/wrote.sh" %}
     {% include "lost-limits.sh" %}
+  lost_sites: |
+    staying= absent=
+    {% for site in sites %}
+    {% set list = site.value.absent ? "absent" : "staying" %}
+    {{ list }}="${{ list }} "{{ [site.key] | merge(site.value.names) | join(" ") | sh }}
+    {% endfor %}
+    {% include "suil/wrote.sh" %}
+    {% include "lost-sites.sh" %}
 resources:
+  - risk: these sites leave the data, and another file serves them without their password or deny rule
+    needs_review: yes
+    command: |
+      opened=yes
+      {{ lost_sites }}
+  - risk: these sites leave the data, and are switched off
+    command: |
+      opened=
+      {{ lost_sites }}
   - risk: the apply will stop before it replaces nginx.conf
     command: "{{ lost_limits }}"
   - risk: requests for unknown host names or for an IP address will get no answer. The default site stops working

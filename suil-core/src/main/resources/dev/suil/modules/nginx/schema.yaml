@@ -50,7 +50,7 @@ properties:
           additionalProperties:
             type: object
             additionalProperties: false
-            not: {required: [users, public]}
+            not: {type: object, required: [users, public]}
             properties:
               proxy:
                 description: The address of the application that answers there, or a list of them. It gets the whole path.

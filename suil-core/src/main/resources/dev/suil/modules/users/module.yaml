@@ -6,6 +6,13 @@ facts:
   homes: {command: '{% include "homes.sh" %}', output: lines}
   own_sudo: {command: '{% include "own-sudo.sh" %}', output: lines}
 resources:
+  - risk: these people keep the rights that other files of sudo give them
+    command: |
+      staying=
+      {% for account in accounts if account.value.sudo or account.value.absent %}
+      staying="$staying "{{ account.key | sh }}
+      {% endfor %}
+      {% include "other-sudo.sh" %}
   - package: sudo
   - each: groups
     when: not item.absent

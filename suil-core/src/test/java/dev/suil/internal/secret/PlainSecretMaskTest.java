@@ -51,6 +51,7 @@ final class PlainSecretMaskTest {
                 "+password requisite pam_pwquality.so retry=3",
                 "+PasswordAuthentication yes",
                 "+PASSWORD=***",
+                "+PASSWORD=['***']",
                 "+password = /run/secrets/DbPassword1",
                 "+credentials: /Users/ann/key",
                 "+credentials: /DATA/shop/login",

@@ -245,10 +245,17 @@ record Violations(Value data, KeyPath above, JsonNode schema) {
                 case "multipleOf" -> Messages.text("Violations.multipleOf", description);
                 case "pattern" -> Messages.text("Violations.mustMatch", description);
                 case "uniqueItems" -> Messages.text("Violations.duplicateItems");
-                case "not" -> Messages.text("Violations.mustNotMatch", error.getSchemaNode());
+                case "not" -> forbidden(error.getSchemaNode());
                 case "oneOf" -> Messages.text("Violations.mustMatchOneAlternative", error.getArguments()[0]);
                 default -> sentence(error.getMessage());
             };
+        }
+
+        private static String forbidden(JsonNode schema) {
+            JsonNode keys = schema.path("required");
+            return keys.size() > 1 && schema.size() == (schema.has("type") ? 2 : 1)
+                    ? Messages.text("Violations.notTogether", String.join("' and '", texts(keys)))
+                    : Messages.text("Violations.mustNotMatch", schema);
         }
 
         /** The library's message in the style of suil's messages. */

@@ -143,6 +143,7 @@ class ConfigSchemaTest {
             {type: array, uniqueItems: true}                                      | [a, a]          | must not have duplicate items
             {dependentRequired: {a: [b]}}                                         | {a: 1}          | 'b' is missing, but 'a' needs it
             {not: {type: string}}                                                 | a               | must not match {"type":"string"}
+            {not: {required: [a, b]}}                                             | {a: 1, b: 2}    | must not have 'a' and 'b' together
             """)
     void aViolationIsReportedInPlainWords(String schema, String value, String message) {
         assertThat(problems("properties: {x: " + schema + "}", "x: " + value))

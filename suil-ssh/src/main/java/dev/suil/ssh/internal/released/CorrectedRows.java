@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,9 +38,14 @@ public record CorrectedRows(SavedPlan plan, NodePlan planned, UnaryOperator<Stri
     private static final Set<String> LATER_RISKS =
             Set.of("OpenSecret.readable", "MountResource.hides", "PackageRemoval.shared");
 
+    /** The start of each {@code risk} of a ready module that needs no review, and that 0.6.0 lacked. */
+    private static final Pattern LATER_RISK_ITEM =
+            Pattern.compile("[^:]+: (Redis has no persistence|these sites leave the data, and are switched off"
+                    + "|these people keep the rights that other files of sudo)");
+
     /** Returns {@code now} without these risks, and without the upgrades that a new pin or source of apt may bring. */
     public PlannedNode asSaved(PlannedNode today, PlannedNode saved) {
-        PlannedNode now = isUpTo060(plan) ? withAccountsAsSaved(withoutRebootsAndKeys(today), saved) : today;
+        PlannedNode now = isUpTo060(plan) ? withAccountsAsSaved(withoutLaterRisks(today), saved) : today;
         if (!isOlder(plan)) {
             return isUpTo060(plan) ? withoutRiskOfDownloads(now) : now;
         }
@@ -131,8 +137,9 @@ public record CorrectedRows(SavedPlan plan, NodePlan planned, UnaryOperator<Stri
     }
 
     /** No release up to 0.6.0 named a reboot, or a private key that is lost or readable, as a risk. */
-    private PlannedNode withoutRebootsAndKeys(PlannedNode now) {
+    private PlannedNode withoutLaterRisks(PlannedNode now) {
         List<String> risks = new ArrayList<>(now.risks());
+        risks.removeIf(risk -> LATER_RISK_ITEM.matcher(risk).lookingAt());
         ReleasedPlan.risks(
                         planned.modules(),
                         step -> true,
