@@ -127,7 +127,10 @@ final class RealNodesPowerCutTest {
 
         cutAt(event, passing, journal);
 
-        assertThat(nodes.shell(HOST, STATE)).isEqualTo(BEFORE);
+        // The host works ahead of suil's reports. So the first cut can hit the accounts, as in the next test.
+        boolean early = event.equals("operation_ended") && passing == 0;
+        assertThat(nodes.shell(HOST, STATE)).isIn(BEFORE, early ? BEFORE + "\n/home/ann" : BEFORE);
+        assertThat(nodes.shell(HOST, "grep -rs ssh- /home/ann /home/bob; true")).isEmpty();
         site.apply("--all");
         assertThat(nodes.shell(HOST, "stat -c %U /srv/more/once /home/bob/.ssh/authorized_keys"))
                 .isEqualTo("ann\nbob");
