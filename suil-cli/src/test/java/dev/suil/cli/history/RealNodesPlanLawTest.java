@@ -148,7 +148,7 @@ final class RealNodesPlanLawTest {
     private static String comparable(String report) {
         return report.replaceAll(
                         "[\\d.]+ m?s\\b|\\d{8}T\\d{6}Z\\S*|\\d\\d:\\d\\d(:\\d\\d)?|\\b[0-9a-f]{7,40}\\b|\\[\\d+]", "")
-                .replaceAll("(?m)^" + HOST + ": \\w+ing\\b.* \\((running for )?\\)\n", "")
+                .replaceAll("(?m)^(" + HOST + ": | +)\\w.* \\((running for )?\\)\n", "")
                 .replace(';', ',')
                 .replaceAll("\\s*\\n\\s*", "\n");
     }
