@@ -44,11 +44,13 @@ mark_new_dumps() {
 # A dump has shown that it can log in and read once it ends well, has printed 32 MiB, or is still printing after 15 seconds.
 try_dump() {
   enough=33554432
+  # The stdbuf of uutils can lack its library.
+  unbuffered() { if stdbuf -o0 true 2>/dev/null; then timeout 17 stdbuf -o0 "$@"; else timeout 17 "$@"; fi; }
   size=$({
     status=0
     SUIL_DUMP=$2 timeout -k 1 15 bash -o pipefail -c "$from_environment" </dev/null 2>"$work/$1.errors" || status=$?
     echo "$status" >"$work/$1.status"
-  } 2>/dev/null | timeout 17 stdbuf -o0 head -c "$enough" | wc -c)
+  } 2>/dev/null | unbuffered head -c "$enough" | wc -c)
   read -r status <"$work/$1.status"
   case $status:$size in
     124:0 | 137:0) echo "restic.dumps.$1 printed nothing in 15 seconds" >"$unproved/$1" ;;
