@@ -19,4 +19,4 @@ steps:
         resources:
           - {file: /etc/apache2/conf-enabled/port.conf, content: Listen 8080, notify: reload apache2}
     exit: 1
-    says: [apache2.service ended when it was reloaded]
+    says: [handler 'reload apache2' failed, apache2.service exited with status 1]
