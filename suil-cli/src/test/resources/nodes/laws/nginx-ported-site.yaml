@@ -35,3 +35,10 @@ steps:
       sed -i 's|server_name blog.example.com;|&\n    include snippets/admin.conf;|' /etc/nginx/sites-enabled/blog
     role: *absent
     plan: ["are switched off: blog.example.com (then served by /etc/nginx/sites-enabled/blog)"]
+  # It has no deny rule.
+  - role:
+      modules: [nginx]
+      nginx: {sites: {blog.example.com: {root: /var/site, settings: {deny: 192.0.2.1}}}}
+  - role: *absent
+    plan: ["without their password or deny rule: blog.example.com"]
+    exit: 1
