@@ -55,4 +55,31 @@ final class ValidatedIncludesTest extends PruningHost {
 
         assertThat(folder.resolve("params")).hasContent("true");
     }
+
+    @Test
+    void checkThatFailsAndNamesItsOutputChangesNothingOnTheHost() throws IOException {
+        resources(FILE.formatted(BESIDE + "echo new >params; echo params, line 3 is wrong >&2; exit 1"));
+
+        assertThat(suil(1, "apply --all --confirm")).contains("line 3 is wrong");
+
+        assertThat(folder.resolve("params")).hasContent("true");
+    }
+
+    @Test
+    void nameInsideAnotherWordDoesNotRepeatTheCheck() throws IOException {
+        resources(FILE.formatted("echo ran >>HOST/runs; echo unknown proxy_params in snippets.conf >&2; exit 1"));
+
+        suil(1, "apply --all --confirm");
+
+        assertThat(host.resolve("runs")).hasContent("ran");
+    }
+
+    @Test
+    void checkThatEditsAnIncludeChangesNothingOnTheHost() throws IOException {
+        resources(FILE.formatted(BESIDE + ". ./params; echo new >params"));
+
+        apply();
+
+        assertThat(folder.resolve("params")).hasContent("true");
+    }
 }

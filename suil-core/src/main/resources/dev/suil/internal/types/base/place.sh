@@ -230,19 +230,22 @@ suil_validate() {
   while :; do
     verdict=0
     "$@" >said/out 2>said/err || verdict=$?
-    if [ $verdict = 0 ] || ! suil_link_named; then break; fi
+    if [ $verdict = 0 ] || ! suil_show_named; then break; fi
   done
   [ ! -s said/out ] || cat said/out
   [ ! -s said/err ] || cat said/err >&2
   return "$verdict"
 }
-suil_link_named() {
-  said=$(cat said/out said/err)
-  set --
+suil_show_named() {
+  said=" $(cat said/out said/err) " shown=1
   for other in ../*; do
-    case $said in *"${other#../}"*) suil_is "new/${other#../}" || set -- "$@" "../$other" ;; esac
+    case $said in *[!A-Za-z0-9_.-]"${other#../}"[!A-Za-z0-9_.-]* | *[!A-Za-z0-9_.-]"${other#../}".[!A-Za-z0-9]*) ;; *) continue ;; esac
+    ! suil_is "new/${other#../}" || continue
+    # A file is copied, so that the check cannot change it.
+    if [ -f "$other" ] && [ ! -L "$other" ]; then cp -p "$other" new/; else ln -s "../$other" new/; fi || return
+    shown=0
   done
-  [ $# != 0 ] && ln -s "$@" new/
+  return $shown
 }
 # The line is PathScript.REJECTED. Its status must not pass for one of an outdated file, or of a group that was cut off.
 suil_rejected() {
