@@ -38,7 +38,7 @@ steps:
   # It has no deny rule.
   - role:
       modules: [nginx]
-      nginx: {sites: {blog.example.com: {root: /var/site, settings: {deny: 192.0.2.1}}}}
+      nginx: {sites: {blog.example.com: {root: /var/site, settings: {deny: 192.0.2.1}, paths: {/admin/: {users: {ann: hush-hush}}}}}}
   - role: *absent
     plan: ["without their password or deny rule: blog.example.com"]
     exit: 1
