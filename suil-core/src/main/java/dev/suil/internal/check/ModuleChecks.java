@@ -29,6 +29,7 @@ import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.support.problem.ProblemCollector;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.template.RecordedReads;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.file.GivenContent;
 import dev.suil.internal.types.prepared.PreparedType;
@@ -90,7 +91,7 @@ public final class ModuleChecks {
             SavedFacts facts,
             @Nullable Desired desired,
             List<Problem> warnings,
-            Set<String> asked) {}
+            Set<String> needed) {}
 
     private ModuleChecks(LayeredWorkspace workspace, ModuleLoader.Loaded loaded) {
         this.workspace = workspace;
@@ -357,7 +358,7 @@ public final class ModuleChecks {
             }
             if (result.desired() == null
                     || ResolvedNode.of(node).hasUnknownFacts(module.name())
-                    || (module.hasFacts() && !facts.of(module).keySet().containsAll(result.asked()))) {
+                    || (module.hasFacts() && !facts.of(module).keySet().containsAll(result.needed()))) {
                 skipped.add(module.name());
             }
             if (result.desired() != null) {
@@ -402,7 +403,14 @@ public final class ModuleChecks {
                 facts,
                 desired,
                 desired == null ? List.of() : itemWarnings(desired),
-                shown.reads().questions().keySet());
+                neededFacts(module, shown.reads()));
+    }
+
+    /** A ready module also asks for facts that only some of its keys need. Other modules ask on behalf of lookups. */
+    private static Set<String> neededFacts(LoadedModule module, RecordedReads reads) {
+        return module.isReady() && !reads.mayHoldUnknown()
+                ? Set.of()
+                : reads.questions().keySet();
     }
 
     /** What each host gets, as far as its type could build it. */
