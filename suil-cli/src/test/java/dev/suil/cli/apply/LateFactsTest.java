@@ -94,6 +94,14 @@ final class LateFactsTest extends PruningHost {
     }
 
     @Test
+    void recordShowsTheValueThatWasWritten() throws IOException {
+        items("", GENERATE, "{file: HOST/env, content: 'serial {{ facts.token }}'}");
+        apply();
+
+        assertThat(suil(0, "runs show --json")).contains("+serial " + token());
+    }
+
+    @Test
     void valueReachesTheVariablesOfAGroup() throws IOException {
         items(
                 "",
