@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /** One run of the real {@code ansible-playbook}, with a play for each pair. It runs in the background. */
 final class AnsiblePlaybook implements AutoCloseable {
@@ -78,9 +79,11 @@ final class AnsiblePlaybook implements AutoCloseable {
 
     /** Waits for the end, and returns the answer of each pair by its name. */
     Map<String, String> answers() throws IOException {
-        assertThat(process.onExit().join().exitValue())
-                .as("ansible-playbook: %s", Files.readString(folder.resolve("errors")))
-                .isZero();
+        // A race in ansible-core 2.19.3 can end its results thread, and then it waits forever (ansible/ansible#86027).
+        process.onExit().completeOnTimeout(process, 20, TimeUnit.MINUTES).join();
+        String errors = Files.readString(folder.resolve("errors"));
+        assertThat(process.isAlive()).as("ansible-playbook hangs: %s", errors).isFalse();
+        assertThat(process.exitValue()).as("ansible-playbook: %s", errors).isZero();
         Map<String, String> answers = new HashMap<>();
         for (JsonNode play :
                 new ObjectMapper().readTree(folder.resolve("output").toFile()).path("plays")) {
