@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ApplyChannel implements AutoCloseable {
 
-    private static final Duration LOCK = Duration.ofSeconds(30);
+    /** How long the host may take to answer. It is long because even a small write can wait for a busy disk. */
+    private static final Duration ANSWER = Duration.ofMinutes(10);
 
     private static final int OUTPUT = 16 * 1024;
 
@@ -59,6 +60,7 @@ public final class ApplyChannel implements AutoCloseable {
     private final RootShell shell;
     private final Mark mark;
     private final int kept;
+    private final Duration answerLimit;
     private final Queue<Request> sent = new ArrayDeque<>();
     /** The requests that wait here until the transfer before them has ended. */
     private final Queue<Request> held = new ArrayDeque<>();
@@ -72,8 +74,9 @@ public final class ApplyChannel implements AutoCloseable {
     private boolean unconfirmed;
     private boolean lost;
 
-    private ApplyChannel(RootShell shell, Mark mark, int kept) {
+    private ApplyChannel(RootShell shell, Mark mark, int kept, Duration answerLimit) {
         this.kept = kept;
+        this.answerLimit = answerLimit;
         this.shell = shell;
         this.mark = mark;
     }
@@ -86,7 +89,13 @@ public final class ApplyChannel implements AutoCloseable {
      */
     public static ApplyChannel open(Connection connection, Elevation elevation, String holder)
             throws TransportException, ApplyRefusedException {
-        return open(connection, elevation, "holder=" + Sh.quote(holder.replace('\n', ' ')) + "\nlock\n", OUTPUT);
+        return open(connection, elevation, holder, ANSWER);
+    }
+
+    static ApplyChannel open(Connection connection, Elevation elevation, String holder, Duration answerLimit)
+            throws TransportException, ApplyRefusedException {
+        String begin = "holder=" + Sh.quote(holder.replace('\n', ' ')) + "\nlock\n";
+        return open(connection, elevation, begin, OUTPUT, answerLimit);
     }
 
     /**
@@ -97,21 +106,22 @@ public final class ApplyChannel implements AutoCloseable {
      */
     public static ApplyChannel unlocked(Connection connection, Elevation elevation, int kept)
             throws TransportException, ApplyRefusedException {
-        return open(connection, elevation, "say ready\n", kept);
+        return open(connection, elevation, "say ready\n", kept, ANSWER);
     }
 
-    private static ApplyChannel open(Connection connection, Elevation elevation, String begin, int kept)
+    private static ApplyChannel open(
+            Connection connection, Elevation elevation, String begin, int kept, Duration answerLimit)
             throws TransportException, ApplyRefusedException {
         Mark mark = Mark.random();
         RootShell shell = RootShell.open(connection, elevation, RootShell.Input.STREAM);
-        ApplyChannel channel = new ApplyChannel(shell, mark, kept);
+        ApplyChannel channel = new ApplyChannel(shell, mark, kept, answerLimit);
         boolean ok = false;
-        try (Deadline deadline = new Deadline(LOCK, shell::close)) {
+        try {
             // Ask for two extra bytes: one to detect truncation, and one for the newline that relay adds.
-            shell.send("frame_mark=" + mark.text() + " output_limit=" + (kept + 2) + "\n" + StateFolder.functions()
+            String answer = channel.ask("frame_mark=" + mark.text() + " output_limit=" + (kept + 2) + "\n"
+                    + StateFolder.functions()
                     + PathLabels.functions() + HostPrograms.CHOICE + Bundled.text(ApplyChannel.class, "apply.sh")
                     + begin);
-            String answer = channel.frame(new Tail(OUTPUT));
             if (answer.startsWith("held")) {
                 String other = answer.substring(4).strip();
                 throw new ApplyRefusedException(
@@ -121,10 +131,7 @@ public final class ApplyChannel implements AutoCloseable {
             } else if (!answer.equals("ready")) {
                 String why = answer.startsWith("broken") ? answer.substring(6).strip() : answer;
                 throw new ApplyRefusedException(
-                        Messages.text(
-                                "ApplyChannel.cannotLock",
-                                why,
-                                deadline.passed() ? Messages.text("ApplyChannel.takesTooLong") : ""),
+                        Messages.text("ApplyChannel.cannotLock", why),
                         why.startsWith("there is no ")
                                 ? Messages.text("ApplyChannel.missingProgramHint")
                                 : Messages.text("ApplyChannel.requirementsHint"));
@@ -205,7 +212,7 @@ public final class ApplyChannel implements AutoCloseable {
      * @throws ApplyRefusedException if the host does not answer as expected
      */
     public void confirm() throws TransportException, ApplyRefusedException {
-        keep("confirmed", UNDO_LIMIT);
+        keep("confirmed");
         unconfirmed = false;
     }
 
@@ -289,13 +296,7 @@ public final class ApplyChannel implements AutoCloseable {
 
     /** Reloads systemd if a unit file has changed since {@link #listUnitFiles}. Returns the reason if that fails. */
     public Optional<String> reloadUnits() throws TransportException {
-        send("busy\nkeep reload_changed_units\nidle\n");
-        try (Deadline deadline = new Deadline(UNDO_LIMIT, shell::close)) {
-            return Optional.of(frame(new Tail(OUTPUT)))
-                    .filter(answer -> !answer.equals("kept"))
-                    .map(answer -> answer.replaceFirst("^broken ", "")
-                            + (deadline.passed() ? Messages.text("ApplyChannel.takesTooLong") : ""));
-        }
+        return failureOf("keep reload_changed_units");
     }
 
     /** Lets the host run the operations of resources again, after one has failed. */
@@ -314,7 +315,7 @@ public final class ApplyChannel implements AutoCloseable {
             throw new ApplyRefusedException(
                     Messages.text("ApplyChannel.stateTooLarge"), Messages.text("Planning.stateSizeHint"));
         }
-        keep("keep store_memory " + Sh.quote(json), json.length() < 1 << 20 ? LOCK : UNDO_LIMIT);
+        keep("keep store_memory " + Sh.quote(json));
     }
 
     /** Keeps a state that cannot be read under another name, before {@link #remember} replaces it. */
@@ -334,7 +335,7 @@ public final class ApplyChannel implements AutoCloseable {
 
     /** Makes the host take the next files at these paths for someone else's, and keep their originals. */
     public void releaseOriginals(List<String> paths) throws TransportException, ApplyRefusedException {
-        keep("keep release_originals " + Sh.words(paths), UNDO_LIMIT);
+        keep("keep release_originals " + Sh.words(paths));
     }
 
     /**
@@ -345,24 +346,41 @@ public final class ApplyChannel implements AutoCloseable {
      * @throws ApplyRefusedException if the host cannot write the log
      */
     public void log(String entry, String journal) throws TransportException, ApplyRefusedException {
-        keep("keep log " + Sh.quote(entry) + " " + Sh.quote(journal), journal.isEmpty() ? LOCK : UNDO_LIMIT);
+        keep("keep log " + Sh.quote(entry) + " " + Sh.quote(journal));
     }
 
     private void keep(String command) throws TransportException, ApplyRefusedException {
-        keep(command, LOCK);
+        Optional<String> failure = failureOf(command);
+        if (failure.isPresent()) {
+            throw new ApplyRefusedException(
+                    Messages.text("ApplyChannel.cannotWriteState", failure.get()),
+                    Messages.text("ApplyChannel.cannotWriteStateHint"));
+        }
     }
 
-    private void keep(String command, Duration limit) throws TransportException, ApplyRefusedException {
-        send(command + "\n");
-        try (Deadline deadline = new Deadline(limit, shell::close)) {
-            String answer = frame(new Tail(OUTPUT));
-            if (!answer.equals("kept")) {
-                throw new ApplyRefusedException(
-                        Messages.text(
-                                "ApplyChannel.cannotWriteState",
-                                answer.replaceFirst("^broken ", ""),
-                                deadline.passed() ? Messages.text("ApplyChannel.takesTooLong") : ""),
-                        Messages.text("ApplyChannel.cannotWriteStateHint"));
+    /** Runs a command that answers like the shell function {@code keep}. Returns the reason if it fails. */
+    private Optional<String> failureOf(String command) throws TransportException {
+        return Optional.of(ask(command + "\n"))
+                .filter(answer -> !answer.equals("kept"))
+                .map(answer -> answer.replaceFirst("^broken ", ""));
+    }
+
+    /** Sends a script, and waits for its one answer. */
+    private String ask(String script) throws TransportException {
+        try (Deadline deadline = new Deadline(answerLimit, shell::close)) {
+            try {
+                send(script);
+                return frame(new Tail(OUTPUT));
+            } catch (TransportException e) {
+                if (!deadline.passed()) {
+                    throw e;
+                }
+                lost = true;
+                throw new TransportException(
+                        TransportException.Kind.LOST,
+                        Messages.text("ApplyChannel.noAnswer", answerLimit.toSeconds()),
+                        Messages.text("ApplyChannel.noAnswerHint"),
+                        e);
             }
         }
     }

@@ -187,8 +187,11 @@ busy() { [ -z "$undo" ] || true >"$undo/idle"; } 2>/dev/null
 idle() { [ -z "$undo" ] || echo yes >"$undo/idle"; } 2>/dev/null
 alive() { [ -z "$undo" ] || true >"$undo/silent"; } 2>/dev/null
 
-# Runs a function that writes the state, and reports the result to suil.
-keep() { if reason=$("$@" 2>&1 </dev/null 9>&-); then say kept; else say broken "$reason"; fi; }
+# Runs a function that writes the state, and reports the result to suil. Waiting for the disk must not start the undo.
+keep() {
+  busy
+  if reason=$("$@" 2>&1 </dev/null 9>&-); then idle; say kept; else idle; say broken "$reason"; fi
+}
 
 # Adds the entry $1 to the log of applies, and the line $2, if not empty, to the system's log. $2 is given when the apply
 # ends, so its state and the end of its undo are then put on the disk.
