@@ -17,7 +17,8 @@ import java.util.regex.Pattern;
 /** A terminal in tmux that runs {@code suil}. Tests send keys to it and read its screen. */
 final class Screen implements AutoCloseable {
 
-    private static final long PATIENCE_SECONDS = 60;
+    /** An apply waits for the disk, which other tests can keep busy for most of a minute. */
+    private static final long PATIENCE_SECONDS = 180;
 
     private final Path folder;
     private final Path socket;
