@@ -6,7 +6,7 @@
 
   <groupId>dev.suil</groupId>
   <artifactId>suil</artifactId>
-  <version>0.7.0</version>
+  <version>0.8.0</version>
   <packaging>pom</packaging>
   <name>Suil</name>
   <description>Provisions Linux hosts over SSH from declarative, layered data.</description>
@@ -37,7 +37,7 @@
 
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <project.build.outputTimestamp>2027-01-03T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-08T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>17</maven.compiler.release>
 
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.suil</groupId>
     <artifactId>suil</artifactId>
-    <version>0.7.0</version>
+    <version>0.8.0</version>
   </parent>
   <artifactId>suil-ssh</artifactId>
   <name>Suil over SSH</name>

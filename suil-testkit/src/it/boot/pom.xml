@@ -16,13 +16,13 @@
     <dependency>
       <groupId>dev.suil</groupId>
       <artifactId>suil-core</artifactId>
-      <version>0.7.0</version>
+      <version>0.8.0</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>dev.suil</groupId>
       <artifactId>suil-testkit</artifactId>
-      <version>0.7.0</version>
+      <version>0.8.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

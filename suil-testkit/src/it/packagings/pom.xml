@@ -16,12 +16,12 @@
     <dependency>
       <groupId>dev.suil</groupId>
       <artifactId>suil-ssh</artifactId>
-      <version>0.7.0</version>
+      <version>0.8.0</version>
     </dependency>
     <dependency>
       <groupId>dev.suil</groupId>
       <artifactId>suil-testkit</artifactId>
-      <version>0.7.0</version>
+      <version>0.8.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

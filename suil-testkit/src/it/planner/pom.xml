@@ -16,7 +16,7 @@
     <dependency>
       <groupId>dev.suil</groupId>
       <artifactId>suil-core</artifactId>
-      <version>0.7.0</version>
+      <version>0.8.0</version>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -78,7 +78,7 @@ final class StrictValidationTest {
         site.run("test --update");
 
         SuilCommand.Result good = site.suil().shell("""
-                (cd ../suil && git init -q && git add . && git commit -qm hooks && git tag v0.7.0)
+                (cd ../suil && git init -q && git add . && git commit -qm hooks && git tag v0.8.0)
                 git init -q && pre-commit install && git add . && git commit -m good""");
         site.with("data/modules/m.yaml", "m: {api_token: tr0ub4dor}");
         SuilCommand.Result bad = site.suil().shell("git commit -am bad");

@@ -24,7 +24,7 @@ public record StoredFormat(long format, @Nullable String suil) {
     public static final int NUMBER = 2;
 
     /** A constant, so that no run has to read a resource. A test compares it with the version of the build. */
-    public static final String VERSION = "0.7.0";
+    public static final String VERSION = "0.8.0";
 
     public static final StoredFormat CURRENT = new StoredFormat(NUMBER, VERSION);
 
