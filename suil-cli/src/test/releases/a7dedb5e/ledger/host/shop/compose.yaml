@@ -1,0 +1,2 @@
+services:
+  web: {image: "localhost/shop:1", restart: always}

@@ -1,0 +1,1 @@
+deployment: {connector: local, sudo: "no", workspace: released}

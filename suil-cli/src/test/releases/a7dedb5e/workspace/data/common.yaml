@@ -1,0 +1,6 @@
+phases:
+  - {name: databases, when: {role: db}}
+  - {name: rest, parallel: 25%}
+exports:
+  names: '[.nodes[].name]'
+deployment: {connector: local, sudo: "no"}
