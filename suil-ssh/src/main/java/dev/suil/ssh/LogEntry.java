@@ -1,10 +1,10 @@
 package dev.suil.ssh;
 
+import dev.suil.ssh.internal.stored.StoredJson;
 import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.internal.git.WorkspaceCommit;
-import dev.suil.ssh.internal.record.RecordReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -81,7 +81,7 @@ public record LogEntry(
     /** Parses a line of the log; empty if the line is damaged. */
     public static Optional<LogEntry> parse(String line) {
         try {
-            return Optional.of(RecordReader.read(line.getBytes(StandardCharsets.UTF_8), LogEntry.class));
+            return Optional.of(StoredJson.read(line.getBytes(StandardCharsets.UTF_8), LogEntry.class));
         } catch (IOException | RuntimeException e) {
             return Optional.empty();
         }

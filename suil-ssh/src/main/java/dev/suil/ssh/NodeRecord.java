@@ -47,7 +47,7 @@ public record NodeRecord(
         List<PlannedLeftover> leftovers) {
 
     public NodeRecord {
-        planned = planned == null ? List.of() : planned; // missing in older records
+        planned = planned == null ? List.of() : planned; // a record file may omit these fields
         risks = risks == null ? List.of() : risks;
         leftovers = leftovers == null ? List.of() : leftovers;
     }

@@ -1,10 +1,9 @@
 package dev.suil.ssh;
 
+import dev.suil.ssh.internal.stored.RecordFile;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.internal.json.JsonTrees;
 import dev.suil.plan.NodeInfo;
-import dev.suil.ssh.internal.record.RecordReader;
-import dev.suil.ssh.internal.record.StoredSteps;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +30,7 @@ public record PastRun(String name, List<Path> folders, RunRecord record) {
     /** Reads the run in {@code folder}; empty if there is none, or if it cannot be read. */
     static Optional<PastRun> read(Path folder) {
         try {
-            RunRecord record = RecordReader.read(folder.resolve("run.json"), RunRecord.class);
+            RunRecord record = RecordFile.run(folder.resolve("run.json"));
             return Optional.of(new PastRun(
                     folder.getFileName().toString(), List.of(folder), record.withNodes(results(folder, record))));
         } catch (IOException | IllegalArgumentException | NullPointerException e) {
@@ -66,14 +65,16 @@ public record PastRun(String name, List<Path> folders, RunRecord record) {
         return folders.size() == 1 ? read(folders.get(0), node) : folderOf(node).flatMap(folder -> read(folder, node));
     }
 
-    /**
-     * The steps of {@code node} with their outcomes; empty if it has no record, or one that is older than 0.6.0.
-     *
-     * @since 0.6.0
-     */
+    /** The steps of {@code node} with their outcomes; empty if it has no record. */
     public Optional<NodeInfo> outcomes(String node) {
-        return (folders.size() == 1 ? Optional.of(folders.get(0)) : folderOf(node))
-                .flatMap(folder -> StoredSteps.ofRecord(folder.resolve(node).resolve("record.json")));
+        Optional<Path> folder = folders.size() == 1 ? Optional.of(folders.get(0)) : folderOf(node);
+        try {
+            return folder.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(RecordFile.outcomes(folder.get().resolve(node).resolve("record.json")));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
     }
 
     /** Of several attempts, the one with the node's result counts. */
@@ -91,7 +92,7 @@ public record PastRun(String name, List<Path> folders, RunRecord record) {
         Path file = folder.resolve(node).resolve("record.json");
         try {
             return Files.isRegularFile(file)
-                    ? Optional.of(RecordReader.read(file, NodeRecord.class))
+                    ? Optional.of(RecordFile.node(file))
                     : Optional.empty();
         } catch (IOException e) {
             return Optional.empty();

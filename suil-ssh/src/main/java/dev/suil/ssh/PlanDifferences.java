@@ -1,5 +1,7 @@
 package dev.suil.ssh;
 
+import java.util.Optional;
+import dev.suil.ssh.internal.stored.PlanFile;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.PhaseRule;
@@ -33,6 +35,11 @@ final class PlanDifferences {
     }
 
     List<Problem> problems() {
+        Optional<String> otherVersion = PlanFile.otherVersion(plan);
+        if (otherVersion.isPresent()) {
+            changed(otherVersion.get());
+            return List.copyOf(problems);
+        }
         Run reviewed = plan.selected();
         boolean emptyShard = plan.nodes().isEmpty() && reviewed.shard() != null;
         if (planned.isEmpty() && !emptyShard) {

@@ -2,9 +2,7 @@ package dev.suil.ssh;
 
 import dev.suil.Directory;
 import dev.suil.PhaseRule;
-import dev.suil.Run;
 import dev.suil.data.Secret;
-import dev.suil.internal.json.RunJson;
 import dev.suil.internal.plan.NodeGroups;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.WorkspaceData;
@@ -13,12 +11,9 @@ import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.problem.KeptCauses;
 import dev.suil.internal.support.problem.StoredFormat;
-import dev.suil.internal.support.text.Messages;
-import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.internal.git.WorkspaceCommit;
-import dev.suil.ssh.internal.record.PlannedNodes;
-import dev.suil.ssh.internal.released.ReleasedPlan;
 import dev.suil.ssh.internal.run.PlannedRun;
+import dev.suil.ssh.internal.stored.PlannedNodes;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,17 +26,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Records the events of a dry run as a plan. Passes every event on to another listener.
- *
- * @deprecated use {@link SuilRun#plan(RunListener)}
- */
-@Deprecated(since = "0.4.0")
-public final class PlanRecorder implements RunListener {
+/** Records the events of a dry run as a plan. Passes every event on to another listener. */
+final class PlanRecorder implements RunListener {
 
     private final Path workspace;
     private final RunSettings settings;
@@ -49,14 +38,12 @@ public final class PlanRecorder implements RunListener {
     private final Map<String, List<RunEvent>> events = new HashMap<>();
     private final Map<String, PlannedNode> nodes = new LinkedHashMap<>();
     private final Map<String, PlanSummary> steps = new HashMap<>();
-    private final Map<String, String> messages = new HashMap<>();
+
     private final Set<String> warnings = new LinkedHashSet<>();
     private @Nullable Directory directory;
-    private boolean dryRun;
-    private boolean complete;
 
     /** @param settings the settings of the dry run */
-    public PlanRecorder(Path workspace, RunSettings settings, RunListener inner) {
+    PlanRecorder(Path workspace, RunSettings settings, RunListener inner) {
         this.workspace = workspace;
         this.settings = settings;
         this.inner = inner;
@@ -66,9 +53,7 @@ public final class PlanRecorder implements RunListener {
     public void on(RunEvent event) {
         if (event instanceof RunEvent.RunStarted e) {
             directory = e.directory();
-            dryRun = e.dryRun();
-        } else if (event instanceof RunEvent.RunEnded e) {
-            complete = !e.result().interrupted() && !e.result().nodes().containsValue(NodeResult.NOT_REACHED);
+
         } else if (event instanceof RunEvent.RunResolved e) {
             directory = e.directory();
         } else if (event instanceof RunEvent.Notice e && e.severity() == NoticeCode.Severity.WARNING) {
@@ -87,7 +72,7 @@ public final class PlanRecorder implements RunListener {
             keep(e.node(), e);
         } else if (event instanceof RunEvent.StepsPlanned e && e.plan() instanceof PlanSummary plan) {
             steps.put(e.node(), plan);
-            messages.putAll(Objects.requireNonNullElse(plan.messages(), Map.of()));
+
         } else if (event instanceof RunEvent.NodeEnded e) {
             keep(e.node(), e);
             nodes.put(e.node(), KeptCauses.keep(node(e), KeptCauses.of(e)));
@@ -110,36 +95,8 @@ public final class PlanRecorder implements RunListener {
         return PlannedNode.of(event.node(), phase, result, event.message(), planned);
     }
 
-    /**
-     * The plan, to save or apply. Call this after the dry run has ended.
-     *
-     * @throws IllegalStateException if the run was not a dry run, did not run to its end, or has
-     *     {@linkplain dev.suil.Run#set overrides}, which can be secret
-     */
-    public SavedPlan plan() {
-        if (directory == null || !dryRun || !complete) {
-            throw new IllegalStateException(Messages.text("PlanRecorder.incomplete"));
-        } else if (!directory.run().overrides().isEmpty()) {
-            throw new IllegalStateException(Messages.text("PlanRecorder.overrides"));
-        }
-        return withoutValues();
-    }
-
-    /** The plan with only the paths of its overrides. */
-    SavedPlan withoutValues() {
-        ReleasedPlan.wordingOfOperations(nodes.values()).forEach(messages::putIfAbsent);
-        return recorded(messages, PlannedRun::stored);
-    }
-
-    /**
-     * What the run has planned so far, only to show it. Do not save it: like the run's events, it contains the values
-     * of overrides.
-     */
-    public SavedPlan preview() {
-        return recorded(Map.of(), RunJson::of);
-    }
-
-    private SavedPlan recorded(Map<String, String> messages, Function<Run, Map<String, Object>> selection) {
+    /** The plan, with only the paths of its overrides. Call this after the dry run has ended. */
+    SavedPlan plan() {
         Directory whole = Objects.requireNonNull(directory, "the run has not started");
         WorkspaceData data = ResolvedRun.of(whole).workspace();
         Revision revision = data == null ? new Revision(workspace) : data.revision();
@@ -149,7 +106,7 @@ public final class PlanRecorder implements RunListener {
                 .flatMap(leaf -> leaf instanceof Secret secret ? Stream.of(secret) : Stream.empty()));
         Optional<WorkspaceCommit> commit = WorkspaceCommit.of(revision, children);
         return new SavedPlan(
-                selection.apply(whole.run()),
+                PlannedRun.stored(whole.run()),
                 commit.map(WorkspaceCommit::id).orElse(null),
                 commit.map(WorkspaceCommit::dirty).orElse(false),
                 settings.modules().stream().sorted().toList(),
@@ -168,8 +125,7 @@ public final class PlanRecorder implements RunListener {
                 StoredFormat.VERSION,
                 settings.prune(),
                 settings.pruneAnyway(),
-                List.copyOf(warnings),
-                messages);
+                List.copyOf(warnings));
     }
 
     private Map<String, PlanSummary> summaries(Directory whole) {

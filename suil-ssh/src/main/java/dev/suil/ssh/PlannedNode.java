@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param risks what could not be taken back, or would stop working
  * @param leftovers what is no longer declared and still exists
  * @param address the machine that was read: its address and port after the user's ssh configuration, {@code local}, or
- *     the host that a program's {@link Connector} got. If null, as before 0.4.0, the plan binds no machine
+ *     the host that a program's {@link Connector} got. If null, the plan binds no machine
  * @param code the {@link RunResult.FailureCode} of the message, in lower case; null without one. Since 0.4.0
  */
 public record PlannedNode(
@@ -132,7 +132,7 @@ public record PlannedNode(
                             one.diff(),
                             one.secret(),
                             one.secret() ? one.preview() : null))
-                    .map(ChangeMask::forComparison)
+                    
                     .toList();
             return new Resource(module, resource, null, bound, List.of(), undecided, null);
         }

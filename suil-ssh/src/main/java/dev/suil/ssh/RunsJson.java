@@ -1,10 +1,10 @@
 package dev.suil.ssh;
 
+import dev.suil.ssh.internal.stored.RecordFile;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.json.RecordJson;
 import dev.suil.plan.NodeInfo;
-import dev.suil.ssh.internal.record.StoredSteps;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
@@ -43,7 +43,7 @@ public final class RunsJson {
                     RecordJson.fields(record.get(), json);
                     Optional<NodeInfo> outcomes = run.outcomes(node);
                     if (outcomes.isPresent()) {
-                        json.writeFieldName(StoredSteps.OUTCOMES);
+                        json.writeFieldName(RecordFile.OUTCOMES);
                         RecordJson.write(outcomes.get(), json);
                     }
                     json.writeEndObject();

@@ -1,5 +1,6 @@
 package dev.suil.ssh;
 
+import dev.suil.ssh.internal.stored.PlanFile;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -15,9 +16,7 @@ import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.NodeInfo;
 import dev.suil.ssh.RunResult.FailureCode;
-import dev.suil.ssh.internal.record.PlannedNodes;
-import dev.suil.ssh.internal.record.RecordReader;
-import dev.suil.ssh.internal.record.StoredSteps;
+import dev.suil.ssh.internal.stored.PlannedNodes;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Collections;
@@ -53,7 +52,6 @@ import org.jspecify.annotations.Nullable;
  * @param prune whether the settings asked for pruning
  * @param pruneAnyway the patterns of {@link RunSettings#withPruneAnyway}
  * @param warnings what the dry run warned of
- * @param messages the wording of suil's messages in the plan, by key, so that a suil with another wording can apply it
  */
 @JsonIgnoreProperties(value = PlannedNodes.KEY, allowGetters = true)
 public record SavedPlan(
@@ -69,8 +67,7 @@ public record SavedPlan(
         @Nullable String suil,
         boolean prune,
         List<String> pruneAnyway,
-        List<String> warnings,
-        Map<String, String> messages) {
+        List<String> warnings) {
 
     public SavedPlan {
         format = Math.max(format, 1);
@@ -79,39 +76,7 @@ public record SavedPlan(
         phases = phases == null ? List.of() : List.copyOf(phases); // a plan file may omit these fields
         pruneAnyway = pruneAnyway == null ? List.of() : List.copyOf(pruneAnyway);
         warnings = warnings == null ? List.of() : List.copyOf(warnings);
-        messages = messages == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(messages));
-    }
-
-    /** Creates a plan that does not list its messages. */
-    public SavedPlan(
-            Map<String, Object> run,
-            @Nullable String commit,
-            boolean dirty,
-            List<String> modules,
-            boolean force,
-            String handlers,
-            List<PlannedNode> nodes,
-            List<PlannedPhase> phases,
-            int format,
-            @Nullable String suil,
-            boolean prune,
-            List<String> pruneAnyway,
-            List<String> warnings) {
-        this(
-                run,
-                commit,
-                dirty,
-                modules,
-                force,
-                handlers,
-                nodes,
-                phases,
-                format,
-                suil,
-                prune,
-                pruneAnyway,
-                warnings,
-                Map.of());
+        
     }
 
     /** Creates a plan without warnings, which prunes nothing that suil would hold back. */
@@ -158,37 +123,12 @@ public record SavedPlan(
     }
 
     /**
-     * Reads a plan that {@link #write} wrote.
+     * Reads a plan that {@link #write} wrote. A plan that another version of suil saved can be shown, but not applied.
      *
      * @throws IOException if {@code json} is not a plan, or has a newer format than this version reads
      */
     public static SavedPlan read(byte[] json) throws IOException {
-        StoredFormat stored = StoredFormat.of(json);
-        if (stored.isNewer()) {
-            throw new IOException(
-                    stored.refusal(Messages.text("SavedPlan.plan")).message());
-        }
-        SavedPlan plan = RecordReader.read(json, SavedPlan.class);
-        if (plan == null || plan.run == null || RunJson.read(plan.run).isEmpty()) {
-            throw new IOException(Messages.text("SavedPlan.noRun"));
-        } else if (!"now".equals(plan.handlers) && !"later".equals(plan.handlers)) {
-            throw new IOException(Messages.text("SavedPlan.invalidHandlers"));
-        }
-        return new SavedPlan(
-                plan.run,
-                plan.commit,
-                plan.dirty,
-                plan.modules,
-                plan.force,
-                plan.handlers,
-                new PlannedNodes(plan.nodes, StoredSteps.ofPlan(json)),
-                plan.phases,
-                plan.format,
-                plan.suil,
-                plan.prune,
-                plan.pruneAnyway,
-                plan.warnings,
-                plan.messages);
+        return PlanFile.read(json);
     }
 
     /** Writes the plan as JSON and flushes {@code out}, but does not close it. */
@@ -216,7 +156,7 @@ public record SavedPlan(
     }
 
     /**
-     * The steps of a node as data; empty if the plan is older than 0.6.0, or was made with a constructor.
+     * The steps of a node as data; empty if the plan was made with a constructor.
      *
      * @since 0.6.0
      */

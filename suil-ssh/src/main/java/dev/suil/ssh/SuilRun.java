@@ -121,7 +121,6 @@ public final class SuilRun {
      * @throws CancelledException if the run is stopped
      * @since 0.4.0
      */
-    @SuppressWarnings("deprecation") // only for callers
     public SavedPlan plan(RunListener listener) {
         PlanRecorder recorder = new PlanRecorder(workspace.root(), settings, listener);
         if (new SuilRun(workspace, run, settings.withDryRun(true).withAllDiffs(true), interruption)
@@ -129,7 +128,7 @@ public final class SuilRun {
                 .interrupted()) {
             throw new CancelledException();
         }
-        return recorder.withoutValues();
+        return recorder.plan();
     }
 
     /** Reads and caches every node's OS and facts. Changes nothing on the nodes. */

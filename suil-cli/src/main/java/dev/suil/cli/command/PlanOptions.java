@@ -1,5 +1,6 @@
 package dev.suil.cli.command;
 
+import dev.suil.ssh.internal.stored.PlanFile;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
@@ -105,7 +106,9 @@ final class PlanOptions {
             invocation.pageData(ReportOptions.text(
                     invocation, ReportOptions.format(invocation).orElse(ReportFormat.MARKDOWN), Report.of(plan)));
             invocation.out().flush();
-            invocation.err().println(Messages.text("PlanOptions.previewOnly"));
+            invocation.err().println(PlanFile.otherVersion(plan)
+ .map(why -> Messages.text("PlanOptions.otherVersion", why, OUT))
+ .orElse(Messages.text("PlanOptions.previewOnly")));
         }
         return ExitCode.OK;
     }

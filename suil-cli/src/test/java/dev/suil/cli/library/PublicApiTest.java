@@ -73,32 +73,6 @@ final class PublicApiTest {
                 .isEqualTo(Files.readString(DUMP));
     }
 
-    /** A new component breaks record patterns, even if the old constructor stays. 0.4.0 was the last to add some. */
-    @ArchTest
-    static void releasedRecordsKeepTheirComponents(JavaClasses classes) throws IOException {
-        List<String> released = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(Path.of("src/test/releases"), 2)) {
-            for (Path file : files.filter(one -> one.endsWith("public-api.txt")).toList()) {
-                if (!file.toString().matches(".*(325a8d5d|93f00bfb|fa5a5e6c).*")) {
-                    released.addAll(List.of(Files.readString(file).split("\n\n")));
-                }
-            }
-        }
-        assertThat(released).isNotEmpty();
-        assertThat(api(classes).filter(JavaClass::isRecord)).allSatisfy(type -> {
-            RecordComponent[] components = type.reflect().getRecordComponents();
-            List<String> needed = new ArrayList<>();
-            needed.add(describe(type.getConstructor(
-                    Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new))));
-            Stream.of(components).forEach(one -> needed.add(describe(type.getMethod(one.getName()))));
-            released.stream()
-                    .filter(old -> old.startsWith(type.getName() + " (record)"))
-                    .forEach(old -> assertThat(old.lines().map(String::strip))
-                            .as("the released record %s must not gain a component", type.getName())
-                            .containsAll(needed));
-        });
-    }
-
     @ArchTest
     static void modulesExportExactlyTheApi(JavaClasses classes) throws IOException {
         String descriptors = Files.readString(Path.of("../suil-core/src/main/module/module-info.java"))

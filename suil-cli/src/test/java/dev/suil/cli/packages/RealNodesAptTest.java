@@ -120,25 +120,6 @@ final class RealNodesAptTest {
     }
 
     @Test
-    void installAppliesWithTheDigestThatReleasedPlansHold() throws IOException {
-        String module = "resources: [{package: logrotate}]\n";
-        String released = "sha256:293e8861ebeab6cc8ac1f62d7be81e6e4376e0f1aef5858ddd9e01260273c13a";
-        Path plan = scratch.resolve("plan.json");
-        run(module, "apply", "--all", "--dry-run", "--out", plan.toString());
-        Files.writeString(
-                plan,
-                Files.readString(plan)
-                        .replaceAll("sha256:\\w+", released)
-                        .replaceAll("\"suil\": \".*\"", "\"suil\": \"0.2.0\""));
-
-        SuilCommand.Result result = run(module, "apply", "--plan", plan.toString(), "--confirm");
-
-        assertThat(plan).content().contains(released);
-        assertThat(result.exit()).as(result.all()).isZero();
-        assertThat(nodes.shell(HOST, "dpkg -s logrotate")).contains("install ok installed");
-    }
-
-    @Test
     void failedLookupOfTheNewestVersionIsReportedAsWouldFail() {
         nodes.shell(
                 HOST,

@@ -133,27 +133,6 @@ final class ReleasedFilesTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "FIRST")
-    void compiledProgramModuleAndTypeRun(Release release) throws IOException, ReflectiveOperationException {
-        Path jar = release.file("programs.jar");
-        try (UpgradedSite site = new UpgradedSite(release, folder);
-                URLClassLoader loader =
-                        new URLClassLoader(new URL[] {jar.toUri().toURL()})) {
-            Path module = Files.createDirectories(site.workspace.resolve("modules/markers"));
-            Files.copy(jar, module.resolve("markers.jar"));
-            Path marks = site.host.resolve("marks");
-            site.edit("data/roles/web.yaml", "greeting]", "greeting, markers]\nmarkers: {folder: '" + marks + "'}");
-
-            Object lines = loader.loadClass("org.example.Rollout")
-                    .getMethod("run", Path.class, Path.class, String.class)
-                    .invoke(null, site.workspace, folder.resolve("cache"), release.key());
-
-            assertThat(lines).hasToString("[problems [], port 80, explained 1, CHANGED null, recorded 3, logged 3]");
-            assertThat(marks.toFile().list()).containsOnly("file", "item", "added", "handler");
-        }
-    }
-
     /** The values of a stored file, without those that state its format. */
     private static Map<String, String> content(Path file) throws IOException {
         Map<String, String> values = values(file);

@@ -1,14 +1,13 @@
 package dev.suil.internal.plan;
 
 import dev.suil.internal.step.Disclosure;
-import dev.suil.internal.support.text.Message;
+import dev.suil.internal.support.text.Messages;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToIntFunction;
-import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -65,11 +64,6 @@ public final class PrivateDiff {
     }
 
     public static String of(String diff, Disclosure disclosure) {
-        return of(diff, disclosure, Message.TODAY);
-    }
-
-    /** @param wording gives the template of each note */
-    public static String of(String diff, Disclosure disclosure, UnaryOperator<String> wording) {
         if (disclosure == Disclosure.PUBLIC || !diff.startsWith("@@")) {
             return diff;
         }
@@ -78,12 +72,12 @@ public final class PrivateDiff {
         int changed = parsed.lines.size();
         if (disclosure == Disclosure.PRIVATE_FOREIGN && parsed.lines.removeIf(line -> line.has('-'))) {
             int gone = changed - parsed.lines.size();
-            parsed.notes.add((gone == 1 ? Message.of("PrivateDiff.oldLine") : Message.of("PrivateDiff.oldLines", gone))
-                    .in(wording));
+            parsed.notes.add(
+                    gone == 1 ? Messages.text("PrivateDiff.oldLine") : Messages.text("PrivateDiff.oldLines", gone));
         } else if (disclosure == Disclosure.PRIVATE_PART) {
             parsed.removeKept();
             if (parsed.lines.isEmpty()) {
-                parsed.notes.add(Message.of("PrivateDiff.kept").in(wording));
+                parsed.notes.add(Messages.text("PrivateDiff.kept"));
             }
         }
         return parsed.text();

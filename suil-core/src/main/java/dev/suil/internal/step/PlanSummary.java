@@ -3,7 +3,6 @@ package dev.suil.internal.step;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.suil.plan.NodeInfo;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * @param noted the names of the leftovers that stay, and that an earlier apply has listed
  * @param group null in an event
  * @param failure null unless an operation has failed
- * @param messages the templates of the messages in its steps, by key. Only an event has them, for the saved plan
  * @param folders its copied folders; null for none. No JSON has them, so only the report of a running plan folds them
  * @param rows its steps with their values; null in a stored form, which has the values elsewhere
  */
@@ -24,7 +22,7 @@ public record PlanSummary(
         List<String> noted,
         @Nullable NodeGroup group,
         @Nullable Failed failure,
-        @Nullable Map<String, String> messages,
+
         @JsonIgnore @Nullable List<FolderSummary> folders,
         @JsonIgnore @Nullable List<PlanRow> rows)
         implements NodeInfo {
@@ -45,7 +43,7 @@ public record PlanSummary(
     }
 
     public static PlanSummary of(List<PlanRow> rows) {
-        return new PlanSummary(List.of(), List.of(), List.of(), null, null, null, null, null).with(rows);
+        return new PlanSummary(List.of(), List.of(), List.of(), null, null, null, null).with(rows);
     }
 
     /** Returns a copy that has the steps of {@code others}. */
@@ -56,7 +54,6 @@ public record PlanSummary(
                 noted,
                 group,
                 failure,
-                messages,
                 folders,
                 List.copyOf(others));
     }
@@ -78,10 +75,10 @@ public record PlanSummary(
 
     /** As files have it. */
     public PlanSummary stored(@Nullable NodeGroup own) {
-        return new PlanSummary(steps, risks, noted, own, failure, null, null, null);
+        return new PlanSummary(steps, risks, noted, own, failure, null, null);
     }
 
     public PlanSummary ended(List<StepSummary> outcomes, @Nullable Failed how) {
-        return new PlanSummary(outcomes, risks, noted, group, how, null, null, null);
+        return new PlanSummary(outcomes, risks, noted, group, how, null, null);
     }
 }

@@ -6,7 +6,6 @@ import dev.suil.resource.Change;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -141,15 +140,9 @@ public record StepChange(
     }
 
     public Change view() {
-        return view(Message.TODAY);
-    }
-
-    /** @param wording gives the template of each message */
-    public Change view(UnaryOperator<String> wording) {
-        String name = what.in(wording);
+        String name = what.toString();
         if (content == null) {
-            return new Change.Attribute(
-                    name, from == null ? null : from.in(wording), to == null ? null : to.in(wording));
+            return new Change.Attribute(name, from == null ? null : from.toString(), to == null ? null : to.toString());
         }
         Change.Content whole = content.view();
         return Objects.equals(name, whole.what())

@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Finds tags that join two lines, because the newline after a tag is removed. suil 0.1 kept it. A tag is reported only if two
- * lines are now joined, not if an empty line is gone.
+ * Finds tags that join two lines, because the newline after a tag is removed. A tag is reported only if two
+ * lines are joined, not if an empty line is gone.
  */
 public final class JoinedLines {
 

@@ -17,12 +17,9 @@ import dev.suil.internal.check.tests.TestResult;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.open.WorkspaceFacade;
-import dev.suil.internal.released.stored.ReleasedText;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.text.TemporaryFiles;
-import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.yaml.YamlReader;
-import dev.suil.resource.Bytes;
 import dev.suil.resource.NodeContext;
 import dev.suil.testing.Expected;
 import java.io.IOException;
@@ -32,7 +29,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -143,29 +139,6 @@ class ReadyModulesTest {
         assertThat(logs.get(2).resources()).isNotEqualTo(logs.get(1).resources());
         assertThat(String.valueOf(logs.get(3).resources().get(0).place())).startsWith("data/nodes/d.yaml");
         assertThat(restic.get(1).resources()).isNotEqualTo(restic.get(0).resources());
-    }
-
-    /** A plan of 0.4.0 binds these commands by their text if the file has a secret, such as the password. */
-    @Test
-    void validateCommandsOfRedisHaveTheirReleasedDigest() throws IOException {
-        String module = "redis";
-        write("modules.yaml", "modules: {" + module + ": {builtin: true}}\n");
-        write("data/common.yaml", "lookups: workspace\n");
-        write("data/roles/r.yaml", "modules: [" + module + "]\n");
-        write("data/nodes/a.yaml", "role: r\n");
-        write("facts/a/suil.yaml", "family: debian\nrelease: '12'\n");
-        OpenWorkspace workspace = Suil.open(folder, WorkspaceOptions.defaults().withCache(folder.resolve("cache")));
-        Map<String, LoadedModule> loaded =
-                new ModuleLoader(WorkspaceFacade.layered(workspace)).loadAll(List.of(module));
-
-        String commands = declared(loaded, module, workspace.resolve(Run.all()).nodes()).get(0).resources().stream()
-                .flatMap(item -> item.resource() instanceof FileResource file
-                        ? Stream.ofNullable(file.validate())
-                        : Stream.empty())
-                .map(command -> ReleasedText.withoutScripts(String.join(" ", command.words())))
-                .collect(Collectors.joining());
-
-        assertThat(Bytes.of(commands).sha256()).startsWith("052229a9b43c61c5");
     }
 
     private static List<Declarations> declared(Map<String, LoadedModule> loaded, String name, List<Node> nodes) {

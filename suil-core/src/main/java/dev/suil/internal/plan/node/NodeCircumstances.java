@@ -7,7 +7,6 @@ import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.resolve.lookup.NodeLookup;
 import dev.suil.internal.state.prune.Circumstances;
-import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.state.prune.Revisions;
 import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.resource.NodeContext;
@@ -133,11 +132,6 @@ final class NodeCircumstances implements Circumstances {
     @Override
     public boolean waitedInPlan(String name) {
         return scope.waited().test(name);
-    }
-
-    @Override
-    public boolean isReviewed(String name) {
-        return scope.reviewed().test(Removing.TYPE + " " + name);
     }
 
     @Override

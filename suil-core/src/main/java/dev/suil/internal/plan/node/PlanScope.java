@@ -14,7 +14,6 @@ import java.util.function.Predicate;
  * @param prune whether the run asks for pruning, whatever the data says
  * @param anyFailed whether a node of the run could not be read, so that lookups may lack its values
  * @param overruled tells by its name whether a leftover is to go even if a guard holds it back
- * @param reviewed tells by its resource whether the run's saved plan has a step
  * @param waited tells by its name whether the removal of a leftover waits in the run's saved plan
  */
 public record PlanScope(
@@ -23,7 +22,7 @@ public record PlanScope(
         boolean prune,
         boolean anyFailed,
         Predicate<String> overruled,
-        Predicate<String> reviewed,
+
         Predicate<String> waited,
         Revisions checkout,
         Search mistakes) {

@@ -12,7 +12,6 @@ import dev.suil.internal.host.Sections;
 import dev.suil.internal.module.declare.AppliedModules;
 import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.module.load.ModuleLoader;
-import dev.suil.internal.released.HostEdits;
 import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.secret.Identities;
@@ -108,7 +107,6 @@ public final class ShellPlanner {
                     false,
                     false,
                     leftover -> false,
-                    step -> false,
                     leftover -> false,
                     Revisions.UNKNOWN,
                     mistakes);
@@ -186,8 +184,8 @@ public final class ShellPlanner {
                 PlanEdits.each(
                         plan,
                         resource -> unknown.containsKey(resource.id())
-                                ? HostEdits.in(Step.of(resource).asUndecided().view())
-                                : HostEdits.in(resource)),
+                                ? Step.of(resource).asUndecided().view()
+                                : resource),
                 plan.forgotten(),
                 Stream.concat(result.narrowed().stream(), plan.problems().stream())
                         .toList(),

@@ -2,7 +2,9 @@ package dev.suil.internal.plan.review;
 
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.plan.Planner;
-import dev.suil.plan.HandlerRef;
+import dev.suil.internal.support.data.ValueDigest;
+import dev.suil.internal.types.base.Effect;
+import dev.suil.internal.types.base.FolderScripts;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Bytes;
@@ -16,41 +18,40 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 
-/** Digests of the scripts, input and users of a plan's operations, with the keys of {@link StepDigests}. */
-public final class ScriptDigests {
+/** Digests of the scripts, input and users of a plan's operations, by resource. They bind the steps of custom types. */
+final class ScriptDigests {
     private ScriptDigests() {}
 
-    /** @param form gives the form of a resource's operation that counts, and {@code own} that of each script */
-    public static Map<String, String> of(
-            List<Desired> desired,
-            Facts facts,
-            Set<HandlerRef> pending,
-            UnaryOperator<String> own,
-            UnaryOperator<Operation> form) {
+    static Map<String, String> of(List<Desired> desired, Facts facts) {
         Map<String, String> digests = new TreeMap<>();
         // A digest may be invalid where the secret itself is valid. Such a resource is compared by what the plan shows.
         for (ModulePlan module : Planner.plan(
-                        desired.stream().map(Desired::publicly).toList(), facts, pending)
+                        desired.stream().map(Desired::publicly).toList(), facts, Set.of())
                 .modules()) {
             for (PlannedResource resource : module.resources()) {
                 // Resources that change together share the digest of their combined operation.
                 digests.put(
                         resource.id().toString(),
                         resource.with() == null
-                                ? digest(
-                                        resource.operations().stream().map(form).toList(), own)
+                                ? digest(resource.operations().stream()
+                                        .map(ScriptDigests::asData)
+                                        .toList())
                                 : digests.getOrDefault(resource.with().toString(), ""));
             }
-            module.handlers()
-                    .forEach(handler ->
-                            digests.put("handler " + handler.handler(), digest(List.of(handler.operation()), own)));
         }
         return digests;
     }
 
-    private static String digest(List<Operation> operations, UnaryOperator<String> own) {
+    /** A custom type can pass on the operations of {@link HostFiles}, whose scripts are suil's. */
+    private static Operation asData(Operation operation) {
+        List<? extends Effect> effects = Effect.in(operation);
+        return effects.isEmpty()
+                ? operation
+                : new Operation("", ValueDigest.EXACT.of(effects), null, null, operation.user(), null, null);
+    }
+
+    private static String digest(List<Operation> operations) {
         ByteArrayOutputStream fields = new ByteArrayOutputStream();
         for (Operation operation : operations) {
             Bytes file = operation.inputBytes();
@@ -58,7 +59,7 @@ public final class ScriptDigests {
             byte[] input = file == null || file.isInMemory()
                     ? operation.input()
                     : file.sha256().getBytes(StandardCharsets.UTF_8);
-            add(fields, own.apply(operation.script()).getBytes(StandardCharsets.UTF_8));
+            add(fields, operation.script().replace(FolderScripts.STAGE, "").getBytes(StandardCharsets.UTF_8));
             add(fields, input == null ? new byte[0] : input);
             add(fields, Objects.toString(operation.user(), "").getBytes(StandardCharsets.UTF_8));
         }

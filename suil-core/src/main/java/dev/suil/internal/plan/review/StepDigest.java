@@ -21,7 +21,7 @@ public record StepDigest(Object others, Object commands, Object secrets) {
         COMMAND,
         SECRET,
         FIELD,
-        /** Several parts differ, or a release up to 0.4.0 made one of the digests. */
+        /** Several parts differ, or a digest is missing. */
         UNKNOWN
     }
 

@@ -11,8 +11,6 @@ import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.support.data.ValueDigest;
 import dev.suil.internal.template.PlainValues;
 import dev.suil.internal.types.base.BuiltInResource;
-import dev.suil.internal.types.base.Effect;
-import dev.suil.internal.types.base.FolderScripts;
 import dev.suil.internal.types.prepared.PreparedResource;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
@@ -21,7 +19,6 @@ import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Facts;
-import dev.suil.resource.HostFiles;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
@@ -160,12 +157,7 @@ public final class StepDigests {
             parts.others.add(prepared.built());
         } else if (!(inner instanceof BuiltInResource)) {
             if (scripts == null) {
-                scripts = ScriptDigests.of(
-                        desired,
-                        facts,
-                        Set.of(),
-                        script -> script.replace(FolderScripts.STAGE, ""),
-                        StepDigests::asData);
+                scripts = ScriptDigests.of(desired, facts);
             }
             parts.others.add(scripts.getOrDefault(resource.id().toString(), ""));
         }
@@ -189,14 +181,6 @@ public final class StepDigests {
                     handler.hasSecret());
         });
         return parts.digest();
-    }
-
-    /** A custom type can pass on the operations of {@link HostFiles}, whose scripts are suil's. */
-    private static Operation asData(Operation operation) {
-        List<? extends Effect> effects = Effect.in(operation);
-        return effects.isEmpty()
-                ? operation
-                : new Operation("", ValueDigest.EXACT.of(effects), null, null, operation.user(), null, null);
     }
 
     private static ResourceId objectId(Resource resource) {

@@ -47,11 +47,6 @@ public interface Circumstances {
     /** Whether the run asks to remove the leftover with this name even if a guard holds it back. */
     boolean overrules(String name);
 
-    /** Whether the run's saved plan removes the leftover with this name. A release may have had other leftovers. */
-    default boolean isReviewed(String name) {
-        return false;
-    }
-
     /** A likely mistake in the input that can hide what {@code module} declared; empty for none. */
     Optional<String> mistake(String module);
 

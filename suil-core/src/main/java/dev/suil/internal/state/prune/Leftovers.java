@@ -112,8 +112,7 @@ public final class Leftovers {
             String why = Messages.text("Leftovers.otherNode", entry.applied().node());
             Inquiry nothing = new Inquiry(Removal.kept(why), false, List.of());
             candidates.add(new Unclaimed(entry, new Untouchable(why, removable.givesAccess()), cover, nothing, false));
-        } else if (!removable.isLeftover(entry.provenance() == LedgerEntry.Provenance.CREATED ? null : entry.found())
-                && !run.isReviewed(entry.name())) {
+        } else if (!removable.isLeftover(entry.provenance() == LedgerEntry.Provenance.CREATED ? null : entry.found())) {
             cleared.add(entry.key());
         } else {
             boolean touched = entry.provenance() == LedgerEntry.Provenance.CREATED

@@ -18,7 +18,6 @@ import dev.suil.internal.types.database.MariadbGrantsRemoval;
 import dev.suil.internal.types.database.MariadbPasswordRemoval;
 import dev.suil.internal.types.database.MariadbUserRemoval;
 import dev.suil.internal.types.database.PostgresqlGrantsRemoval;
-import dev.suil.internal.types.database.PostgresqlNoLoginRemoval;
 import dev.suil.internal.types.database.PostgresqlRightRemoval;
 import dev.suil.internal.types.database.PostgresqlRoleRemoval;
 import dev.suil.internal.types.edit.EditRemoval;
@@ -98,7 +97,7 @@ public final class Removables {
             case "database" -> KeptDatabase.of(arguments);
             case "postgresql role" -> role(arguments);
             case "postgresql right" -> new PostgresqlRightRemoval(role(arguments), arguments.get(2), arguments.get(3));
-            case "postgresql nologin" -> new PostgresqlNoLoginRemoval(role(arguments));
+
             case "postgresql privileges" ->
                 new PostgresqlGrantsRemoval(role(arguments), arguments.get(2), arguments.get(3));
             case "mariadb user" -> user(arguments);

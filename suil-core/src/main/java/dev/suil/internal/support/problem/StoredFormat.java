@@ -67,6 +67,17 @@ public record StoredFormat(long format, @Nullable String suil) {
         return format > NUMBER;
     }
 
+    public boolean isOlder() {
+        return format < NUMBER;
+    }
+
+    /** Names the version that wrote the file. That text may come from a host, so it is checked first. */
+    public String writer() {
+        return suil != null && suil.matches("[\\w.+-]{1,40}")
+                ? "suil " + suil
+                : Messages.text("StoredFormat.unknownVersion");
+    }
+
     /** @throws SuilException if this format is newer than the one that suil writes */
     public void check(String file) {
         if (isNewer()) {
@@ -74,15 +85,12 @@ public record StoredFormat(long format, @Nullable String suil) {
         }
     }
 
-    /** The problem for a file in a newer format. The version may come from a host, so it is checked first. */
+    /** The problem for a file in a newer format. */
     public Problem refusal(String file) {
-        String writer = suil != null && suil.matches("[\\w.+-]{1,40}")
-                ? "suil " + suil
-                : Messages.text("StoredFormat.unknownVersion");
         return Problem.of(
                         ProblemCode.FORMAT_NEWER,
                         null,
-                        Messages.text("StoredFormat.newer", file, format, writer, VERSION, NUMBER))
+                        Messages.text("StoredFormat.newer", file, format, writer(), VERSION, NUMBER))
                 .withHint(Messages.text("StoredFormat.newerHint"));
     }
 }

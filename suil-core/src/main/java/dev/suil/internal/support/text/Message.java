@@ -3,20 +3,17 @@ package dev.suil.internal.support.text;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A text of a step, kept as a key of {@link Messages} and its values until it is printed. Joining it with {@code +} prints
- * it, so use {@link #join} for a text that a saved plan compares.
+ * A text of a step, kept as a key of {@link Messages} and its values until it is printed. Code can ask {@link #is which}
+ * message it is, whatever its words are.
  *
  * @param key null if the text is only its values, one after the other
  * @param values strings and other messages
  */
 public record Message(@Nullable String key, List<Object> values) implements CharSequence {
-    /** Gives today's template of each key. */
-    public static final UnaryOperator<String> TODAY = Messages::text;
-
     public static Message of(String key, @Nullable Object... values) {
         return new Message(key, Arrays.stream(values).map(Message::value).toList());
     }
@@ -41,22 +38,16 @@ public record Message(@Nullable String key, List<Object> values) implements Char
         return value instanceof Message ? value : String.valueOf(value);
     }
 
-    /** @param wording gives the template of each key */
-    public String in(UnaryOperator<String> wording) {
-        String[] texts = new String[values.size()];
-        for (int i = 0; i < texts.length; i++) {
-            texts[i] = values.get(i) instanceof Message inner ? inner.in(wording) : (String) values.get(i);
-        }
-        return key == null ? String.join("", texts) : Messages.filled(wording.apply(key), texts);
-    }
-
     public boolean is(String other) {
         return other.equals(key);
     }
 
     @Override
     public String toString() {
-        return in(TODAY);
+        Object[] texts = values.toArray();
+        return key == null
+                ? Arrays.stream(texts).map(Object::toString).collect(Collectors.joining())
+                : Messages.text(key, texts);
     }
 
     @Override

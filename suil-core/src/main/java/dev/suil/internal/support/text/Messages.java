@@ -103,10 +103,7 @@ public final class Messages {
 
     /** Returns the message for {@code key}, with the values in place of {@code {0}}, {@code {1}} and so on. */
     public static String text(String key, @Nullable Object... values) {
-        return filled(Texts.of(key), values);
-    }
-
-    static String filled(String template, @Nullable Object[] values) {
+        String template = Texts.of(key);
         StringBuilder text = new StringBuilder();
         int from = 0;
         for (int at = template.indexOf('{'); at >= 0; at = template.indexOf('{', at + 1)) {

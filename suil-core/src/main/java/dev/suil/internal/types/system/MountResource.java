@@ -206,20 +206,6 @@ public record MountResource(
                 : work;
     }
 
-    /** True if there is an entry, and the declaration does not say whether it is mounted. */
-    public boolean omitsMounted() {
-        return mounted == null && entry != null && !entry.isEmpty();
-    }
-
-    /** True if the entry is new and meant to be mounted at boot, and nothing is mounted at its path. */
-    public boolean addsUnmountedEntry(Facts facts) {
-        return entry != null
-                && !entry.matches(".*[ ,](noauto|x-systemd\\.automount)[ ,].*")
-                && facts.all().containsAll(reads())
-                && facts.get(fact()) == State.NOTHING
-                && !isListed(entry, match(facts), facts);
-    }
-
     /** Adds a test mount if the next boot depends on this file system. If the test fails, the entry is not kept. */
     private Work tried(Work entries, Supplier<String> script) {
         if (entries.operations().isEmpty() || !mustMount()) {

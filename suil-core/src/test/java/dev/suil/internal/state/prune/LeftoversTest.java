@@ -25,23 +25,6 @@ final class LeftoversTest {
         assertThat(listed(LedgerEntry.Provenance.FOUND)).containsExactly("unit web.service", "package web");
     }
 
-    @Test
-    void commentOfAUserIsALeftoverOnlyForAReleasedPlanThatRemovesIt() {
-        Removal comment = Removal.of("user field", "ann", "comment", "0123abcd");
-        Ledger ledger =
-                new Ledger(List.of(entry("comment of user ann", comment, LedgerEntry.Provenance.CREATED)), Map.of());
-        Circumstances withPlan = new Pruning() {
-            @Override
-            public boolean isReviewed(String name) {
-                return name.equals("comment of user ann");
-            }
-        };
-
-        assertThat(new Leftovers(ledger, List.of(), new Pruning()).outcome())
-                .containsExactly(Map.entry("comment of user ann", Optional.empty()));
-        assertThat(new Leftovers(ledger, List.of(), withPlan).expected()).hasSize(1);
-    }
-
     /** A package starts its service, so suil finds that as it is declared. */
     private static List<String> listed(LedgerEntry.Provenance ofPackage) {
         LedgerEntry installed = entry("package web", Removal.of("package", "web"), ofPackage);

@@ -76,21 +76,6 @@ final class DatabaseRemovalsTest {
         }
     }
 
-    @Test
-    void roleRegainsItsLoginOnlyIfSuilCreatedIt() {
-        DatabaseServer server = new DatabaseServer("postgresql", "15/main");
-        PostgresqlRoleRemoval role = new PostgresqlRoleRemoval(server, "ann");
-        Facts host = Facts.of(Map.of(role.fact(), EXISTS, DatabaseEdit.standby(server), Entry.ABSENT));
-        Set<String> ann = Set.of(role.id().toString());
-        PostgresqlNoLoginRemoval locked = new PostgresqlNoLoginRemoval(role);
-
-        Verdict ofSuil = locked.prune(new Past(null, "", Set.of(), ann, ann, false), host);
-
-        assertThat(locked.exists(host.with(ofSuil.plan().predicted()))).isFalse();
-        assertThat(locked.prune(new Past(null, "", Set.of(), ann), host).stays())
-                .isNotNull();
-    }
-
     private static Past declaredOn(String port) {
         String key = PostgresqlRoleRemoval.declared(new DatabaseServer("postgresql", port), "ann")
                 .toString();

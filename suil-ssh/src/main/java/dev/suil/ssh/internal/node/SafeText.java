@@ -44,21 +44,19 @@ public final class SafeText {
     private final List<Revealer> revealers;
     private final @Nullable String sudoPassword;
     private volatile Map<String, String> replacements;
-    private final boolean inPaths;
+    
     private int known = -1;
     private Redactor redactor = Redactor.none();
 
     /** @param sudoPassword an additional password to redact; null for none */
     public SafeText(List<Revealer> revealers, @Nullable String sudoPassword) {
-        this(revealers, sudoPassword, Map.of(), false);
+        this(revealers, sudoPassword, Map.of());
     }
 
     private SafeText(
             List<Revealer> revealers,
             @Nullable String sudoPassword,
-            Map<String, String> replacements,
-            boolean inPaths) {
-        this.inPaths = inPaths;
+            Map<String, String> replacements) {
         this.revealers = List.copyOf(revealers);
         this.sudoPassword = sudoPassword;
         this.replacements = replacements;
@@ -68,7 +66,7 @@ public final class SafeText {
     public SafeText replacing(Map<String, String> texts) {
         Map<String, String> all = new LinkedHashMap<>(texts);
         all.putAll(replacements);
-        return new SafeText(revealers, sudoPassword, all, inPaths);
+        return new SafeText(revealers, sudoPassword, all);
     }
 
     /** Masks the unencrypted passwords in these names of resources from now on, such as that of a line. */
@@ -84,11 +82,6 @@ public final class SafeText {
         replacements = all;
     }
 
-    /** Returns a copy that replaces within paths too, as the plans of 0.6.0 have it. */
-    public SafeText alsoInPaths() {
-        return new SafeText(revealers, sudoPassword, replacements, true);
-    }
-
     /** Returns a sanitized copy of {@code text}. */
     public String of(String text) {
         return TerminalSanitizer.of(replaced(redactor().redact(text)));
@@ -97,9 +90,7 @@ public final class SafeText {
     private String replaced(String text) {
         String safe = text;
         for (Map.Entry<String, String> one : replacements.entrySet()) {
-            safe = inPaths
-                    ? safe.replace(one.getKey(), one.getValue())
-                    : PlainSecretMask.outsidePaths(safe, one.getKey(), one.getValue());
+            safe =  PlainSecretMask.outsidePaths(safe, one.getKey(), one.getValue());
         }
         return safe;
     }

@@ -1,5 +1,7 @@
 package dev.suil.ssh.internal.record;
 
+import dev.suil.ssh.internal.stored.RecordFile;
+import dev.suil.SuilException;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import dev.suil.internal.support.problem.StoredFormat;
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class LastLookups {
 
     private final List<Path> newestFirst;
-    private final JsonFactory json = StoredFormat.json();
+    
 
     public LastLookups(Path workspace) {
         newestFirst = RunFolders.newestFirst(workspace);
@@ -34,43 +36,18 @@ public final class LastLookups {
         for (Path run : newestFirst) {
             Path file = run.resolve(node).resolve("record.json");
             if (Files.isRegularFile(file)) {
-                try (JsonParser record = json.createParser(Files.readAllBytes(file))) {
-                    @Nullable Map<String, Set<String>> lookups = read(record);
-                    if (lookups != null) {
+                try {
+@Nullable Map<String, Set<String>> lookups = RecordFile.summary(file).lookups();
+if (lookups != null) {
                         return lookups;
                     }
                 } catch (IOException e) {
-                    // An older record may be readable.
-                }
+                    // An earlier record may be readable.
+} catch (SuilException newerFormat) {
+break; // the same check runs again with the state on the host
+}
             }
         }
         return Map.of();
-    }
-
-    private static @Nullable Map<String, Set<String>> read(JsonParser record) throws IOException {
-        record.nextToken();
-        for (String name = record.nextFieldName(); name != null; name = record.nextFieldName()) {
-            record.nextToken();
-            if (name.equals("format") && record.getValueAsLong() > StoredFormat.NUMBER) {
-                return Map.of(); // the same check runs again with the state on the host
-            } else if (name.equals("lookups")) {
-                return lookups(record);
-            }
-            record.skipChildren();
-        }
-        return null;
-    }
-
-    private static Map<String, Set<String>> lookups(JsonParser record) throws IOException {
-        Map<String, Set<String>> lookups = new HashMap<>();
-        for (String path = record.nextFieldName(); path != null; path = record.nextFieldName()) {
-            record.nextToken();
-            Set<String> nodes = new HashSet<>();
-            for (String node = record.nextTextValue(); node != null; node = record.nextTextValue()) {
-                nodes.add(node);
-            }
-            lookups.put(path, nodes);
-        }
-        return lookups;
     }
 }

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.record;
 
+import dev.suil.ssh.internal.stored.RecordFile;
 import dev.suil.Shard;
 import dev.suil.data.Mapping;
 import dev.suil.internal.json.JsonOutput;
@@ -99,7 +100,7 @@ public final class RunFolder implements AutoCloseable {
                 json.writeStringField("suil", StoredFormat.VERSION);
                 RecordJson.fields(record, json);
                 if (outcomes != null) {
-                    json.writeFieldName(StoredSteps.OUTCOMES);
+                    json.writeFieldName(RecordFile.OUTCOMES);
                     RecordJson.write(outcomes, json);
                 }
                 json.writeEndObject();

@@ -1,5 +1,7 @@
 package dev.suil.ssh.internal.record;
 
+import dev.suil.ssh.internal.stored.RecordFile;
+import dev.suil.SuilException;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.suil.internal.support.problem.StoredFormat;
@@ -61,7 +63,7 @@ public final class RunRetention {
         try (Stream<Path> folders = Files.list(run)) {
             for (Path folder : folders.filter(Files::isDirectory).toList()) {
                 Path record = folder.resolve("record.json");
-                if (Files.isRegularFile(record) && NodeRecord.SUCCESS.contains(result(record))) {
+                if (Files.isRegularFile(record) && succeeded(record)) {
                     nodes.add(folder.getFileName().toString());
                 }
             }
@@ -69,15 +71,11 @@ public final class RunRetention {
         return nodes;
     }
 
-    /** The result in a record, or an empty string if the record is damaged. */
-    private static String result(Path record) throws IOException {
+    private static boolean succeeded(Path record) throws IOException {
         try {
-            return new ObjectMapper(StoredFormat.json())
-                    .readTree(Files.readAllBytes(record))
-                    .path("result")
-                    .asText();
-        } catch (JsonProcessingException e) {
-            return "";
+            return RecordFile.summary(record).succeeded();
+        } catch (JsonProcessingException | SuilException e) {
+            return false;
         }
     }
 

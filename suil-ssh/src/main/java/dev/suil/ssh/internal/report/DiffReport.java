@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.report;
 
+import dev.suil.ssh.internal.stored.PlainSteps;
 import dev.suil.diff.Difference;
 import dev.suil.diff.WorkspaceDiff;
 import dev.suil.internal.check.diff.DiffStep;
@@ -14,7 +15,6 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.StepInfo;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
-import dev.suil.ssh.internal.released.OlderSteps;
 import dev.suil.ssh.internal.report.ChangeReport.Block;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -97,7 +97,7 @@ public final class DiffReport {
         DifferenceList stored = diff.differences() instanceof DifferenceList own ? own : null;
         List<DiffStep> all = stored != null
                 ? stored.steps()
-                : diff.differences().stream().map(OlderSteps::of).toList();
+                : diff.differences().stream().map(PlainSteps::of).toList();
         layout.groups().putAll(stored == null ? Map.of() : stored.groups());
         Set<List<String>> newModules = new HashSet<>();
         all.stream()

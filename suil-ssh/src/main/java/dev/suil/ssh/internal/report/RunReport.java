@@ -12,7 +12,6 @@ import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.PastRun;
 import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.RunEvent.OperationEnded;
-import dev.suil.ssh.internal.released.OlderSteps;
 import dev.suil.ssh.internal.report.ChangeReport.Block;
 import dev.suil.ssh.internal.report.ChangeReport.Kind;
 import dev.suil.ssh.internal.text.Colours;
@@ -66,7 +65,7 @@ public final class RunReport {
         for (NodeRecord node :
                 nodes.stream().flatMap(name -> run.node(name).stream()).toList()) {
             PlanSummary summary =
-                    run.outcomes(node.node()).orElse(null) instanceof PlanSummary stored ? stored : OlderSteps.of(node);
+                    run.outcomes(node.node()).orElse(null) instanceof PlanSummary stored ? stored : PlanSummary.NONE;
             layout.groups()
                     .put(node.node(), Objects.requireNonNullElse(summary.group(), new NodeGroup("", node.role())));
             add(node, summary, blocks);

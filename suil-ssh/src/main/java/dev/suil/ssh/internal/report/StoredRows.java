@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.report;
 
+import dev.suil.ssh.internal.stored.PlainSteps;
 import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.PlanRow;
@@ -10,7 +11,6 @@ import dev.suil.internal.step.StepSummary;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunEvent.ShownChange;
-import dev.suil.ssh.internal.released.OlderSteps;
 import dev.suil.ssh.internal.text.ChangeMask;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ final class StoredRows {
     static PlanSummary of(PlannedNode node, @Nullable PlanSummary stored) {
         return Optional.ofNullable(stored)
                 .flatMap(summary -> joined(node, summary))
-                .or(() -> joined(node, OlderSteps.of(node)))
+                .or(() -> joined(node, PlainSteps.of(node)))
                 .orElseThrow();
     }
 
@@ -67,15 +67,7 @@ final class StoredRows {
                 : Collections.nCopies(values.size(), ChangeSummary.PLAIN);
         List<ChangeRow> rows = new ArrayList<>();
         for (ShownChange one : values) {
-            ShownChange masked = ChangeMask.of(one); // older files have no mask
-            rows.add(new ChangeRow(
-                    masked.what(),
-                    masked.from(),
-                    masked.to(),
-                    masked.diff(),
-                    masked.secret(),
-                    masked.preview(),
-                    null,
+            rows.add(new ChangeRow(one.what(), one.from(), one.to(), one.diff(), one.secret(), one.preview(), null,
                     StepChange.Aspect.OTHER,
                     summaries.get(rows.size())));
         }

@@ -11,23 +11,12 @@ public final class ChangeMask {
     private ChangeMask() {}
 
     public static ShownChange of(ShownChange change) {
-        return each(change, PlainSecretMask::of, diff -> PlainSecretMask.ofDiff(diff, false));
-    }
-
-    /** Plans up to 0.5.0 have no mask, or another mark. A saved plan binds hidden values by its digests. */
-    public static ShownChange forComparison(ShownChange change) {
-        UnaryOperator<String> plain =
-                text -> PlainSecretMask.ofDiff(text, true).replace(PlainSecretMask.MARK, Redactor.MARK);
-        return each(change, plain, plain);
-    }
-
-    private static ShownChange each(ShownChange change, UnaryOperator<String> value, UnaryOperator<String> lines) {
         return new ShownChange(
                 change.what(),
-                change.from() == null ? null : value.apply(change.from()),
-                change.to() == null ? null : value.apply(change.to()),
-                change.diff() == null ? null : lines.apply(change.diff()),
+                change.from() == null ? null : PlainSecretMask.of(change.from()),
+                change.to() == null ? null : PlainSecretMask.of(change.to()),
+                change.diff() == null ? null : PlainSecretMask.ofDiff(change.diff(), false),
                 change.secret(),
-                change.preview() == null ? null : lines.apply(change.preview()));
+                change.preview() == null ? null : PlainSecretMask.ofDiff(change.preview(), false));
     }
 }

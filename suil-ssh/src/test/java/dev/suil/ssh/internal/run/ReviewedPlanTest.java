@@ -1,5 +1,7 @@
 package dev.suil.ssh.internal.run;
 
+import dev.suil.CancelledException;
+import dev.suil.internal.support.problem.StoredFormat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,7 +13,7 @@ import dev.suil.Shard;
 import dev.suil.SuilException;
 import dev.suil.data.Origin;
 import dev.suil.ssh.NoticeCode;
-import dev.suil.ssh.PlanRecorder;
+import dev.suil.ssh.internal.run.PlanRecorder;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunResult;
@@ -279,22 +281,30 @@ final class ReviewedPlanTest extends WorkspaceFixture {
     }
 
     @Test
-    void overridesAreNotSaved() {
-        assertThatThrownBy(() -> plan(Run.all().set("web.port=plainpw99")))
-                .hasMessageContaining("a plan is not encrypted")
-                .hasMessageNotContaining("plainpw99");
+    void valuesOfOverridesAreNotSaved() throws IOException {
+        assertThat(plan(Run.all().set("web.unused=plainpw99")).run().toString())
+                .contains("web.unused")
+                .doesNotContain("plainpw99");
     }
 
     @Test
-    void onlyAWholeDryRunGivesAPlan() {
-        SuilRun stopped = SuilRun.of(open(), Run.all(), settings.withDryRun(true));
-        PlanRecorder partial = new PlanRecorder(workspace, settings, event -> stopped.stop());
-        stopped.apply(partial);
-        PlanRecorder applied = new PlanRecorder(workspace, settings, events::add);
-        SuilRun.of(open(), Run.node("a"), settings).apply(applied);
+    void stoppedDryRunGivesNoPlan() {
+        SuilRun stopped = SuilRun.of(open(), Run.all(), settings);
 
-        assertThatThrownBy(partial::plan).hasMessageContaining("a dry run that ran to its end");
-        assertThatThrownBy(applied::plan).hasMessageContaining("a dry run that ran to its end");
+        assertThatThrownBy(() -> stopped.plan(event -> stopped.stop())).isInstanceOf(CancelledException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0.7.0", "0.8.1"})
+    void planOfAnotherVersionIsRefusedBeforeAnyConnection(String version) throws IOException {
+        ByteArrayOutputStream json = new ByteArrayOutputStream();
+        plan().write(json);
+        SavedPlan other = SavedPlan.read(json.toString(StandardCharsets.UTF_8)
+                .replace(StoredFormat.VERSION, version)
+                .getBytes(StandardCharsets.UTF_8));
+
+        refused(other.applied(), other.settings(settings), "suil " + version + " saved this plan");
+        refused(other.applied(), other.settings(settings).withDryRun(true), "applies only its own plans");
     }
 
     @Test
@@ -330,10 +340,8 @@ final class ReviewedPlanTest extends WorkspaceFixture {
     }
 
     private SavedPlan plan(Run run) throws IOException {
-        PlanRecorder recorder = new PlanRecorder(workspace, settings, events::add);
-        SuilRun.of(open(), run, settings.withDryRun(true)).apply(recorder);
         ByteArrayOutputStream json = new ByteArrayOutputStream();
-        recorder.plan().write(json);
+        SuilRun.of(open(), run, settings).plan(events::add).write(json);
         return SavedPlan.read(json.toByteArray());
     }
 

@@ -13,7 +13,6 @@ import dev.suil.ssh.internal.node.FactReader;
 import dev.suil.ssh.internal.node.NodeStart;
 import dev.suil.ssh.internal.node.RunContext;
 import dev.suil.ssh.internal.record.LeftoverCache;
-import dev.suil.ssh.internal.released.ReleasedPlan;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,10 +28,8 @@ final class ExpectedFacts {
     ExpectedFacts(RunContext context, NodeStart prepared) {
         this.context = context;
         this.prepared = prepared;
-        Declarer built = context.declarer().with(prepared.build()::built);
-        // Such a plan was reviewed with the values at the start.
-        this.declarer = ReleasedPlan.isBefore040(context.settings().plan()) ? built : built.withLateFacts(Facts.none());
-    }
+        this.declarer = context.declarer().with(prepared.build()::built).withLateFacts(Facts.none());
+}
 
     Declarer declarer() {
         return declarer;

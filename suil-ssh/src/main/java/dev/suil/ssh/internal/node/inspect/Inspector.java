@@ -28,7 +28,7 @@ import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.node.NodeStart;
 import dev.suil.ssh.internal.node.RunContext;
 import dev.suil.ssh.internal.node.Timeline;
-import dev.suil.ssh.internal.released.RecordedMemory;
+import dev.suil.ssh.internal.record.RecordedMemory;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -171,9 +171,6 @@ public final class Inspector {
                 prepared.anyFailed(),
                 name -> context.settings().pruneAnyway().stream()
                         .anyMatch(new PlannedLeftover("", name, false, PlannedLeftover.KEPT, null)::matches),
-                step -> reviewed.stream()
-                        .flatMap(node -> node.resources().stream())
-                        .anyMatch(one -> one.resource().equals(step)),
                 name -> reviewed.stream()
                         .flatMap(node -> node.leftovers().stream())
                         .anyMatch(one -> one.waits()

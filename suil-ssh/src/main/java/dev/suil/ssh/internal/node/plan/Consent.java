@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.node.plan;
 
+import dev.suil.ssh.RunEvent;
 import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.plan.node.PlannedFolders;
@@ -40,14 +41,10 @@ public record Consent(NodeSession session, Inspection found, NodePlanner.Result 
     }
 
     /** The risks of applying this checkout. A saved plan is refused unless it showed them. */
-    List<Message> risks() {
-        SavedPlan saved = session.context().settings().plan();
-        // Versions before 0.4.0 saved no address, and could not show a return.
-        boolean released = saved != null
-                && saved.node(session.name()).map(PlannedNode::address).isEmpty();
-        return Stream.concat(
-                        behind().stream(),
-                        released ? Stream.empty() : Stream.concat(returning().stream(), suspectChanges().stream()))
+    List<RunEvent.RiskPlanned> risks() {
+        return Stream.of(behind().stream().toList(), returning(), suspectChanges())
+                .flatMap(List::stream)
+                .map(risk -> new RunEvent.RiskPlanned(session.name(), "(checkout)", risk.toString()))
                 .toList();
     }
 

@@ -86,10 +86,9 @@ public final class LaterSteps {
                 steps,
                 steps,
                 session.reader().known(),
-                plan.found().probe().ledger(),
-                Message.TODAY);
+                plan.found().probe().ledger());
         PlanReporter.Reported reported =
-                new PlanReporter(context, shown, Message.TODAY, changes -> {}).steps(session.name(), steps);
+                new PlanReporter(context, shown).steps(session.name(), steps);
         journal.reported(reported.planned(), reported.summary().steps());
     }
 

@@ -44,29 +44,15 @@ import java.util.stream.Stream;
 /** Reports a node's plan. Use each instance only once. */
 public final class PlanReporter {
 
-    /** Stands for the module in a risk that has none. */
-    private static final String CHECKOUT = "(checkout)";
-
     private final RunContext context;
     private final ShownChanges shown;
-    private final UnaryOperator<String> wording;
-    private final Consumer<List<ShownChange>> unabridged;
+    
     private final List<PlanRow> rows = new ArrayList<>();
     private final Map<ResourceId, Step> byId = new HashMap<>();
     private Handlers handlers = new Handlers(List.of());
 
-    /**
-     * @param wording gives the template of each message in a step
-     * @param unabridged gets the changes of each step before its event, with all lines of private files
-     */
-    PlanReporter(
-            RunContext context,
-            ShownChanges shown,
-            UnaryOperator<String> wording,
-            Consumer<List<ShownChange>> unabridged) {
-        this.unabridged = unabridged;
-        this.wording = wording;
-        this.context = context;
+    PlanReporter(RunContext context, ShownChanges shown) {
+this.context = context;
         this.shown = shown;
     }
 
@@ -80,15 +66,13 @@ public final class PlanReporter {
     }
 
     /**
-     * @param templates gives the wording that the steps have used
-     * @param behind what the checkout lacks of the host's applies
+     * @param general the risks that belong to no step
      * @param changes whether the run has anything to send, so that the commands of the phase run
      */
     Reported report(
             Inspection found,
             NodePlanner.Result result,
-            Supplier<Map<String, String>> templates,
-            List<Message> behind,
+            List<RunEvent.RiskPlanned> general,
             boolean changes,
             boolean afterPending) {
         Node node = found.node();
@@ -99,11 +83,11 @@ public final class PlanReporter {
         Map<String, List<ModulePlan>> plans =
                 plan.modules().stream().collect(Collectors.groupingBy(ModulePlan::module));
         List<String> risks = new ArrayList<>();
-        behind.stream().map(risk -> risk.in(wording)).forEach(risk -> {
-            risks.add(CHECKOUT + ": " + risk);
-            context.listener().on(new RunEvent.RiskPlanned(node.name(), CHECKOUT, risk));
-        });
-        risks.addAll(risks(node.name(), plan));
+        for (RunEvent.RiskPlanned risk : general) {
+risks.add(risk.module() + ": " + risk.message());
+context.listener().on(risk);
+}
+risks.addAll(risks(node.name(), plan));
         List<PlannedLeftover> leftovers =
                 plan.leftovers().stream().map(PlanReporter::shown).toList();
         leftovers.forEach(leftover -> context.listener().on(new RunEvent.LeftoverFound(node.name(), leftover)));
@@ -146,11 +130,11 @@ public final class PlanReporter {
         run.after(node).filter(command -> changes || afterPending).ifPresent(command -> report(node, "after", command));
         PlanSummary summary = new PlanSummary(
                         List.of(),
-                        behind.stream().map(Message::toString).toList(),
+                        general.stream().map(RunEvent.RiskPlanned::message).toList(),
                         result.leftovers().noted(found.probe().memory().secrets()),
                         null,
                         null,
-                        templates.get(),
+                        
                         PlannedFolders.of(result, found.probe().ledger()),
                         null)
                 .with(rows);
@@ -180,7 +164,7 @@ public final class PlanReporter {
                                         .filter(any -> !context.settings().handlersLater())
                                         .flatMap(handler -> StepSummaries.risks(
                                                 handler.handler().name())))
-                        .map(risk -> risk.in(wording))
+                        .map(Message::toString)
                         .distinct()
                         .forEach(risk -> {
                             risks.add(module.module() + ": " + risk);
@@ -233,7 +217,7 @@ public final class PlanReporter {
                     module, resource.id().toString(), row.place(), step.recorded(), row.title()));
             rows.add(row);
             byId.put(resource.id(), Step.of(resource));
-            unabridged.accept(step.unabridged());
+            
             context.listener()
                     .on(new RunEvent.ResourcePlanned(
                             node,

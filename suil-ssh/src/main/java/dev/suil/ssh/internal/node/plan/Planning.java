@@ -7,7 +7,6 @@ import dev.suil.internal.plan.HandlerOrder;
 import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.plan.pitfall.Outlook;
 import dev.suil.internal.plan.pitfall.Pitfalls;
-import dev.suil.internal.released.UpgradeWarnings;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.state.memory.StateSize;
 import dev.suil.internal.state.prune.Removing;
@@ -29,7 +28,6 @@ import dev.suil.ssh.internal.node.inspect.HostObstacles;
 import dev.suil.ssh.internal.node.inspect.Inspection;
 import dev.suil.ssh.internal.node.once.NodeSteps;
 import dev.suil.ssh.internal.record.LeftoverCache;
-import dev.suil.ssh.internal.released.NewlyReadFiles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -80,11 +78,7 @@ public final class Planning {
                                 planned.plan(),
                                 planned.due(),
                                 planned.facts(),
-                                found.probe().ledger(),
-                                review::wording),
-                        review::wording,
-                        review::unabridged)
-                .report(found, planned, review::used, consent.risks(), !work.isEmpty(), afterPending);
+                                found.probe().ledger())).report(found, planned, consent.risks(), !work.isEmpty(), afterPending);
         Assertions assertions = new Assertions(session, found, planned);
         Assertions.Judgement judged;
         try {
@@ -125,19 +119,9 @@ public final class Planning {
     }
 
     private void warn(Inspection found, NodePlanner.Result planned, NodePlan work) {
-        boolean firstFormat = found.probe().format() == 0;
-        if (firstFormat || !work.isEmpty()) {
-            UpgradeWarnings.of(
-                            context.declarer().touched(found.node()), planned.desired(), planned.facts(), firstFormat)
-                    .forEach(warning -> session.notice(NoticeCode.WORKSPACE, warning.toString()));
-        }
         new HandlerOrder(planned.desired())
                 .warnings()
                 .forEach(warning -> session.notice(NoticeCode.WORKSPACE, warning.toString()));
-        if (!context.settings().handlersLater()) {
-            FormerOrder.warnings(planned.desired(), planned.due())
-                    .forEach(warning -> session.notice(NoticeCode.WORKSPACE, warning.toString()));
-        }
         HostObstacles.warnings(planned.desired(), planned.facts())
                 .forEach(text -> session.notice(NoticeCode.NOT_IN_FORCE, text));
         new CronUsers(session, planned).warnInPlan();
@@ -197,11 +181,6 @@ public final class Planning {
                     null,
                     problems);
         }
-        NewlyReadFiles.check(
-                context,
-                found.node(),
-                found.probe().format(),
-                context.settings().handlersLater() ? planned.due().withoutHandlers() : planned.due());
         if (!work.isEmpty() && !context.applies()) {
             HostObstacles.refuseLockedState(planned.facts());
         }

@@ -35,8 +35,6 @@ import dev.suil.resource.ResourceId;
 import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.internal.node.RunContext;
 import dev.suil.ssh.internal.node.SafeText;
-import dev.suil.ssh.internal.released.CorrectedRows;
-import dev.suil.ssh.internal.released.ReleasedPlan;
 import dev.suil.ssh.internal.text.ChangeMask;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -60,10 +58,6 @@ final class ShownChanges {
     private final Set<ResourceId> due;
     private final boolean allDiffs;
 
-    /** Such a plan has sizes and digests for an edit of a long file. */
-    private final boolean olderPlan;
-
-    private final UnaryOperator<String> wording;
     private final Disclosures files;
     private final Map<String, Long> spent = new HashMap<>();
 
@@ -72,9 +66,8 @@ final class ShownChanges {
      *
      * @param reported its changes for the event and the saved plan
      * @param recorded the same with shorter diffs
-     * @param unabridged the same with all lines of private files, as plans up to 0.6.0 have them
      */
-    record Forms(PlanRow row, List<ShownChange> reported, List<ShownChange> recorded, List<ShownChange> unabridged) {}
+    record Forms(PlanRow row, List<ShownChange> reported, List<ShownChange> recorded) {}
 
     ShownChanges(
             RunContext context,
@@ -84,16 +77,13 @@ final class ShownChanges {
             NodePlan plan,
             NodePlan due,
             Facts facts,
-            Ledger ledger,
-            UnaryOperator<String> wording) {
+            Ledger ledger) {
         this.safe = safe;
-        this.wording = wording;
+        
         this.files = new Disclosures(facts, ledger);
-        this.hadSecret = ReleasedPlan.isBefore040(context.settings().plan())
-                ? hadSecret
-                : OldSecrets.withNeighbours(hadSecret, desired, plan, facts);
+        this.hadSecret =  OldSecrets.withNeighbours(hadSecret, desired, plan, facts);
         this.due = due.resources().stream().map(PlannedResource::id).collect(Collectors.toSet());
-        this.olderPlan = CorrectedRows.isOlder(context.settings().plan());
+        
         this.allDiffs = context.settings().allDiffs() || context.settings().plan() != null;
     }
 
@@ -104,7 +94,7 @@ final class ShownChanges {
         StepSummary summary = StepSummaries.of(module, step);
         List<ChangeRow> rows = new ArrayList<>();
         List<ShownChange> recorded = new ArrayList<>();
-        List<ShownChange> unabridged = new ArrayList<>();
+        
         for (StepChange planned : files.changes(resource)) {
             if (planned.disclosure() == Disclosure.PRIVATE_PART) {
                 safe.hideInFailures(files.privateContents(resource));
@@ -118,7 +108,7 @@ final class ShownChanges {
             spent.merge(item, diff == null ? 0L : diff.length(), Long::sum);
             rows.add(one);
             recorded.add(new ShownChange(one.what(), one.from(), one.to(), diff, one.secret()));
-            unabridged.add(whole);
+            
         }
         List<ShownChange> reported = rows.stream()
                 .map(one -> new ShownChange(one.what(), one.from(), one.to(), one.diff(), one.secret(), one.preview()))
@@ -129,10 +119,10 @@ final class ShownChanges {
                 Objects.toString(resource.place(), null),
                 resource.declared().title(),
                 resource.operations().stream().map(Operation::summary).toList());
-        return new Forms(row, reported, reported.equals(recorded) ? reported : List.copyOf(recorded), unabridged);
+        return new Forms(row, reported, reported.equals(recorded) ? reported : List.copyOf(recorded));
     }
 
-    private ChangeRow row(ShownChange whole, Disclosure disclosure, StepChange.Aspect aspect, ChangeSummary summary) {
+    private static ChangeRow row(ShownChange whole, Disclosure disclosure, StepChange.Aspect aspect, ChangeSummary summary) {
         String diff = whole.diff();
         String preview = whole.preview();
         boolean foreign = disclosure == Disclosure.PRIVATE_FOREIGN;
@@ -140,7 +130,7 @@ final class ShownChanges {
                 whole.what(),
                 whole.from(),
                 whole.to(),
-                diff == null ? null : PrivateDiff.of(diff, disclosure, wording),
+                diff == null ? null : PrivateDiff.of(diff, disclosure),
                 whole.secret(),
                 // The preview of a secret has only declared lines.
                 preview == null || disclosure == Disclosure.PUBLIC
@@ -155,7 +145,7 @@ final class ShownChanges {
         Resource declared = resource.declared().resource();
         ContentChange content = planned.content();
         if (content != null) {
-            String what = planned.what().in(wording);
+            String what = planned.what().toString();
             if (planned.secret() || hadSecret.contains(resource.id().toString())) {
                 return ChangeMask.of(
                         new ShownChange(what, null, null, null, true, MaskedDiff.of(declared, content.view())));
@@ -165,7 +155,7 @@ final class ShownChanges {
             String copy = source == null ? null : PlainSecretMask.of(Messages.text("ShownChanges.copy", source));
             return new ShownChange(what, null, null, diff, false, copy);
         }
-        Change.Attribute attribute = (Change.Attribute) planned.view(wording);
+        Change.Attribute attribute = (Change.Attribute) planned.view();
         if (planned.secret()) {
             return new ShownChange(attribute.what(), null, null, null, true);
         }
@@ -182,12 +172,12 @@ final class ShownChanges {
 
     /** Redacts at once. The record may truncate the diff in the middle of a secret, which redaction would then miss. */
     private String diff(ContentChange content) {
-        if (content instanceof TextChange edit && !olderPlan) {
+        if (content instanceof TextChange edit ) {
             return PlainSecretMask.ofDiff(
-                    safe.of(ContentDiff.of(edit).in(wording)), edit.contains(PlainSecretMask.PRIVATE_KEY));
+                    safe.of(ContentDiff.of(edit).toString()), edit.contains(PlainSecretMask.PRIVATE_KEY));
         }
         Change.Content whole = content.view();
-        return PlainSecretMask.ofDiff(safe.of(ContentDiff.of(whole).in(wording)), hasPrivateKey(whole));
+        return PlainSecretMask.ofDiff(safe.of(ContentDiff.of(whole).toString()), hasPrivateKey(whole));
     }
 
     private static boolean hasPrivateKey(Change.Content content) {

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.node.plan;
 
+import dev.suil.resource.Resource;
 import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.plan.node.NodePlanner;
@@ -13,7 +14,6 @@ import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.NodeLink;
 import dev.suil.ssh.internal.node.NodeSession;
-import dev.suil.ssh.internal.node.PlanCopies;
 import dev.suil.ssh.internal.remote.StateFiles;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -80,8 +80,7 @@ public final class UnfinishedPlan {
             PlannedNode reviewed,
             PlannedNode now,
             NodePlanner.Result plan,
-            Map<String, String> expressions,
-            UnaryOperator<String> wording) {
+            Map<String, String> expressions) {
         Set<@Nullable String> saved = new HashSet<>();
         reviewed.resources().forEach(step -> saved.add(step.digest()));
         reviewed.handlers().forEach(handler -> saved.add(handler.digest()));
@@ -107,7 +106,7 @@ public final class UnfinishedPlan {
                     !plain || affected.contains(step.resource()) || StepDigest.isOfExpression(step.digest())
                             ? current
                             : step;
-            steps.add(PlanCopies.of(step, shown.changes(), current.undecided(), step.digest()));
+            steps.add(new PlannedNode.Resource(step.module(), step.resource(), step.place(), shown.changes(), step.operations(), current.undecided(), step.digest()));
         }
         for (int i = 0; i < now.resources().size(); i++) {
             PlannedNode.Resource step = now.resources().get(i);
@@ -135,7 +134,7 @@ public final class UnfinishedPlan {
                                                         && old.handler().equals(handler.handler()))
                                                 .limit(1))
                         .toList(),
-                Stream.concat(reviewed.risks().stream(), risks(plan, affected).map(risk -> risk.in(wording)))
+                Stream.concat(reviewed.risks().stream(), risks(plan, affected).map(Message::toString))
                         .toList());
     }
 

@@ -1,4 +1,4 @@
-package dev.suil.ssh.internal.record;
+package dev.suil.ssh.internal.stored;
 
 import dev.suil.internal.step.PlanSummary;
 import dev.suil.ssh.PlannedNode;
@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The nodes of a saved plan, with the stored form of their steps. A released record can get no further component. */
+/** The nodes of a saved plan, with the stored form of their steps. */
 public final class PlannedNodes extends AbstractList<PlannedNode> {
 
     /** The key of the steps in a plan's file. */
@@ -23,7 +23,7 @@ public final class PlannedNodes extends AbstractList<PlannedNode> {
         this.steps = Collections.unmodifiableMap(new LinkedHashMap<>(steps));
     }
 
-    /** By node. Empty for a plan of a release up to 0.5.0, and for one that a program has put together. */
+    /** By node. Empty for a plan that a program has put together. */
     public static Map<String, PlanSummary> steps(SavedPlan plan) {
         return plan.nodes() instanceof PlannedNodes own ? own.steps : Map.of();
     }

@@ -1,0 +1,99 @@
+package dev.suil.ssh.internal.stored;
+
+import dev.suil.ssh.internal.text.ChangeMask;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import dev.suil.internal.support.text.Messages;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.Optional;
+import dev.suil.internal.step.PlanSummary;
+import dev.suil.ssh.PlannedNode;
+import dev.suil.internal.json.RunJson;
+import dev.suil.ssh.SavedPlan;
+import dev.suil.internal.support.problem.StoredFormat;
+/** Reads a saved plan. One that another version saved can be shown, but not applied. */
+public final class PlanFile {
+
+    private record Steps(@Nullable Map<String, PlanSummary> steps) {}
+
+    private PlanFile() {}
+
+    /** @throws IOException if {@code json} is not a plan, or has a newer format than this version reads */
+    public static SavedPlan read(byte[] json) throws IOException {
+        StoredFormat format = StoredFormat.of(json);
+        if (format.isNewer()) {
+            throw new IOException(format.refusal(Messages.text("PlanFile.plan")).message());
+        }
+        SavedPlan plan = StoredJson.read(json, SavedPlan.class);
+        if (plan == null || plan.run() == null || RunJson.read(plan.run()).isEmpty()) {
+            throw new IOException(Messages.text("PlanFile.noRun"));
+        } else if (!"now".equals(plan.handlers()) && !"later".equals(plan.handlers())) {
+            throw new IOException(Messages.text("PlanFile.invalidHandlers"));
+        }
+        List<PlannedNode> nodes = format.isOlder()
+                ? plan.nodes().stream().map(PlanFile::masked).toList()
+                : plan.nodes();
+        Map<String, PlanSummary> steps = new LinkedHashMap<>(steps(json));
+        nodes.forEach(node -> steps.computeIfAbsent(node.name(), any -> PlainSteps.of(node)));
+        return new SavedPlan(
+                plan.run(),
+                plan.commit(),
+                plan.dirty(),
+                plan.modules(),
+                plan.force(),
+                plan.handlers(),
+                new PlannedNodes(nodes, steps),
+                plan.phases(),
+                plan.format(),
+                plan.suil(),
+                plan.prune(),
+                plan.pruneAnyway(),
+                plan.warnings());
+    }
+
+    /** Says that another version saved the plan; empty if this version did. */
+    public static Optional<String> otherVersion(SavedPlan plan) {
+        StoredFormat format = new StoredFormat(plan.format(), plan.suil());
+        return format.equals(StoredFormat.CURRENT)
+                ? Optional.empty()
+                : Optional.of(Messages.text("PlanFile.otherVersion", format.writer(), StoredFormat.VERSION));
+    }
+
+    /** Steps that this version cannot read count as missing. */
+    private static Map<String, PlanSummary> steps(byte[] json) {
+        try {
+            return Objects.requireNonNullElse(StoredJson.read(json, Steps.class).steps(), Map.of());
+        } catch (IOException e) {
+            return Map.of();
+        }
+    }
+
+    /** An older format can have passwords that the data did not encrypt. */
+    private static PlannedNode masked(PlannedNode node) {
+        return new PlannedNode(
+                node.name(),
+                node.phase(),
+                node.result(),
+                node.message(),
+                node.commands(),
+                node.resources().stream()
+                        .map(one -> new PlannedNode.Resource(
+                                one.module(),
+                                one.resource(),
+                                one.place(),
+                                one.changes().stream().map(ChangeMask::of).toList(),
+                                one.operations(),
+                                one.undecided(),
+                                one.digest(),
+                                one.title()))
+                        .toList(),
+                node.handlers(),
+                node.risks(),
+                node.leftovers(),
+                node.address(),
+                node.code());
+    }
+}

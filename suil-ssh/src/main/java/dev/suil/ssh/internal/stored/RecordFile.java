@@ -1,0 +1,176 @@
+package dev.suil.ssh.internal.stored;
+
+import dev.suil.ssh.internal.text.ChangeMask;
+import java.nio.file.Files;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.io.IOException;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import java.util.Map;
+import dev.suil.ssh.NodeRecord;
+import org.jspecify.annotations.Nullable;
+import java.nio.file.Path;
+import dev.suil.internal.step.PlanSummary;
+import dev.suil.ssh.RunRecord;
+import java.util.Set;
+import dev.suil.internal.support.problem.StoredFormat;
+/**
+ * Reads the records of a run: {@code run.json}, and the {@code record.json} of each node. Each method throws a
+ * {@link dev.suil.SuilException} if the file has a newer format, and an {@link IOException} if it is damaged.
+ */
+public final class RecordFile {
+
+    /** The key of the steps in a node's record. */
+    public static final String OUTCOMES = "outcomes";
+
+    private record Outcomes(@Nullable PlanSummary outcomes) {}
+
+    /**
+     * The part of a node's record that later runs use.
+     *
+     * @param lookups null if the run did not reach the host
+     * @param secrets the resources that may have left a secret on the host
+     * @param allSecrets false if earlier records can name more of those
+     * @param declared the resources of each module, if the host has no state of its own that lists them; else empty
+     */
+    public record Summary(
+            boolean succeeded,
+            @Nullable Map<String, Set<String>> lookups,
+            Set<String> secrets,
+            boolean allSecrets,
+            Map<String, Set<String>> declared) {}
+
+    private RecordFile() {}
+
+    public static RunRecord run(Path file) throws IOException {
+        return StoredJson.read(checked(file), RunRecord.class);
+    }
+
+    public static NodeRecord node(Path file) throws IOException {
+        return node(checked(file));
+    }
+
+    /** What became of the steps of a node. */
+    public static PlanSummary outcomes(Path file) throws IOException {
+        byte[] json = checked(file);
+        try {
+            @Nullable PlanSummary stored = StoredJson.read(json, Outcomes.class).outcomes();
+            if (stored != null) {
+                return stored;
+            }
+        } catch (IOException e) {
+            // Steps that this version cannot read count as missing.
+        }
+        return PlainSteps.of(node(json));
+    }
+
+    /** Every apply calls this, so it does without Jackson databind. */
+    public static Summary summary(Path file) throws IOException {
+        byte[] json = checked(file);
+        boolean numbered = StoredFormat.of(json).suil() != null;
+        boolean succeeded = false;
+        @Nullable Map<String, Set<String>> lookups = null;
+        @Nullable Set<String> listed = null;
+        Set<String> written = Set.of();
+        Map<String, Set<String>> declared = Map.of();
+        try (JsonParser parser = StoredFormat.json().createParser(json)) {
+            parser.nextToken();
+            for (String key = parser.nextFieldName(); key != null; key = parser.nextFieldName()) {
+                parser.nextToken();
+                if (key.equals("result")) {
+                    succeeded = NodeRecord.SUCCESS.contains(parser.getText());
+                } else if (key.equals("lookups")) {
+                    lookups = sets(parser);
+                } else if (key.equals("secrets")) {
+                    listed = strings(parser);
+                } else if (key.equals("planned")) {
+                    written = withSecretChange(parser);
+                } else if (key.equals("resources") && !numbered) {
+                    declared = sets(parser);
+                } else {
+                    parser.skipChildren();
+                }
+            }
+        }
+        // Of the two formats without a number, format 0 lists the secrets, and format 1 keeps its state on the host.
+        return listed == null
+                ? new Summary(succeeded, lookups, written, false, Map.of())
+                : new Summary(succeeded, lookups, listed, true, declared);
+    }
+
+    private static byte[] checked(Path file) throws IOException {
+        byte[] json = Files.readAllBytes(file);
+        StoredFormat.of(json).check(file.toString());
+        return json;
+    }
+
+    /** An older format can have passwords that the data did not encrypt. */
+    private static NodeRecord node(byte[] json) throws IOException {
+        NodeRecord node = StoredJson.read(json, NodeRecord.class);
+        if (!StoredFormat.of(json).isOlder()) {
+            return node;
+        }
+        return new NodeRecord(
+                node.node(),
+                node.role(),
+                node.phase(),
+                node.result(),
+                node.message(),
+                node.hint(),
+                node.started(),
+                node.took(),
+                node.os(),
+                node.seen(),
+                node.steps(),
+                node.planned().stream()
+                        .map(one -> new NodeRecord.Planned(
+                                one.module(),
+                                one.resource(),
+                                one.place(),
+                                one.changes().stream().map(ChangeMask::of).toList(),
+                                one.title()))
+                        .toList(),
+                node.operations(),
+                node.remaining(),
+                node.problems(),
+                node.resources(),
+                node.digests(),
+                node.lookups(),
+                node.secrets(),
+                node.risks(),
+                node.leftovers());
+    }
+
+    private static Map<String, Set<String>> sets(JsonParser object) throws IOException {
+        Map<String, Set<String>> sets = new HashMap<>();
+        for (String key = object.nextFieldName(); key != null; key = object.nextFieldName()) {
+            object.nextToken();
+            sets.put(key, strings(object));
+        }
+        return sets;
+    }
+
+    private static Set<String> strings(JsonParser list) throws IOException {
+        Set<String> strings = new HashSet<>();
+        for (String text = list.nextTextValue(); text != null; text = list.nextTextValue()) {
+            strings.add(text);
+        }
+        return strings;
+    }
+
+    private static Set<String> withSecretChange(JsonParser planned) throws IOException {
+        Set<String> found = new HashSet<>();
+        String resource = "";
+        while (planned.getParsingContext().getNestingDepth() > 1) {
+            @Nullable String key = planned.nextFieldName();
+            if ("resource".equals(key)) {
+                planned.nextToken();
+                resource = planned.getText();
+            } else if ("secret".equals(key) && planned.nextToken() == JsonToken.VALUE_TRUE) {
+                found.add(resource);
+            }
+        }
+        return found;
+    }
+}
