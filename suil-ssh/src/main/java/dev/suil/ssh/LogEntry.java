@@ -1,10 +1,10 @@
 package dev.suil.ssh;
 
-import dev.suil.ssh.internal.stored.StoredJson;
 import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.internal.git.WorkspaceCommit;
+import dev.suil.ssh.internal.stored.StoredJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

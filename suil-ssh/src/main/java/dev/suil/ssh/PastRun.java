@@ -1,9 +1,9 @@
 package dev.suil.ssh;
 
-import dev.suil.ssh.internal.stored.RecordFile;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.internal.json.JsonTrees;
 import dev.suil.plan.NodeInfo;
+import dev.suil.ssh.internal.stored.RecordFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,9 +91,7 @@ public record PastRun(String name, List<Path> folders, RunRecord record) {
     private static Optional<NodeRecord> read(Path folder, String node) {
         Path file = folder.resolve(node).resolve("record.json");
         try {
-            return Files.isRegularFile(file)
-                    ? Optional.of(RecordFile.node(file))
-                    : Optional.empty();
+            return Files.isRegularFile(file) ? Optional.of(RecordFile.node(file)) : Optional.empty();
         } catch (IOException e) {
             return Optional.empty();
         }

@@ -1,7 +1,5 @@
 package dev.suil.ssh;
 
-import java.util.Optional;
-import dev.suil.ssh.internal.stored.PlanFile;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.PhaseRule;
@@ -10,10 +8,12 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.ssh.internal.run.PlannedRun;
+import dev.suil.ssh.internal.stored.PlanFile;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

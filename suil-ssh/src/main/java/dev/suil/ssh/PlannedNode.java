@@ -3,7 +3,6 @@ package dev.suil.ssh;
 import dev.suil.internal.plan.review.StepDigest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunEvent.ShownChange;
-import dev.suil.ssh.internal.text.ChangeMask;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -132,7 +131,6 @@ public record PlannedNode(
                             one.diff(),
                             one.secret(),
                             one.secret() ? one.preview() : null))
-                    
                     .toList();
             return new Resource(module, resource, null, bound, List.of(), undecided, null);
         }

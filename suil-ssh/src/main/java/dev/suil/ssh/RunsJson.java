@@ -1,10 +1,10 @@
 package dev.suil.ssh;
 
-import dev.suil.ssh.internal.stored.RecordFile;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.json.RecordJson;
 import dev.suil.plan.NodeInfo;
+import dev.suil.ssh.internal.stored.RecordFile;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;

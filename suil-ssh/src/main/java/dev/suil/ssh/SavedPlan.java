@@ -1,6 +1,5 @@
 package dev.suil.ssh;
 
-import dev.suil.ssh.internal.stored.PlanFile;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -13,9 +12,9 @@ import dev.suil.internal.json.RunJson;
 import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.support.problem.KeptCauses;
 import dev.suil.internal.support.problem.StoredFormat;
-import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.NodeInfo;
 import dev.suil.ssh.RunResult.FailureCode;
+import dev.suil.ssh.internal.stored.PlanFile;
 import dev.suil.ssh.internal.stored.PlannedNodes;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -26,7 +25,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -76,7 +74,6 @@ public record SavedPlan(
         phases = phases == null ? List.of() : List.copyOf(phases); // a plan file may omit these fields
         pruneAnyway = pruneAnyway == null ? List.of() : List.copyOf(pruneAnyway);
         warnings = warnings == null ? List.of() : List.copyOf(warnings);
-        
     }
 
     /** Creates a plan without warnings, which prunes nothing that suil would hold back. */

@@ -4,6 +4,7 @@ import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMembers;
 import static com.tngtech.archunit.library.GeneralCodingRules.ACCESS_STANDARD_STREAMS;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,6 +18,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.suil.OpenWorkspace;
 import dev.suil.internal.module.config.TypeRecord;
+import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.resource.Resource;
 import java.io.IOException;
 import java.net.URI;
@@ -56,9 +58,6 @@ final class ArchitectureTest {
             "check",
             "importing",
             "open");
-
-    /** They serve the first apply to a host of format 0 or 1. */
-    private static final String FOR_OLDER_HOSTS = "UpgradeWarnings|NewlyReadFiles|RecordedMemory";
 
     private static final String REPORT = "dev.suil.ssh.internal.report";
 
@@ -187,7 +186,6 @@ final class ArchitectureTest {
                         "ManualPages.SETTINGS",
                         "ModuleScope.ALWAYS",
                         "OfflineHost.FACTS",
-                        "ReleasedText.DIGESTED",
                         "Rendered.NOTHING",
                         "TagForms.NONE",
                         // suil's own files, as they are needed
@@ -195,8 +193,7 @@ final class ArchitectureTest {
                         "ReadyModules.ALL",
                         "Texts.LINES",
                         "Texts.PARSED",
-                        "ReleasedText.ARCHIVES",
-                        "ReleasedText.MODULE_SCRIPTS",
+
                         // an entry goes with its exception
                         "KeptCauses.CAUSES",
                         // set only during one call
@@ -276,7 +273,7 @@ final class ArchitectureTest {
     @ArchTest
     static void packagesOfCoreFormAStack(JavaClasses classes) {
         List<JavaClass> stacked = classes.stream()
-                .filter(type -> !topLevelPackage(type).matches("|released"))
+                .filter(type -> !topLevelPackage(type).isEmpty())
                 .toList();
         assertThat(stacked.stream().map(ArchitectureTest::topLevelPackage).distinct())
                 .containsExactlyInAnyOrderElementsOf(STACK);
@@ -301,7 +298,6 @@ final class ArchitectureTest {
     static void topLevelClassesHaveUniqueNames(JavaClasses classes) {
         assertThat(classes.stream()
                         .filter(JavaClass::isTopLevelClass)
-                        .filter(type -> !type.isAnnotatedWith(Deprecated.class))
                         .map(JavaClass::getSimpleName)
                         .filter(name -> !name.equals("package-info")))
                 .doesNotHaveDuplicates();
@@ -316,17 +312,22 @@ final class ArchitectureTest {
     }
 
     @ArchTest
-    static final ArchRule codeForOlderReleasesHasOnlyTheseEntries = noClasses()
+    static final ArchRule onlyTheReadersOfStoredFilesAskForTheirFormat = noClasses()
             .that()
-            .resideOutsideOfPackage("..internal.released..")
+            .resideOutsideOfPackage("..stored")
+            .and()
+            .doNotBelongToAnyOf(StoredFormat.class)
             .should()
-            .dependOnClassesThat(describe(
-                    "are inside released",
-                    used -> used.getPackageName().contains(".internal.released")
-                            && !used.getSimpleName()
-                                    .matches(
-                                            "ReleasedPlan|CorrectedRows|OlderSteps|StoredDigests|NotInOlderDigests|HostEdits|"
-                                                    + FOR_OLDER_HOSTS)));
+            .callMethodWhere(describe(
+                    "that tells formats or versions apart",
+                    call -> call.getTargetOwner().getSimpleName().matches("StoredFormat|SavedPlan")
+                            && call.getName().matches("format|suil|isOlder")));
+
+    @ArchTest
+    static final ArchRule nothingIsDeprecated = noMembers().should().beAnnotatedWith(Deprecated.class);
+
+    @ArchTest
+    static final ArchRule noTypeIsDeprecated = noClasses().should().beAnnotatedWith(Deprecated.class);
 
     @ArchTest
     static final ArchRule reportsUseNoType = noClasses()

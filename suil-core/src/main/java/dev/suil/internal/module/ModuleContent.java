@@ -90,6 +90,15 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
                 + Bundled.script(ModuleContent.class, "wrote.sh");
     }
 
+    /** Returns {@code text} without the scripts that every module can include. */
+    public static String withoutIncludes(String text) {
+        String own = text;
+        for (String name : List.of("wrote.sh", "service-checks.sh", "restore-options.sh")) {
+            own = own.indexOf('\n') < 0 ? own : own.replace(Bundled.script(ModuleContent.class, name), "");
+        }
+        return own;
+    }
+
     private static boolean isJinja(ModuleFolder folder) {
         try {
             byte[] bytes = folder.read(".", ModuleFolder.YAML).orElse(new byte[0]);
@@ -103,7 +112,7 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
         }
     }
 
-    /** Warnings about templates that are too large, or were written for an older suil or for Jinja. */
+    /** Warnings about templates that are too large, join lines, or were written for Jinja. */
     public static List<Problem> warnings(ModuleFolder folder, Templates templates) {
         List<Problem> found = joinedLines(folder, templates.isJinja());
         try {

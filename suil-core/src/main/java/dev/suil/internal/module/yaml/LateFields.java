@@ -188,7 +188,7 @@ final class LateFields {
             nullFact(fact, latest.get(fact.name()) == null ? uses : List.of(), false)
                     .ifPresent(facts::add);
         }
-        String source = ValueDigest.EXACT.of(List.of(module.digest(), PlainValues.of(configuration, Secret::digest)));
+        String source = ValueDigest.of(List.of(module.digest(), PlainValues.of(configuration, Secret::digest)));
         items.add(new LateItem(number, ids, place, facts, problems, source, this::preview));
     }
 

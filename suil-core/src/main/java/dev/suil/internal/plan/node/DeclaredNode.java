@@ -2,7 +2,7 @@ package dev.suil.internal.plan.node;
 
 import dev.suil.Node;
 import dev.suil.internal.declared.Desired;
-import dev.suil.internal.state.memory.Probe;
+import dev.suil.internal.state.stored.Probe;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

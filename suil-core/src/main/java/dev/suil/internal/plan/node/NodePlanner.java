@@ -9,7 +9,6 @@ import dev.suil.internal.plan.Planner;
 import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.plan.RepositoriesFirst;
 import dev.suil.internal.plan.WaitingFiles;
-import dev.suil.internal.state.memory.HostSteps;
 import dev.suil.internal.state.memory.RunElsewhere;
 import dev.suil.internal.state.prune.Bookkeeper;
 import dev.suil.internal.state.prune.Ledger;
@@ -17,6 +16,7 @@ import dev.suil.internal.state.prune.LedgerEntry;
 import dev.suil.internal.state.prune.Leftover;
 import dev.suil.internal.state.prune.Leftovers;
 import dev.suil.internal.state.prune.RecordedFields;
+import dev.suil.internal.state.stored.StepsFile;
 import dev.suil.internal.types.packages.AptForecast;
 import dev.suil.internal.types.service.UnitFiles;
 import dev.suil.plan.HandlerRef;
@@ -82,7 +82,7 @@ public final class NodePlanner {
     /** The facts that every plan of these declarations asks for. A caller can read them ahead. */
     public static Set<Fact<?, ?>> reads(List<Desired> desired) {
         Set<Fact<?, ?>> reads = Planner.reads(desired);
-        reads.addAll(HostSteps.reads(desired));
+        reads.addAll(StepsFile.reads(desired));
         return reads;
     }
 

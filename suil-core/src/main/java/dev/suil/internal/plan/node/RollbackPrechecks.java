@@ -2,8 +2,8 @@ package dev.suil.internal.plan.node;
 
 import dev.suil.internal.declared.BuiltInHandlers;
 import dev.suil.internal.declared.Desired;
-import dev.suil.internal.state.memory.Probe;
 import dev.suil.internal.state.prune.Removing;
+import dev.suil.internal.state.stored.Probe;
 import dev.suil.internal.state.undo.Undo;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;

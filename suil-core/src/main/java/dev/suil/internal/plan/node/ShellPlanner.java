@@ -19,10 +19,11 @@ import dev.suil.internal.secret.Redactor;
 import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.secret.Secrets;
 import dev.suil.internal.state.memory.HostSteps;
-import dev.suil.internal.state.memory.Probe;
 import dev.suil.internal.state.memory.StepItem;
 import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.state.prune.Revisions;
+import dev.suil.internal.state.stored.Probe;
+import dev.suil.internal.state.stored.StepsFile;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.CommandCheck;
@@ -39,6 +40,7 @@ import dev.suil.resource.NodeContext;
 import dev.suil.resource.ResourceId;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -132,7 +134,7 @@ public final class ShellPlanner {
     private Set<ResourceId> elsewhere(DeclaredNode declared, Facts facts) {
         Set<ResourceId> elsewhere = new HashSet<>();
         for (StepItem item : StepItem.of(declared.node(), declared.desired())) {
-            HostSteps steps = facts.get(HostSteps.FACT);
+            HostSteps steps = facts.get(StepsFile.FACT).adopted(List.of(item), EnumSet.allOf(HostSteps.Mark.class));
             if (steps.has(HostSteps.Mark.KNOWN, item)) {
                 elsewhere.add(item.id());
             } else if (item.once()

@@ -48,7 +48,7 @@ final class ScriptDigests {
         List<? extends Effect> effects = Effect.in(operation);
         return effects.isEmpty()
                 ? operation
-                : new Operation("", ValueDigest.EXACT.of(effects), null, null, operation.user(), null, null);
+                : new Operation("", ValueDigest.of(effects), null, null, operation.user(), null, null);
     }
 
     private static String digest(List<Operation> operations) {

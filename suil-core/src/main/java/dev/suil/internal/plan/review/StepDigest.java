@@ -26,16 +26,16 @@ public record StepDigest(Object others, Object commands, Object secrets) {
     }
 
     String text() {
-        String ofCommands = ValueDigest.EXACT.of(commands);
-        String whole = Bytes.of(ValueDigest.EXACT.of(others) + ofCommands).sha256();
+        String ofCommands = ValueDigest.of(commands);
+        String whole = Bytes.of(ValueDigest.of(others) + ofCommands).sha256();
         return PREFIX
                 + whole.substring(0, 48)
                 + ofCommands.substring(0, 8)
-                + ValueDigest.EXACT.of(secrets).substring(0, 8);
+                + ValueDigest.of(secrets).substring(0, 8);
     }
 
     public static boolean isOfExpression(@Nullable String digest) {
-        return digest != null && digest.regionMatches(COMMANDS, ValueDigest.EXACT.of(EXPRESSION), 0, 8);
+        return digest != null && digest.regionMatches(COMMANDS, ValueDigest.of(EXPRESSION), 0, 8);
     }
 
     /** Tells why two digests differ. */

@@ -222,6 +222,6 @@ public final class StepDigests {
                 module,
                 name -> declarer.code(node, name)
                         .flatMap(code -> node.config(name).flatMap(code::userData))
-                        .map(data -> ValueDigest.EXACT.of(data.written())));
+                        .map(data -> ValueDigest.of(data.written())));
     }
 }

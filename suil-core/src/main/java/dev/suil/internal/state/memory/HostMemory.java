@@ -1,20 +1,14 @@
 package dev.suil.internal.state.memory;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.state.prune.Ledger;
 import dev.suil.internal.state.prune.LedgerJson;
 import dev.suil.internal.support.problem.StoredFormat;
-import dev.suil.internal.support.text.Messages;
-import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -31,8 +25,9 @@ import org.jspecify.annotations.Nullable;
  * @param lookups for each lookup path, the nodes that supplied the host's current values
  * @param after whether the {@code after} command of the host's phase is pending
  * @param asserts the assertions that were checked, each with what later runs must know of its obstacles
- * @param ledger the objects that suil applied; empty if an older release wrote the state
+ * @param ledger the objects that suil applied
  * @param received the facts of other hosts that lookups brought here, as {@link ReceivedFacts} stores them
+ * @param review which changes need a review until an apply has covered all modules
  */
 public record HostMemory(
         Map<String, String> digests,
@@ -41,8 +36,9 @@ public record HostMemory(
         Map<String, Set<String>> lookups,
         boolean after,
         Map<String, Set<String>> asserts,
-        Optional<Ledger> ledger,
-        Map<String, String> received) {
+        Ledger ledger,
+        Map<String, String> received,
+        UpgradeReview review) {
 
     /** The state of a host before its first apply. */
     public static final HostMemory NONE = new HostMemory(Map.of(), Map.of(), Set.of(), Map.of(), false);
@@ -63,7 +59,7 @@ public record HostMemory(
             Set<String> secrets,
             Map<String, Set<String>> lookups,
             boolean after) {
-        this(digests, resources, secrets, lookups, after, Map.of(), Optional.empty(), Map.of());
+        this(digests, resources, secrets, lookups, after, Map.of(), Ledger.EMPTY, Map.of(), UpgradeReview.NONE);
     }
 
     private static Map<String, Set<String>> sorted(Map<String, Set<String>> map) {
@@ -75,123 +71,30 @@ public record HostMemory(
         return Collections.unmodifiableMap(sorted);
     }
 
-    /**
-     * Parses the output of {@link #json}. Unknown fields are ignored, because a newer suil may have written them.
-     *
-     * @throws IOException if {@code json} is not a valid state file
-     */
-    public static HostMemory parse(byte[] json) throws IOException {
-        Map<String, String> digests = new TreeMap<>();
-        Map<String, Set<String>> resources = new TreeMap<>();
-        Set<String> secrets = new TreeSet<>();
-        List<Set<String>> nodes = new ArrayList<>();
-        Map<String, Integer> lookups = new TreeMap<>();
-        boolean after = false;
-        Map<String, Set<String>> asserts = new TreeMap<>();
-        Optional<Ledger> ledger = Optional.empty();
-        Map<String, String> received = new TreeMap<>();
-        try (JsonParser parser = StoredFormat.json().createParser(json)) {
-            expect(parser.nextToken(), JsonToken.START_OBJECT);
-            while (parser.nextToken() != JsonToken.END_OBJECT) {
-                String field = parser.currentName();
-                parser.nextToken();
-                switch (field) {
-                    case "digests" -> entries(parser, name -> digests.put(name, string(parser)));
-                    case "resources" -> entries(parser, name -> resources.put(name, strings(parser)));
-                    case "secrets" -> secrets.addAll(strings(parser));
-                    case "nodes" -> {
-                        expect(parser.currentToken(), JsonToken.START_ARRAY);
-                        while (parser.nextToken() != JsonToken.END_ARRAY) {
-                            nodes.add(strings(parser));
-                        }
-                    }
-                    case "lookups" -> entries(parser, name -> lookups.put(name, parser.getIntValue()));
-                    case "after" -> after = parser.getBooleanValue();
-                    case "asserts" -> entries(parser, name -> asserts.put(name, strings(parser)));
-                    case "applied" -> ledger = Optional.of(LedgerJson.read(parser));
-                    case "received" -> entries(parser, name -> received.put(name, string(parser)));
-                    default -> parser.skipChildren();
-                }
-            }
-        }
-        return new HostMemory(digests, resources, secrets, expanded(lookups, nodes), after, asserts, ledger, received);
-    }
-
-    private static Map<String, Set<String>> expanded(Map<String, Integer> lookups, List<Set<String>> nodes)
-            throws IOException {
-        Map<String, Set<String>> expanded = new TreeMap<>();
-        long total = 0;
-        for (Map.Entry<String, Integer> lookup : lookups.entrySet()) {
-            int position = lookup.getValue();
-            if (position < 0 || position >= nodes.size()) {
-                throw new IOException(Messages.text("HostMemory.unknownNodeList", position));
-            }
-            total += nodes.get(position).size();
-            if (total > StateSize.MOST_NODES) {
-                throw new IOException(Messages.text("HostMemory.tooManyNodes", StateSize.MOST_NODES));
-            }
-            expanded.put(lookup.getKey(), nodes.get(position));
-        }
-        return expanded;
-    }
-
     /** Returns a copy with {@link #after} set to {@code pending}. */
     public HostMemory withAfter(boolean pending) {
-        return new HostMemory(digests, resources, secrets, lookups, pending, asserts, ledger, received);
+        return new HostMemory(digests, resources, secrets, lookups, pending, asserts, ledger, received, review);
     }
 
     /** Returns a copy with other {@link #asserts}. */
     public HostMemory withAsserts(Map<String, Set<String>> checked) {
-        return new HostMemory(digests, resources, secrets, lookups, after, checked, ledger, received);
+        return new HostMemory(digests, resources, secrets, lookups, after, checked, ledger, received, review);
     }
 
     public HostMemory withSecrets(Set<String> names) {
-        return new HostMemory(digests, resources, names, lookups, after, asserts, ledger, received);
+        return new HostMemory(digests, resources, names, lookups, after, asserts, ledger, received, review);
     }
 
     public HostMemory withLedger(Ledger now) {
-        return new HostMemory(digests, resources, secrets, lookups, after, asserts, Optional.of(now), received);
+        return new HostMemory(digests, resources, secrets, lookups, after, asserts, now, received, review);
     }
 
     public HostMemory withReceived(Map<String, String> facts) {
-        return new HostMemory(digests, resources, secrets, lookups, after, asserts, ledger, facts);
+        return new HostMemory(digests, resources, secrets, lookups, after, asserts, ledger, facts, review);
     }
 
-    public HostMemory withoutLedger() {
-        return new HostMemory(digests, resources, secrets, lookups, after, asserts, Optional.empty(), received);
-    }
-
-    private interface Entry {
-        void read(String name) throws IOException;
-    }
-
-    private static void entries(JsonParser parser, Entry entry) throws IOException {
-        expect(parser.currentToken(), JsonToken.START_OBJECT);
-        while (parser.nextToken() != JsonToken.END_OBJECT) {
-            String name = parser.currentName();
-            parser.nextToken();
-            entry.read(name);
-        }
-    }
-
-    private static Set<String> strings(JsonParser parser) throws IOException {
-        expect(parser.currentToken(), JsonToken.START_ARRAY);
-        Set<String> strings = new TreeSet<>();
-        while (parser.nextToken() != JsonToken.END_ARRAY) {
-            strings.add(string(parser));
-        }
-        return strings;
-    }
-
-    private static String string(JsonParser parser) throws IOException {
-        expect(parser.currentToken(), JsonToken.VALUE_STRING);
-        return parser.getText();
-    }
-
-    private static void expect(JsonToken token, JsonToken wanted) throws IOException {
-        if (token != wanted) {
-            throw new IOException(Messages.text("HostMemory.expectedButFound", wanted, token));
-        }
+    public HostMemory withReview(UpgradeReview needed) {
+        return new HostMemory(digests, resources, secrets, lookups, after, asserts, ledger, received, needed);
     }
 
     /**
@@ -210,8 +113,9 @@ public record HostMemory(
             Map<String, Integer> lookups,
             boolean after,
             Map<String, Set<String>> asserts,
-            @Nullable Map<String, Object> applied,
-            @Nullable Map<String, String> received) {}
+            Map<String, Object> applied,
+            @Nullable Map<String, String> received,
+            @Nullable String review) {}
 
     /** Returns the state as a single line of JSON, without a trailing newline. */
     public String json() {
@@ -231,7 +135,8 @@ public record HostMemory(
                 positions,
                 after,
                 asserts,
-                ledger.map(LedgerJson::of).orElse(null),
-                received.isEmpty() ? null : received));
+                LedgerJson.of(ledger),
+                received.isEmpty() ? null : received,
+                review == UpgradeReview.NONE ? null : review.name().toLowerCase(Locale.ROOT)));
     }
 }

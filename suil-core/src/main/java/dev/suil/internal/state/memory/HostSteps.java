@@ -1,35 +1,24 @@
 package dev.suil.internal.state.memory;
 
-import dev.suil.internal.declared.Desired;
-import dev.suil.internal.statefolder.StateFolder;
 import dev.suil.internal.support.problem.StoredFormat;
-import dev.suil.internal.support.text.Messages;
-import dev.suil.resource.Fact;
-import dev.suil.resource.FactException;
-import dev.suil.resource.FactSource;
-import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 
 /**
  * What a host remembers of its {@code once} items and irreversible commands: the file {@code /var/lib/suil/steps}.
  *
- * @param lines each has a {@link Mark}, and the key and the version of a {@link StepItem}
+ * @param lines each has a {@link Mark}, and the key and the version of a {@link StepItem}, and can end with {@link #CARRIED}
  */
 public record HostSteps(SortedSet<String> lines) {
 
     public static final HostSteps NONE = new HostSteps(new TreeSet<>());
 
-    public static final Fact<String, HostSteps> FACT = new Fact<>(new Source(), "all");
-
-    private static final String FORMAT = "format 1";
-    private static final Pattern LINE = Pattern.compile("[a-z]+ [0-9a-f]+ [0-9a-f]+");
+    /** Ends a line whose version an older format computed. */
+    public static final String CARRIED = " carried";
 
     public enum Mark {
         /** An apply of this host is going to run the item. */
@@ -50,18 +39,25 @@ public record HostSteps(SortedSet<String> lines) {
         lines = Collections.unmodifiableSortedSet(new TreeSet<>(lines));
     }
 
-    /** The facts to read for these modules. Most have no such items, and need none. */
-    public static Set<Fact<?, ?>> reads(List<Desired> desired) {
-        return desired.stream()
-                        .filter(Desired::touched)
-                        .flatMap(module -> module.resources().stream())
-                        .anyMatch(item -> StepItem.isStep(item.declared()))
-                ? Set.of(FACT)
-                : Set.of();
+    public boolean has(Mark mark, StepItem item) {
+        return lines.contains(mark.of(item) + item.version())
+                || lines.contains(mark.of(item) + item.version() + CARRIED);
     }
 
-    public boolean has(Mark mark, StepItem item) {
-        return lines.contains(mark.of(item) + item.version()) || lines.contains(mark.of(item) + item.olderVersion());
+    /**
+     * Gives the {@link #CARRIED} marks of {@code items} their current versions. The version of a command has one formula
+     * in all formats, so the mark of an edited command stays outdated. Any other item is known by its key.
+     */
+    public HostSteps adopted(List<StepItem> items, Set<Mark> marks) {
+        HostSteps adopted = this;
+        for (StepItem item : items) {
+            for (Mark mark : marks) {
+                boolean carried =
+                        lines.stream().anyMatch(line -> line.startsWith(mark.of(item)) && line.endsWith(CARRIED));
+                adopted = carried && (has(mark, item) || !item.isCommand()) ? adopted.with(mark, item) : adopted;
+            }
+        }
+        return adopted;
     }
 
     public boolean isDone(StepItem item) {
@@ -84,44 +80,9 @@ public record HostSteps(SortedSet<String> lines) {
 
     /** The content of the file. */
     public String text() {
-        StringBuilder text = new StringBuilder(FORMAT + " suil " + StoredFormat.VERSION + "\n");
+        StringBuilder text =
+                new StringBuilder("format " + StoredFormat.NUMBER + " suil " + StoredFormat.VERSION + "\n");
         lines.forEach(line -> text.append(line).append('\n'));
         return text.toString();
-    }
-
-    private static final class Source implements FactSource<String, HostSteps> {
-
-        @Override
-        public String name() {
-            return "steps";
-        }
-
-        @Override
-        public String script(List<String> keys) {
-            return StateFolder.reading("read_lines steps");
-        }
-
-        @Override
-        public Map<String, HostSteps> parse(byte[] output, List<String> keys) {
-            List<String> all =
-                    new String(output, StandardCharsets.UTF_8).lines().toList();
-            if (all.equals(List.of("end"))) {
-                return Map.of(FACT.key(), NONE);
-            } else if (all.size() < 2 || !all.get(0).matches("format [0-9]+ suil [\\w.-]+")) {
-                throw new FactException(Messages.text("HostSteps.damaged"));
-            } else if (!all.get(0).startsWith(FORMAT + " ")) {
-                throw new FactException(Messages.text("HostSteps.newer", all.get(0)));
-            }
-            List<String> lines = all.subList(1, all.size() - 1);
-            if (!all.get(all.size() - 1).equals("end") || !lines.stream().allMatch(LINE.asMatchPredicate())) {
-                throw new FactException(Messages.text("HostSteps.damaged"));
-            }
-            return Map.of(FACT.key(), new HostSteps(new TreeSet<>(lines)));
-        }
-
-        @Override
-        public Object shown(HostSteps value) {
-            return List.copyOf(value.lines());
-        }
     }
 }

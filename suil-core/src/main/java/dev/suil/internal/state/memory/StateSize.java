@@ -17,10 +17,10 @@ public final class StateSize {
     static final int PLANNED = 128 << 20;
 
     /** The largest state or journal that suil reads, in bytes. It leaves room for what the estimate misses. */
-    static final int READ = 2 * PLANNED;
+    public static final int READ = 2 * PLANNED;
 
     /** The maximum total number of nodes across all lookups. It stops an untrusted host from exhausting the heap. */
-    static final long MOST_NODES = 10_000_000;
+    public static final long MOST_NODES = 10_000_000;
 
     /** What an entry needs besides its name, which is stored three times. */
     private static final int ENTRY = 200;

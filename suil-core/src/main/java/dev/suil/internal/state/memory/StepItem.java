@@ -2,20 +2,23 @@ package dev.suil.internal.state.memory;
 
 import dev.suil.Node;
 import dev.suil.internal.declared.Desired;
-import dev.suil.internal.released.stored.StoredDigests;
+import dev.suil.internal.module.ModuleContent;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.lookup.Environments;
 import dev.suil.internal.support.data.ValueDigest;
 import dev.suil.internal.types.base.RunAs;
 import dev.suil.internal.types.command.CommandResource;
+import dev.suil.resource.Command;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A {@code once} item or an irreversible command, as one node declares it. It has digests in place of secrets.
@@ -55,7 +58,7 @@ public record StepItem(
                                         declared.place().equals(item.declared().place()))
                                 .count()
                         == 1;
-        String key = ValueDigest.EXACT.of(
+        String key = ValueDigest.of(
                 List.of(node.role(), module.module(), resource.id().toString()));
         return new StepItem(
                 node.name(),
@@ -65,17 +68,37 @@ public record StepItem(
                 declared.with(resource),
                 alone,
                 key,
-                StoredDigests.of(content(resource)));
+                ValueDigest.of(
+                        command(resource).<Object>map(StepItem::conditions).orElseGet(declared::fields)));
     }
 
-    /** The conditions of a command say if it is done. Its variables, such as a new password, do not. */
-    private static Object content(Resource resource) {
-        return command(resource).<Object>map(CommandResource::when).orElse(resource);
+    /**
+     * The conditions of a command say if it is done. Its variables, such as a new password, do not. Hosts store the digest
+     * of this list, so any change to it runs migrations again.
+     */
+    private static List<@Nullable Object> conditions(CommandResource command) {
+        CommandResource.When when = command.when();
+        List<@Nullable Object> all = new ArrayList<>(Arrays.asList(
+                when.creates(), words(when.unless()), words(when.onlyIf()), when.triggers(), when.pattern()));
+        if (when.removes() != null) {
+            all.add(when.removes());
+        }
+        return all;
     }
 
-    /** The {@link #version} that 0.2.0 stored for this item. */
-    String olderVersion() {
-        return StoredDigests.older(content(declared.resource()));
+    /** The scripts that suil gives to modules do not count, so that they can be corrected. */
+    private static @Nullable Object words(@Nullable Command command) {
+        return command == null
+                ? null
+                : List.of(
+                        command.words().stream()
+                                .map(ModuleContent::withoutIncludes)
+                                .toList(),
+                        command.shell());
+    }
+
+    boolean isCommand() {
+        return command(declared.resource()).isPresent();
     }
 
     public static boolean isStep(DeclaredResource declared) {

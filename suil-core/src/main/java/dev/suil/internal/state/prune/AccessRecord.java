@@ -6,7 +6,7 @@ import java.util.Map;
 /**
  * What a host remembers of the access that one workspace gave. It outlives the accounts, keys and rules themselves.
  *
- * @param unrecorded the last revision that a release without this record applied; empty for none
+ * @param unrecorded the last revision that was applied before this record began; empty for none
  * @param grants by the ids of {@link Grants}
  */
 public record AccessRecord(String unrecorded, Map<String, Span> grants) {

@@ -337,7 +337,7 @@ public final class Bookkeeper {
         return null;
     }
 
-    /** An older state has only the id of the resource, and cannot say who made its parts. */
+    /** An entry without a node has only the id of the resource, and cannot say who made its parts. */
     private LedgerEntry.Provenance provenanceOfPart(String resource) {
         LedgerEntry whole = before.get(resource);
         return whole != null && whole.applied().node().isEmpty()

@@ -126,7 +126,8 @@ public final class EndedAccess {
 
     /**
      * For a checkout that is behind the host: the names of what it would give back, and whose end no apply has recorded.
-     * Those are closed accounts, and whatever is missing if the checkout is only an earlier state of what a release applied.
+     * Those are closed accounts, and whatever is missing if the checkout is only an earlier state of what was applied
+     * before the record began.
      */
     public List<String> unrecorded(Facts facts) {
         Map<String, LedgerEntry.Provenance> held = new HashMap<>();

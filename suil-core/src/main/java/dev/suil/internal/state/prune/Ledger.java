@@ -1,6 +1,5 @@
 package dev.suil.internal.state.prune;
 
-import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.resource.NodeContext;
 import dev.suil.resource.Removal;
@@ -29,71 +28,12 @@ public record Ledger(
 
     public static final Ledger EMPTY = new Ledger(List.of(), Map.of());
 
-    /** The types of an older state that change nothing. */
-    private static final Set<String> CHECKS =
-            Set.of("http", "wait_for", "assert", "risk", "run_handlers", "upgrade", "restart", "nixos");
-
     public Ledger(List<LedgerEntry> entries, Map<String, String> handlers) {
         this(entries, handlers, Map.of(), Map.of());
     }
 
     Ledger withAccess(Map<String, AccessRecord> now) {
         return new Ledger(entries, handlers, latest, now);
-    }
-
-    /**
-     * Converts the state of a release that stored only ids, and not who created an object.
-     *
-     * @param resources the ids by module
-     */
-    public static Ledger ofIds(Map<String, Set<String>> resources) {
-        Map<String, LedgerEntry> entries = new LinkedHashMap<>();
-        resources.forEach((module, ids) -> {
-            Applied applied = new Applied(module, "", "", List.of(), List.of(), List.of());
-            for (String id : ids) {
-                claims(id)
-                        .forEach((key, removal) -> entries.put(
-                                key,
-                                new LedgerEntry(
-                                        key,
-                                        id,
-                                        id.startsWith("package ") ? key : id,
-                                        removal,
-                                        List.of(),
-                                        applied,
-                                        LedgerEntry.Provenance.UNKNOWN,
-                                        "",
-                                        "",
-                                        List.of(),
-                                        "",
-                                        false,
-                                        null,
-                                        "")));
-            }
-        });
-        return new Ledger(List.copyOf(entries.values()), Map.of());
-    }
-
-    private static Map<String, Removal> claims(String id) {
-        int space = id.indexOf(' ');
-        String type = id.substring(0, Math.max(0, space));
-        String name = id.substring(space + 1);
-        Map<String, Removal> claims = new LinkedHashMap<>();
-        switch (type) {
-            case "file", "link", "directory", "user", "group" -> claims.put(id, Removal.of(type, name));
-            case "cron" -> claims.put("file /etc/cron.d/" + name, Removal.of("file", "/etc/cron.d/" + name));
-            case "service" -> claims.put("unit " + name, Removal.of("unit", name));
-            case "package" ->
-                Stream.of(name.split(", ")).forEach(one -> claims.put("package " + one, Removal.of("package", one)));
-            case "command" -> claims.put(id, Removal.IMPOSSIBLE);
-            default -> {
-                if (!CHECKS.contains(type)) {
-                    Removal kept = Removal.kept(Messages.text("Leftovers.unknown"));
-                    claims.put(id, type.matches("authorized_key|.*_user") ? kept.givingAccess() : kept);
-                }
-            }
-        }
-        return claims;
     }
 
     /**

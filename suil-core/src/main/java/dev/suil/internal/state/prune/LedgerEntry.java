@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param others other workspaces that have declared it too
  * @param holdReason why it is only listed, whatever the run; empty for no reason
  * @param leftover whether a whole run has seen that it is no longer declared
- * @param fields the {@link RecordedFields} of its resource; null if the suil that applied it did not record them
+ * @param fields the {@link RecordedFields} of its resource; null if they are not known
  * @param download the digests of the last downloads without a checksum, as they arrived, with spaces between them and the
  *     newest first; empty if that one is not known. A link above the file can lead to an earlier one again
  * @param resolved which file its path led to

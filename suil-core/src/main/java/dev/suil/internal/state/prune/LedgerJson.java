@@ -80,7 +80,7 @@ public final class LedgerJson {
         put(group, "module", applied.module());
         put(group, "workspace", applied.workspace());
         put(group, "node", applied.node());
-        put(group, "commit", applied.commit());
+
         put(group, "revisions", applied.revisions());
         put(group, "null_facts", applied.nullFacts());
         put(group, "data_only", applied.dataOnly());
@@ -138,12 +138,12 @@ public final class LedgerJson {
     }
 
     /**
-     * Reads the object at the parser's current token.
+     * Reads the result of {@link #of}, as {@link JsonTrees} gives it.
      *
      * @throws IOException if it is not a ledger
      */
-    public static Ledger read(JsonParser parser) throws IOException {
-        return ledger(as(Map.class, JsonTrees.read(parser)));
+    public static Ledger read(@Nullable Object tree) throws IOException {
+        return ledger(as(Map.class, tree));
     }
 
     /** One line of JSON. */
@@ -170,9 +170,7 @@ public final class LedgerJson {
                     text(group, "module", ""),
                     text(group, "workspace", ""),
                     text(group, "node", ""),
-                    group.containsKey("commit") && !group.containsKey("revisions")
-                            ? List.of(text(group, "commit", ""))
-                            : texts(group, "revisions"),
+                    texts(group, "revisions"),
                     texts(group, "null_facts"),
                     texts(group, "data_only"),
                     Boolean.TRUE.equals(group.get("adopted")));

@@ -195,7 +195,7 @@ public final class RecordedFields {
     }
 
     private static String digest(Object value) {
-        return ValueDigest.EXACT.of(value).substring(0, DIGITS);
+        return ValueDigest.of(value).substring(0, DIGITS);
     }
 
     /** Adds the {@link EditedFields} and {@link Downloads} to the facts of a host. */

@@ -89,7 +89,7 @@ public record Removing(LedgerEntry entry, Removable removable, Past past) implem
         if (resolved.isOther(ResolvedPaths.now(entry.removal(), removable, facts), facts)) {
             return Verdict.keep(Messages.text("Removing.otherFile", resolved.last()));
         }
-        // The original under the declared path is that of the first file, and the only one that an older suil kept.
+        // The original under the declared path is that of the first file, and may be the only one.
         Verdict verdict = removable.prune(past, facts);
         Fact<String, Originals.Original> declared =
                 Originals.of(ResolvedPaths.pathOf(entry.removal()).orElse(""));

@@ -9,25 +9,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Digests records and their values. The result is the same in every process, which the text of a record is not. Hosts
- * and saved plans store it.
- *
- * @param strings gives the part of each string that counts
- * @param skipped tells the components of a record that do not count
+ * and saved plans store it, so the formula must not change.
  */
-public record ValueDigest(UnaryOperator<String> strings, Predicate<RecordComponent> skipped) {
-    public static final ValueDigest EXACT = new ValueDigest(UnaryOperator.identity(), component -> false);
-
+public final class ValueDigest {
     private static final Pattern IDENTITY = Pattern.compile("(\\$\\$Lambda.*|@[0-9a-f]+)$");
 
-    public String of(@Nullable Object value) {
+    private ValueDigest() {}
+
+    public static String of(@Nullable Object value) {
         String text;
         if (value instanceof Bytes bytes) {
             text = bytes.sha256();
@@ -40,13 +35,13 @@ public record ValueDigest(UnaryOperator<String> strings, Predicate<RecordCompone
         } else if (value instanceof Map.Entry<?, ?> entry) {
             text = of(entry.getKey()) + of(entry.getValue());
         } else if (value instanceof Collection<?> all) {
-            Stream<String> parts = all.stream().map(this::of);
+            Stream<String> parts = all.stream().map(ValueDigest::of);
             text = String.join(" ", (all instanceof Set ? parts.sorted() : parts).toList());
         } else if (value instanceof Record record) {
             text = of(components(record));
         } else {
             // The default text of an object ends with a number that differs in each process.
-            text = value instanceof String string ? strings.apply(string) : withoutIdentity(value);
+            text = value instanceof String string ? string : withoutIdentity(value);
         }
         return Bytes.of(text).sha256().substring(0, 32);
     }
@@ -55,19 +50,13 @@ public record ValueDigest(UnaryOperator<String> strings, Predicate<RecordCompone
         return IDENTITY.matcher(String.valueOf(value)).replaceFirst("");
     }
 
-    private List<@Nullable Object> components(Record record) {
+    private static List<@Nullable Object> components(Record record) {
         List<@Nullable Object> values = new ArrayList<>();
         for (RecordComponent component : record.getClass().getRecordComponents()) {
-            if (skipped.test(component)) {
-                continue;
-            }
+
             Method accessor = component.getAccessor();
             try {
-                @Nullable Object value = accessor.trySetAccessible() ? accessor.invoke(record) : record.toString();
-                if (value != null && !value.equals(Optional.empty())
-                        || !component.isAnnotationPresent(DigestedIfSet.class)) {
-                    values.add(value);
-                }
+                values.add(accessor.trySetAccessible() ? accessor.invoke(record) : record.toString());
             } catch (ReflectiveOperationException e) {
                 throw new IllegalStateException(e);
             }

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record StoredFormat(long format, @Nullable String suil) {
 
-    /** Raise this number only if an older suil would misread the new files, or lose data when it rewrites them. */
-    public static final int NUMBER = 2;
+    /** Raise this number if a release changes any stored file, and convert the older format in the reader of that file. */
+    public static final int NUMBER = 3;
 
     /** A constant, so that no run has to read a resource. A test compares it with the version of the build. */
     public static final String VERSION = "0.8.0";

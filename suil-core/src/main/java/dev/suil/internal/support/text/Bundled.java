@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,13 +36,7 @@ public final class Bundled {
         return script;
     }
 
-    /** The scripts that {@link #script} has returned so far, by name. */
-    public static Map<String, String> loaded() {
-        return Collections.unmodifiableMap(SCRIPTS);
-    }
-
-    /** The part of a script file that {@link #script} returns. */
-    public static String sent(String name, String file) {
+    private static String sent(String name, String file) {
         int header = file.indexOf(HEADER_END);
         if (header < 0) {
             throw new IllegalStateException(name + " lacks " + HEADER_END);

@@ -8,7 +8,6 @@ import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.SuilLogin;
 import dev.suil.internal.types.removal.Verdict;
-import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -21,20 +20,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes back one field of a user, if that ends access. The saved plans of releases up to 0.4.0 can also take back
- * other fields, such as the comment.
+ * Takes back one field of a user, if that ends access.
  *
  * @param field its name in a {@code module.yaml}
- * @param declared the value that suil set; for the comment, its {@link #digest}
+ * @param declared the value that suil set
  */
 public record UserFieldRemoval(String name, String field, String declared) implements Removable {
 
     private static final String SHELL = "shell";
-    private static final String COMMENT = "comment";
+
     private static final String GROUP = "group";
     private static final String LOCK = "password_lock";
 
@@ -62,12 +59,8 @@ public record UserFieldRemoval(String name, String field, String declared) imple
         return claims;
     }
 
-    private static String digest(String comment) {
-        return Bytes.of(comment).sha256().substring(0, 8);
-    }
-
     private Optional<Days> days() {
-        return Stream.of(Days.values()).filter(days -> days.key().equals(field)).findFirst();
+        return LIMITS.stream().filter(days -> days.key().equals(field)).findFirst();
     }
 
     @Override
@@ -95,7 +88,7 @@ public record UserFieldRemoval(String name, String field, String declared) imple
         }
         return switch (field) {
             case SHELL -> Optional.ofNullable(is.shell());
-            case COMMENT -> Optional.ofNullable(is.comment());
+
             case GROUP -> Optional.ofNullable(is.group()).map(Ident::shown);
             case LOCK ->
                 Optional.of(String.valueOf(facts.get(ShadowSource.of(name)).password() == Password.LOCKED));
@@ -108,9 +101,7 @@ public record UserFieldRemoval(String name, String field, String declared) imple
     public boolean exists(Facts facts) {
         Ident group = facts.get(UsersSource.of(name, false)).group();
         return note(facts)
-                .filter(now -> field.equals(GROUP)
-                        ? group != null && group.is(declared)
-                        : declared.equals(field.equals(COMMENT) ? digest(now) : now))
+                .filter(now -> field.equals(GROUP) ? group != null && group.is(declared) : declared.equals(now))
                 .isPresent();
     }
 
@@ -136,7 +127,7 @@ public record UserFieldRemoval(String name, String field, String declared) imple
                         field.equals(GROUP) ? then : null,
                         Set.of(),
                         false,
-                        field.equals(COMMENT) ? then : null,
+                        null,
                         null,
                         field.equals(SHELL) ? then : null,
                         null,
@@ -152,15 +143,9 @@ public record UserFieldRemoval(String name, String field, String declared) imple
     private String ofNewUser() {
         return switch (field) {
             case SHELL -> "/bin/sh";
-            case COMMENT, GROUP -> "";
+            case GROUP -> "";
             case LOCK -> "false";
-            default ->
-                switch (days().orElse(Days.EXPIRES)) {
-                    case MIN -> "0";
-                    case WARN -> "7";
-                    case MAX -> String.valueOf(NEVER);
-                    case INACTIVE, EXPIRES -> "-1";
-                };
+            default -> field.equals(Days.MAX.key()) ? String.valueOf(NEVER) : "-1";
         };
     }
 
@@ -174,8 +159,7 @@ public record UserFieldRemoval(String name, String field, String declared) imple
         } else if (field.equals(GROUP)) {
             return value.equals(name) || value.matches("users|nogroup|nobody") ? 0 : value.equals(declared) ? 1 : 2;
         }
-        return days().filter(LIMITS::contains)
-                .map(days -> Long.parseLong(value) < 0 ? NEVER : Math.min(NEVER, Long.parseLong(value)))
+        return days().map(days -> Long.parseLong(value) < 0 ? NEVER : Math.min(NEVER, Long.parseLong(value)))
                 .orElse(0L);
     }
 

@@ -1,6 +1,5 @@
 package dev.suil.internal.types.base;
 
-import dev.suil.internal.support.data.DigestedIfSet;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Command;
 import dev.suil.resource.Sh;
@@ -39,7 +38,7 @@ public sealed interface CommandCheck {
     record Succeeds(
             Command command,
             @Nullable String user,
-            @DigestedIfSet @Nullable String folder) implements CommandCheck {
+            @Nullable String folder) implements CommandCheck {
 
         public Succeeds(Command command, @Nullable String user) {
             this(command, user, null);

@@ -5,7 +5,6 @@ import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepChange.Aspect;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
-import dev.suil.internal.support.data.DigestedIfSet;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -77,7 +76,7 @@ public record CommandResource(
             @Nullable Command onlyIf,
             @Nullable Bytes triggers,
             boolean pattern,
-            @DigestedIfSet @Nullable String removes) {
+            @Nullable String removes) {
         public When {
             if (unless != null && unless.equals(onlyIf)) {
                 throw new ResourceType.BadResource(Messages.text("CommandResource.identicalGuards"));

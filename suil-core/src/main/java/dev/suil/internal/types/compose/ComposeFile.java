@@ -9,7 +9,6 @@ import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Value;
-import dev.suil.internal.released.stored.NotInOlderDigests;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.yaml.ReadFile;
 import dev.suil.internal.yaml.YamlReader;
@@ -42,8 +41,8 @@ record ComposeFile(
         Set<String> jobs,
         Set<String> ports,
         Set<String> unsupervised,
-        @NotInOlderDigests List<ComposePart> parts,
-        @NotInOlderDigests List<ComposeLimit> limits) {
+        List<ComposePart> parts,
+        List<ComposeLimit> limits) {
 
     static final Pattern SERVICE = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9._-]*");
 

@@ -1,6 +1,5 @@
 package dev.suil.internal.types.compose;
 
-import dev.suil.internal.released.stored.NotInOlderDigests;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
@@ -34,11 +33,7 @@ import java.util.regex.Pattern;
  * The secrets of an application. They are a resource of their own, so that a plan can show the diff of the compose
  * file. Only root can enter their folder. All can read the files, because a container mounts them with their mode.
  */
-record ComposeSecrets(
-        ComposeProject project,
-        ComposeSettings settings,
-        Map<String, Bytes> values,
-        @NotInOlderDigests Set<String> envFiles)
+record ComposeSecrets(ComposeProject project, ComposeSettings settings, Map<String, Bytes> values, Set<String> envFiles)
         implements BuiltInResource, CustomRollback {
 
     /** An assignment in which a compose program takes {@code $} for the start of a variable. */

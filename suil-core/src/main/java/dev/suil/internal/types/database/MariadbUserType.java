@@ -3,7 +3,6 @@ package dev.suil.internal.types.database;
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
-import dev.suil.internal.support.data.DigestedIfSet;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -57,7 +56,6 @@ public record MariadbUserType(
         @Description(
                 "The hosts from which the user connects now. This account is then removed, unless it still defines a"
                         + " view, trigger, routine or event.")
-        @DigestedIfSet
         Optional<List<String>> replacedBy)
         implements ResourceType, BuiltInResource, IdleFields, Partial {
 

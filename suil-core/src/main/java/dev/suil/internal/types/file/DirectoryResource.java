@@ -3,7 +3,6 @@ package dev.suil.internal.types.file;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
-import dev.suil.internal.support.data.DigestedIfSet;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
@@ -63,7 +62,7 @@ public record DirectoryResource(
         boolean recurse,
         boolean purge,
         Set<String> kept,
-        @DigestedIfSet @Nullable List<PathAttributes> nearer)
+        @Nullable List<PathAttributes> nearer)
         implements BuiltInResource, Partial {
 
     private static final String NEW_MODE = "0755";

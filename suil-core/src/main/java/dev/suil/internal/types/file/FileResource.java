@@ -4,7 +4,6 @@ import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
-import dev.suil.internal.support.data.DigestedIfSet;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
@@ -87,8 +86,8 @@ public record FileResource(
             boolean keep,
             boolean follow,
             boolean precious,
-            @DigestedIfSet @Nullable Boolean anySource,
-            @DigestedIfSet @Nullable Boolean recurse) {
+            @Nullable Boolean anySource,
+            @Nullable Boolean recurse) {
 
         public Existing(boolean keep, boolean follow, boolean precious) {
             this(keep, follow, precious, null, null);

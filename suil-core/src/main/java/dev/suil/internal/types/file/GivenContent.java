@@ -2,7 +2,6 @@ package dev.suil.internal.types.file;
 
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepChange.Aspect;
-import dev.suil.internal.support.data.DigestedIfSet;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.TextFiles;
@@ -24,8 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param edited whether an edit reads the file too, so that the host must send it even if it is right; null for no
  */
-public record GivenContent(
-        Bytes bytes, @DigestedIfSet @Nullable Boolean edited) implements FileContent {
+public record GivenContent(Bytes bytes, @Nullable Boolean edited) implements FileContent {
 
     public GivenContent(Bytes bytes) {
         this(bytes, null);

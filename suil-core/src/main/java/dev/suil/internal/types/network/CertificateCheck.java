@@ -2,7 +2,6 @@ package dev.suil.internal.types.network;
 
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
-import dev.suil.internal.support.data.DigestedIfSet;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -36,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param key the path of the private key that must belong to it; null for any
  */
 public record CertificateCheck(
-        String path, long days, @DigestedIfSet @Nullable String key) implements BuiltInResource, FileCheck {
+        String path, long days, @Nullable String key) implements BuiltInResource, FileCheck {
 
     public CertificateCheck(String path, long days) {
         this(path, days, null);

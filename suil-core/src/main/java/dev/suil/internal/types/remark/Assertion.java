@@ -1,6 +1,5 @@
 package dev.suil.internal.types.remark;
 
-import dev.suil.internal.released.stored.StoredDigests;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
@@ -49,9 +48,7 @@ public record Assertion(String name, Holds holds, @Nullable Question question, S
 
     /** Its name in the host's state. If it asks for something else, such as another port, it has another one. */
     public String key() {
-        String asked = question == null
-                ? wanted
-                : StoredDigests.covered(question.command().line());
+        String asked = question == null ? wanted : question.command().line();
         return name + " " + Bytes.of(asked).sha256().substring(0, 16);
     }
 

@@ -2,7 +2,6 @@ package dev.suil.internal.types.remark;
 
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
-import dev.suil.internal.support.data.DigestedIfSet;
 import dev.suil.internal.support.text.Message;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -17,9 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param needsReview whether only a saved plan may make those changes if there are findings; null for no
  */
 public record Risk(
-        String text,
-        @Nullable Question question,
-        @DigestedIfSet @Nullable Boolean needsReview) implements Remark {
+        String text, @Nullable Question question, @Nullable Boolean needsReview) implements Remark {
 
     @Override
     public ResourceId id() {

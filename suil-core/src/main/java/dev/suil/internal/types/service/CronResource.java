@@ -3,7 +3,6 @@ package dev.suil.internal.types.service;
 import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
-import dev.suil.internal.support.data.DigestedIfSet;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.types.base.Accounts;
 import dev.suil.internal.types.base.Attributes;
@@ -30,8 +29,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A cron job, in its own file under {@code /etc/cron.d}, unless Ansible has written the same job. */
-public record CronResource(
-        FileResource file, @DigestedIfSet @Nullable InAnsible ansible) implements BuiltInResource {
+public record CronResource(FileResource file, @Nullable InAnsible ansible) implements BuiltInResource {
 
     private static final String FOLDER = "/etc/cron.d/";
 

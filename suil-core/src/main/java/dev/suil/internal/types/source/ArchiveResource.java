@@ -2,7 +2,6 @@ package dev.suil.internal.types.source;
 
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
-import dev.suil.internal.support.data.DigestedIfSet;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
@@ -71,11 +70,11 @@ public record ArchiveResource(
         String checksum,
         Attributes attributes,
         Unpacking unpacking,
-        @DigestedIfSet @Nullable Boolean removeOld,
-        @DigestedIfSet @Nullable Set<String> spared,
-        @DigestedIfSet @Nullable List<PathAttributes> hidden,
-        @DigestedIfSet @Nullable List<ArchivePart> parts,
-        @DigestedIfSet @Nullable String creates)
+        @Nullable Boolean removeOld,
+        @Nullable Set<String> spared,
+        @Nullable List<PathAttributes> hidden,
+        @Nullable List<ArchivePart> parts,
+        @Nullable String creates)
         implements BuiltInResource {
 
     /** The file that records which archive was unpacked last. */

@@ -9,7 +9,6 @@ import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
-import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.FolderScripts;
 import dev.suil.internal.types.base.OnceFields;
@@ -20,7 +19,6 @@ import dev.suil.internal.types.edit.EditedFile;
 import dev.suil.internal.types.edit.Ere;
 import dev.suil.internal.types.edit.LineResource;
 import dev.suil.internal.types.file.FileRemoval;
-import dev.suil.internal.types.file.FileResource;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Batch;
 import dev.suil.resource.Bytes;
@@ -79,7 +77,7 @@ public record SysctlResource(String path, @Nullable String value, String file) i
     @Override
     public Set<Fact<?, ?>> reads() {
         Set<Fact<?, ?>> reads = new HashSet<>(line().reads());
-        reads.add(FilesSource.attributes(oldFile()));
+
         if (value != null) {
             reads.add(Sysctls.of(path));
             reads.add(SysctlFiles.ALL);
@@ -98,8 +96,7 @@ public record SysctlResource(String path, @Nullable String value, String file) i
     @Override
     public Footprint footprint() {
         Removal ofFile = value == null ? Removal.NONE : FileRemoval.stated(file, FileRemoval.Part.ATTRIBUTES, null);
-        Footprint line = Footprint.of(
-                Claim.partOf(file).removed(ofFile), Claim.path(oldFile()).shared());
+        Footprint line = Footprint.of(Claim.partOf(file).removed(ofFile));
         Footprint files = module().map(
                         module -> line.and(module.file().footprint().shared()))
                 .orElse(line);
@@ -162,17 +159,8 @@ public record SysctlResource(String path, @Nullable String value, String file) i
         Parts parts = new Parts(facts, force);
         module().ifPresent(module -> module.loadNow(parts, facts));
         parts.add("", setting(facts, force));
-        Fact<?, FileState> old = FilesSource.attributes(oldFile());
-        if (!file.equals(oldFile()) && facts.has(old) && facts.get(old).type() == FileState.Type.FILE) {
-            parts.add(oldFile(), FileResource.absent(oldFile()));
-        }
         module().ifPresent(module -> module.loadAtBoot(parts, facts));
         return parts.plan();
-    }
-
-    /** The file that suil 0.1 wrote for this setting. If it stayed, the next boot could set the old value. */
-    private String oldFile() {
-        return "/etc/sysctl.d/99-zz-suil-" + path.replace('/', '.') + ".conf";
     }
 
     private Work setting(Facts facts, boolean force) {

@@ -3,6 +3,7 @@ package dev.suil.internal.state.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.suil.internal.state.stored.StateFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashSet;
@@ -77,6 +78,6 @@ final class HostMemoryTest {
     }
 
     private static HostMemory parse(String json) throws IOException {
-        return HostMemory.parse(json.getBytes(StandardCharsets.UTF_8));
+        return StateFile.read(json.getBytes(StandardCharsets.UTF_8));
     }
 }

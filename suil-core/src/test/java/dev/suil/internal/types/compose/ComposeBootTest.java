@@ -2,21 +2,11 @@ package dev.suil.internal.types.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.internal.released.stored.StoredDigests;
-import dev.suil.internal.support.text.Bundled;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 final class ComposeBootTest {
     private final ComposeProject project = new ComposeProject("shop", "/opt/shop", "");
-
-    @Test
-    void scriptInTheUsualFolderIsTheReleasedOne() {
-        String released = StoredDigests.covered(
-                project.controlFunctions() + Bundled.script(ComposeBoot.class, "compose-control.sh"));
-
-        assertThat(script(project.control())).isEqualTo(released);
-    }
 
     @Test
     void scriptInAnotherFolderNeedsNoEnvironment() {

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The checkout from which a run starts. All nodes of the run share it, so Git is asked each question once. A revision is
- * {@code COMMIT:CONTENT}, or {@code COMMIT:CONTENT::CHECKOUT} if there were uncommitted changes. Releases stored those
- * without the content, and 0.2.0 a commit alone. A mark is {@code REVISION#N}: the history had that content for the Nth time.
+ * {@code COMMIT:CONTENT}, or {@code COMMIT:CONTENT::CHECKOUT} if there were uncommitted changes. The content
+ * is missing if it is not known. A mark is {@code REVISION#N}: the history had that content for the Nth time.
  * That tells a revert from the state that it restores. A host also stores {@link Patches} after the content and a colon.
  */
 public final class GitCheckout implements Revisions {

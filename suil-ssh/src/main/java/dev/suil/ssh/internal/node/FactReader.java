@@ -4,7 +4,7 @@ import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.FactBatch;
 import dev.suil.internal.host.LinuxTools;
 import dev.suil.internal.host.Section;
-import dev.suil.internal.state.memory.Probe;
+import dev.suil.internal.state.stored.Probe;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.resource.Fact;

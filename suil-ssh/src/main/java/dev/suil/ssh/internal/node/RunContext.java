@@ -2,7 +2,7 @@ package dev.suil.ssh.internal.node;
 
 import dev.suil.Directory;
 import dev.suil.internal.module.declare.Declarer;
-import dev.suil.internal.state.memory.Probe;
+import dev.suil.internal.state.stored.Probe;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Operation;
 import dev.suil.ssh.NoticeCode;

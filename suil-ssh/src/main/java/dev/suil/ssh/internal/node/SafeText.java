@@ -44,7 +44,7 @@ public final class SafeText {
     private final List<Revealer> revealers;
     private final @Nullable String sudoPassword;
     private volatile Map<String, String> replacements;
-    
+
     private int known = -1;
     private Redactor redactor = Redactor.none();
 
@@ -53,10 +53,7 @@ public final class SafeText {
         this(revealers, sudoPassword, Map.of());
     }
 
-    private SafeText(
-            List<Revealer> revealers,
-            @Nullable String sudoPassword,
-            Map<String, String> replacements) {
+    private SafeText(List<Revealer> revealers, @Nullable String sudoPassword, Map<String, String> replacements) {
         this.revealers = List.copyOf(revealers);
         this.sudoPassword = sudoPassword;
         this.replacements = replacements;
@@ -90,7 +87,7 @@ public final class SafeText {
     private String replaced(String text) {
         String safe = text;
         for (Map.Entry<String, String> one : replacements.entrySet()) {
-            safe =  PlainSecretMask.outsidePaths(safe, one.getKey(), one.getValue());
+            safe = PlainSecretMask.outsidePaths(safe, one.getKey(), one.getValue());
         }
         return safe;
     }

@@ -1,15 +1,10 @@
 package dev.suil.ssh.internal.record;
 
-import dev.suil.ssh.internal.stored.RecordFile;
 import dev.suil.SuilException;
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import dev.suil.internal.support.problem.StoredFormat;
+import dev.suil.ssh.internal.stored.RecordFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 public final class LastLookups {
 
     private final List<Path> newestFirst;
-    
 
     public LastLookups(Path workspace) {
         newestFirst = RunFolders.newestFirst(workspace);
@@ -37,15 +31,16 @@ public final class LastLookups {
             Path file = run.resolve(node).resolve("record.json");
             if (Files.isRegularFile(file)) {
                 try {
-@Nullable Map<String, Set<String>> lookups = RecordFile.summary(file).lookups();
-if (lookups != null) {
+                    @Nullable
+                    Map<String, Set<String>> lookups = RecordFile.summary(file).lookups();
+                    if (lookups != null) {
                         return lookups;
                     }
                 } catch (IOException e) {
                     // An earlier record may be readable.
-} catch (SuilException newerFormat) {
-break; // the same check runs again with the state on the host
-}
+                } catch (SuilException newerFormat) {
+                    break; // the same check runs again with the state on the host
+                }
             }
         }
         return Map.of();

@@ -1,15 +1,16 @@
 package dev.suil.ssh.internal.record;
 
-import java.nio.file.Files;
-import java.util.HashSet;
 import dev.suil.internal.state.memory.HostMemory;
-import java.io.IOException;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.nio.file.Path;
 import dev.suil.ssh.internal.stored.RecordFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Replaces the missing or damaged state of a host with what the local run records say. Without it, a diff could show a
  * secret that an earlier apply wrote.

@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.record;
 
-import dev.suil.ssh.internal.stored.RecordFile;
 import dev.suil.Shard;
 import dev.suil.data.Mapping;
 import dev.suil.internal.json.JsonOutput;
@@ -11,6 +10,7 @@ import dev.suil.internal.workspace.FileTrees;
 import dev.suil.internal.yaml.YamlWriter;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.RunRecord;
+import dev.suil.ssh.internal.stored.RecordFile;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

@@ -1,12 +1,10 @@
 package dev.suil.ssh.internal.record;
 
-import dev.suil.ssh.internal.stored.RecordFile;
-import dev.suil.SuilException;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.suil.SuilException;
 import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.internal.workspace.FileTrees;
-import dev.suil.ssh.NodeRecord;
+import dev.suil.ssh.internal.stored.RecordFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.suil.ssh.internal.remote;
 import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.Machine;
 import dev.suil.internal.host.Section;
-import dev.suil.internal.state.memory.Probe;
+import dev.suil.internal.state.stored.Probe;
 import dev.suil.internal.statefolder.StateFolder;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.HandlerRef;

@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.report;
 
-import dev.suil.ssh.internal.stored.PlainSteps;
 import dev.suil.diff.Difference;
 import dev.suil.diff.WorkspaceDiff;
 import dev.suil.internal.check.diff.DiffStep;
@@ -16,6 +15,7 @@ import dev.suil.plan.StepInfo;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.ssh.internal.report.ChangeReport.Block;
+import dev.suil.ssh.internal.stored.PlainSteps;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.report;
 
-import dev.suil.ssh.internal.stored.PlanFile;
 import dev.suil.internal.json.RunJson;
 import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.support.problem.TerminalSanitizer;
@@ -8,8 +7,9 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.SavedPlan;
-import dev.suil.ssh.internal.stored.PlannedNodes;
 import dev.suil.ssh.internal.run.PlannedRun;
+import dev.suil.ssh.internal.stored.PlanFile;
+import dev.suil.ssh.internal.stored.PlannedNodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +39,7 @@ public final class PlanReport {
 
     private static List<String> facts(SavedPlan plan, Layout layout) {
         List<String> facts = new ArrayList<>();
-PlanFile.otherVersion(plan).ifPresent(why -> facts.add(Messages.text("PlanReport.otherVersion", why)));
+        PlanFile.otherVersion(plan).ifPresent(why -> facts.add(Messages.text("PlanReport.otherVersion", why)));
         if (plan.commit() != null) {
             facts.add(
                     plan.dirty()

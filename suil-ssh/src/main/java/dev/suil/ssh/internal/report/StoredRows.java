@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.report;
 
-import dev.suil.ssh.internal.stored.PlainSteps;
 import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.PlanRow;
@@ -11,7 +10,7 @@ import dev.suil.internal.step.StepSummary;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunEvent.ShownChange;
-import dev.suil.ssh.internal.text.ChangeMask;
+import dev.suil.ssh.internal.stored.PlainSteps;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -67,7 +66,14 @@ final class StoredRows {
                 : Collections.nCopies(values.size(), ChangeSummary.PLAIN);
         List<ChangeRow> rows = new ArrayList<>();
         for (ShownChange one : values) {
-            rows.add(new ChangeRow(one.what(), one.from(), one.to(), one.diff(), one.secret(), one.preview(), null,
+            rows.add(new ChangeRow(
+                    one.what(),
+                    one.from(),
+                    one.to(),
+                    one.diff(),
+                    one.secret(),
+                    one.preview(),
+                    null,
                     StepChange.Aspect.OTHER,
                     summaries.get(rows.size())));
         }

@@ -3,7 +3,7 @@ package dev.suil.ssh.internal.run;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.OsFacts;
-import dev.suil.internal.state.memory.Probe;
+import dev.suil.internal.state.stored.Probe;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.RunEvent.Step;
 import dev.suil.ssh.RunResult.FailureCode;

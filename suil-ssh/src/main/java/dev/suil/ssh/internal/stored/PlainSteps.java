@@ -1,27 +1,27 @@
 package dev.suil.ssh.internal.stored;
 
-import java.util.ArrayList;
+import dev.suil.diff.Difference;
+import dev.suil.internal.check.diff.DiffStep;
+import dev.suil.internal.plan.StepSummaries;
 import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.step.ChangeSummary;
-import java.util.Collections;
-import dev.suil.internal.check.diff.DiffStep;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import dev.suil.ssh.NodeRecord;
-import org.jspecify.annotations.Nullable;
 import dev.suil.internal.step.PlanSummary;
-import dev.suil.ssh.PlannedLeftover;
-import dev.suil.ssh.PlannedNode;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepRole;
-import dev.suil.internal.plan.StepSummaries;
 import dev.suil.internal.step.StepSummary;
-import java.util.stream.Stream;
-import dev.suil.diff.Difference;
 import dev.suil.plan.StepInfo.Certainty;
 import dev.suil.plan.StepInfo.Kind;
 import dev.suil.plan.StepInfo.Outcome;
+import dev.suil.ssh.NodeRecord;
+import dev.suil.ssh.PlannedLeftover;
+import dev.suil.ssh.PlannedNode;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes steps for a plan, a record or a diff that has only its changes and risks. Such a step has no access rows, because
@@ -56,7 +56,8 @@ public final class PlainSteps {
                         StepSummaries.shown(one.module()), one.resource().substring(HANDLER.length())))
                 .distinct();
         Map<String, String> outcomes = new HashMap<>();
-        node.operations().forEach(one -> outcomes.merge(one.resource(), one.outcome(), (a, b) -> a.equals("done") ? b : a));
+        node.operations()
+                .forEach(one -> outcomes.merge(one.resource(), one.outcome(), (a, b) -> a.equals("done") ? b : a));
         return summary(
                 Stream.concat(resources, handlers)
                         .map(step -> step.with(outcome(node, step, outcomes.get(step.resource()))))
@@ -130,8 +131,9 @@ public final class PlainSteps {
 
     /** A risk that belongs to no module has a label in brackets. */
     private static PlanSummary summary(List<StepSummary> steps, List<String> risks) {
-        List<String> shown =
-                risks.stream().map(risk -> risk.replaceFirst("^\\(\\w+\\): ", "")).toList();
+        List<String> shown = risks.stream()
+                .map(risk -> risk.replaceFirst("^\\(\\w+\\): ", ""))
+                .toList();
         return new PlanSummary(steps, shown, List.of(), null, null, null, null);
     }
 }

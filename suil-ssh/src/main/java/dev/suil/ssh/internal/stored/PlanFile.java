@@ -1,19 +1,20 @@
 package dev.suil.ssh.internal.stored;
 
+import dev.suil.internal.json.RunJson;
+import dev.suil.internal.step.PlanSummary;
+import dev.suil.internal.support.problem.StoredFormat;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.ssh.PlannedNode;
+import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.internal.text.ChangeMask;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.suil.internal.support.text.Messages;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Optional;
-import dev.suil.internal.step.PlanSummary;
-import dev.suil.ssh.PlannedNode;
-import dev.suil.internal.json.RunJson;
-import dev.suil.ssh.SavedPlan;
-import dev.suil.internal.support.problem.StoredFormat;
+import org.jspecify.annotations.Nullable;
+
 /** Reads a saved plan. One that another version saved can be shown, but not applied. */
 public final class PlanFile {
 
@@ -33,9 +34,8 @@ public final class PlanFile {
         } else if (!"now".equals(plan.handlers()) && !"later".equals(plan.handlers())) {
             throw new IOException(Messages.text("PlanFile.invalidHandlers"));
         }
-        List<PlannedNode> nodes = format.isOlder()
-                ? plan.nodes().stream().map(PlanFile::masked).toList()
-                : plan.nodes();
+        List<PlannedNode> nodes =
+                format.isOlder() ? plan.nodes().stream().map(PlanFile::masked).toList() : plan.nodes();
         Map<String, PlanSummary> steps = new LinkedHashMap<>(steps(json));
         nodes.forEach(node -> steps.computeIfAbsent(node.name(), any -> PlainSteps.of(node)));
         return new SavedPlan(

@@ -1,20 +1,21 @@
 package dev.suil.ssh.internal.stored;
 
-import dev.suil.ssh.internal.text.ChangeMask;
-import java.nio.file.Files;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.io.IOException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import java.util.Map;
-import dev.suil.ssh.NodeRecord;
-import org.jspecify.annotations.Nullable;
-import java.nio.file.Path;
 import dev.suil.internal.step.PlanSummary;
-import dev.suil.ssh.RunRecord;
-import java.util.Set;
 import dev.suil.internal.support.problem.StoredFormat;
+import dev.suil.ssh.NodeRecord;
+import dev.suil.ssh.RunRecord;
+import dev.suil.ssh.internal.text.ChangeMask;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Reads the records of a run: {@code run.json}, and the {@code record.json} of each node. Each method throws a
  * {@link dev.suil.SuilException} if the file has a newer format, and an {@link IOException} if it is damaged.

@@ -1,9 +1,10 @@
 package dev.suil.ssh.internal.stored;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import java.io.IOException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.suil.internal.support.problem.StoredFormat;
+import java.io.IOException;
+
 /** Binds stored JSON to Java records. An apply only writes them, so it loads neither this class nor Jackson databind. */
 public final class StoredJson {
 

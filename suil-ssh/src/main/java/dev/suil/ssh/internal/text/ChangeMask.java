@@ -1,9 +1,7 @@
 package dev.suil.ssh.internal.text;
 
 import dev.suil.internal.secret.PlainSecretMask;
-import dev.suil.internal.secret.Redactor;
 import dev.suil.ssh.RunEvent.ShownChange;
-import java.util.function.UnaryOperator;
 
 /** Puts the {@link PlainSecretMask} over the values of a change. */
 public final class ChangeMask {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.suil.internal.state.memory.HostMemory;
-import dev.suil.internal.state.memory.Probe;
+import dev.suil.internal.state.stored.Probe;
 import dev.suil.testing.Tier;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -63,8 +63,7 @@ final class PlanMarkdownTest {
     }
 
     private static String markdown(List<PlannedNode> nodes) {
-        SavedPlan plan = new SavedPlan(
-                RunJson.of(Run.all()), null, false, List.of(), false, "now", nodes);
+        SavedPlan plan = new SavedPlan(RunJson.of(Run.all()), null, false, List.of(), false, "now", nodes);
         String text = ReportMarkdown.of(PlanReport.of(plan, Layout.of(null, 80, Diffs.FULL, false)));
         assertThat(text.getBytes(StandardCharsets.UTF_8).length).isLessThan(60_000);
         return text;

@@ -1,10 +1,9 @@
 package dev.suil.ssh.internal.run;
 
-import dev.suil.CancelledException;
-import dev.suil.internal.support.problem.StoredFormat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.suil.CancelledException;
 import dev.suil.Directory;
 import dev.suil.PhaseCommand;
 import dev.suil.PhaseRule;
@@ -12,8 +11,8 @@ import dev.suil.Run;
 import dev.suil.Shard;
 import dev.suil.SuilException;
 import dev.suil.data.Origin;
+import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.ssh.NoticeCode;
-import dev.suil.ssh.internal.run.PlanRecorder;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunResult;

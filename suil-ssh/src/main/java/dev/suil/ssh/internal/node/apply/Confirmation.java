@@ -2,7 +2,7 @@ package dev.suil.ssh.internal.node.apply;
 
 import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.Section;
-import dev.suil.internal.state.memory.Probe;
+import dev.suil.internal.state.stored.Probe;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;

@@ -4,7 +4,7 @@ import dev.suil.Node;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.plan.Remarks;
-import dev.suil.internal.state.memory.Probe;
+import dev.suil.internal.state.stored.Probe;
 import dev.suil.resource.Facts;
 import dev.suil.resource.NodeContext;
 import dev.suil.ssh.TransportException;

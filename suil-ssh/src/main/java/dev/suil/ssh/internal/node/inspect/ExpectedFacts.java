@@ -29,7 +29,7 @@ final class ExpectedFacts {
         this.context = context;
         this.prepared = prepared;
         this.declarer = context.declarer().with(prepared.build()::built).withLateFacts(Facts.none());
-}
+    }
 
     Declarer declarer() {
         return declarer;

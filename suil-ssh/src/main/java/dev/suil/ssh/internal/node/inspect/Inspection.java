@@ -3,7 +3,7 @@ package dev.suil.ssh.internal.node.inspect;
 import dev.suil.Node;
 import dev.suil.internal.plan.node.DeclaredNode;
 import dev.suil.internal.plan.node.PlanScope;
-import dev.suil.internal.state.memory.Probe;
+import dev.suil.internal.state.stored.Probe;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.internal.node.PreparedBuild;
 import java.util.Set;

@@ -12,7 +12,7 @@ import dev.suil.internal.plan.node.Narrowed;
 import dev.suil.internal.plan.node.PlanScope;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.secret.Revealer;
-import dev.suil.internal.state.memory.Probe;
+import dev.suil.internal.state.stored.Probe;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.resource.Facts;
@@ -116,7 +116,7 @@ public final class Inspector {
     /** Reports what the user must know of the probe, and fills in a missing state from the local records. */
     private Probe accepted(Node node, Probe read) throws NodeFailure {
         session.link().notice().ifPresent(text -> session.notice(NoticeCode.BOOTSTRAP_LOGIN, text));
-        Probe probe = read.format() == Probe.NO_STATE
+        Probe probe = read.source() == Probe.Source.NONE
                 ? read.withRecorded(RecordedMemory.of(context.source().state(), node.name()))
                 : read;
         if (probe.damage() != null) {

@@ -8,7 +8,7 @@ import dev.suil.internal.plan.node.DeclaredNode;
 import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.secret.SecretException;
 import dev.suil.internal.secret.Secrets;
-import dev.suil.internal.state.memory.Probe;
+import dev.suil.internal.state.stored.Probe;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.prepared.PreparedResource;
 import dev.suil.resource.Fact;

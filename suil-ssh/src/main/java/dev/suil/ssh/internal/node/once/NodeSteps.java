@@ -5,6 +5,7 @@ import dev.suil.internal.declared.Desired;
 import dev.suil.internal.state.memory.HostSteps;
 import dev.suil.internal.state.memory.HostSteps.Mark;
 import dev.suil.internal.state.memory.StepItem;
+import dev.suil.internal.state.stored.StepsFile;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.NoticeCode;
@@ -19,6 +20,7 @@ import dev.suil.ssh.internal.remote.ApplyChannel;
 import dev.suil.ssh.internal.remote.ApplyRefusedException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -59,9 +61,10 @@ public final class NodeSteps {
             throws NodeFailure, TransportException {
         items = StepItem.of(node, desired);
         if (!items.isEmpty() && saved == null) {
-            steps = factReader.facts(Set.of(HostSteps.FACT)).get(HostSteps.FACT);
+            steps = factReader.facts(Set.of(StepsFile.FACT)).get(StepsFile.FACT);
             saved = steps;
         }
+        steps = steps.adopted(items, EnumSet.allOf(Mark.class));
         Set<ResourceId> elsewhere = new HashSet<>();
         for (StepItem item : items) {
             String name = item.key() + item.version();

@@ -5,8 +5,9 @@ import dev.suil.Node;
 import dev.suil.SuilException;
 import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.state.memory.HostSteps;
-import dev.suil.internal.state.memory.Probe;
 import dev.suil.internal.state.memory.StepItem;
+import dev.suil.internal.state.stored.Probe;
+import dev.suil.internal.state.stored.StepsFile;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.NodeContext;
 import dev.suil.ssh.NoticeCode;
@@ -125,15 +126,15 @@ final class OncePeers {
         try (link) {
             link.open(context.links().deployment(listed));
             FactReader reader = new FactReader(link, context.settings().timeout());
-            Probe probe = reader.probe(FactReader.Prefetch.of(Set.of(HostSteps.FACT)));
+            Probe probe = reader.probe(FactReader.Prefetch.of(Set.of(StepsFile.FACT)));
             Node node = directory.probed(listed.name(), probe.os());
             Declarer declarer = hosts.declarer(node);
             NodeContext host = probe.context(node);
             NodeContext answered = host.with(reader.facts(declarer.probes(node, host)));
-            return new Peer(
-                    StepItem.of(node, declarer.declare(node, answered, null, false)),
-                    reader.facts(Set.of(HostSteps.FACT)).get(HostSteps.FACT),
-                    null);
+            List<StepItem> items = StepItem.of(node, declarer.declare(node, answered, null, false));
+            HostSteps steps = reader.facts(Set.of(StepsFile.FACT)).get(StepsFile.FACT);
+            // A carried mark does not show an edit of its item. Only the host that ran the item would apply that edit.
+            return new Peer(items, steps.adopted(items, Set.of(HostSteps.Mark.RAN)), null);
         } catch (NodeFailure | TransportException | SuilException e) {
             return new Peer(List.of(), HostSteps.NONE, reason(context, link, e));
         }
@@ -167,7 +168,7 @@ final class OncePeers {
             link.open(context.links().deployment(runner));
             FactReader reader = new FactReader(link, limit);
             while (true) {
-                HostSteps steps = reader.again(Set.of(HostSteps.FACT)).get(HostSteps.FACT);
+                HostSteps steps = reader.again(Set.of(StepsFile.FACT)).get(StepsFile.FACT);
                 boolean running = steps.has(HostSteps.Mark.STARTED, own);
                 Duration waited = Duration.ofNanos(System.nanoTime() - begin);
                 if (steps.isDone(own)) {

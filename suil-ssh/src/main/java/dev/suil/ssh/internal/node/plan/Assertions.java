@@ -4,7 +4,7 @@ import dev.suil.internal.plan.AffectedModules;
 import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.plan.Remarks.Verdict;
 import dev.suil.internal.plan.node.NodePlanner;
-import dev.suil.internal.released.stored.StoredDigests;
+import dev.suil.internal.state.memory.AssertionMarks;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.Titles;
@@ -31,12 +31,6 @@ public final class Assertions {
     /** How often an assertion is asked after an apply, with a second in between. */
     public static final int TRIES = 10;
 
-    /** In the host's state: a change was started, and its result has not been judged. */
-    private static final String UNJUDGED = "?";
-
-    /** Beside {@link #UNJUDGED}, before the digest of an obstacle that is older than that change. */
-    private static final String OLDER = "~";
-
     private final NodeSession session;
 
     /** What the host remembers of earlier applies. */
@@ -60,8 +54,10 @@ public final class Assertions {
 
     Assertions(NodeSession session, Inspection found, NodePlanner.Result result) {
         this.session = session;
-        this.known = found.probe().memory().asserts();
         this.before = Remarks.verdicts(result.desired(), result.facts());
+        this.known = AssertionMarks.adopted(
+                found.probe().memory().asserts(),
+                before.stream().map(Verdict::key).toList());
         this.planned = AffectedModules.of(found.node(), result.due());
         this.waiting = !session.context().settings().handlersLater()
                 ? Set.of()
@@ -92,11 +88,11 @@ public final class Assertions {
         Map<String, Set<String>> remembered = new HashMap<>(known);
         touched(before).filter(verdict -> planned.contains(verdict.module())).forEach(verdict -> {
             Set<String> caused = caused(verdict, Set.of());
-            Set<String> entry = new HashSet<>(Set.of(UNJUDGED));
+            Set<String> entry = new HashSet<>(Set.of(AssertionMarks.UNJUDGED));
             verdict.obstacles().stream()
                     .map(this::digest)
                     .filter(digest -> !caused.contains(digest))
-                    .forEach(digest -> entry.add(OLDER + digest));
+                    .forEach(digest -> entry.add(AssertionMarks.BEFORE + digest));
             remembered.put(verdict.key(), entry);
         });
         return new Judgement(remembered, null);
@@ -174,7 +170,7 @@ public final class Assertions {
         for (String obstacle : verdict.obstacles()) {
             String digest = digest(obstacle);
             if (last.contains(digest)
-                    || last.contains(UNJUDGED) && !last.contains(OLDER + digest)
+                    || last.contains(AssertionMarks.UNJUDGED) && !last.contains(AssertionMarks.BEFORE + digest)
                     || isChanged(verdict, affected)
                             && (isNew || !obstaclesBefore(verdict).contains(obstacle))) {
                 caused.add(digest);
@@ -184,7 +180,7 @@ public final class Assertions {
     }
 
     private String digest(String obstacle) {
-        return Bytes.of(session.safe().of(StoredDigests.covered(obstacle))).sha256();
+        return Bytes.of(session.safe().of(obstacle)).sha256();
     }
 
     private void warn(Verdict verdict) {

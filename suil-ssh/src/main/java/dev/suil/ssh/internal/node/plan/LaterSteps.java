@@ -4,7 +4,6 @@ import dev.suil.internal.declared.Desired;
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepSummary;
-import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
@@ -87,8 +86,7 @@ public final class LaterSteps {
                 steps,
                 session.reader().known(),
                 plan.found().probe().ledger());
-        PlanReporter.Reported reported =
-                new PlanReporter(context, shown).steps(session.name(), steps);
+        PlanReporter.Reported reported = new PlanReporter(context, shown).steps(session.name(), steps);
         journal.reported(reported.planned(), reported.summary().steps());
     }
 

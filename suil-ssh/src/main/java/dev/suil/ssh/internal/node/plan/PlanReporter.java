@@ -27,7 +27,6 @@ import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.RunEvent;
-import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.internal.node.RunContext;
 import dev.suil.ssh.internal.node.inspect.Inspection;
 import java.util.ArrayList;
@@ -35,9 +34,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -46,13 +42,13 @@ public final class PlanReporter {
 
     private final RunContext context;
     private final ShownChanges shown;
-    
+
     private final List<PlanRow> rows = new ArrayList<>();
     private final Map<ResourceId, Step> byId = new HashMap<>();
     private Handlers handlers = new Handlers(List.of());
 
     PlanReporter(RunContext context, ShownChanges shown) {
-this.context = context;
+        this.context = context;
         this.shown = shown;
     }
 
@@ -84,10 +80,10 @@ this.context = context;
                 plan.modules().stream().collect(Collectors.groupingBy(ModulePlan::module));
         List<String> risks = new ArrayList<>();
         for (RunEvent.RiskPlanned risk : general) {
-risks.add(risk.module() + ": " + risk.message());
-context.listener().on(risk);
-}
-risks.addAll(risks(node.name(), plan));
+            risks.add(risk.module() + ": " + risk.message());
+            context.listener().on(risk);
+        }
+        risks.addAll(risks(node.name(), plan));
         List<PlannedLeftover> leftovers =
                 plan.leftovers().stream().map(PlanReporter::shown).toList();
         leftovers.forEach(leftover -> context.listener().on(new RunEvent.LeftoverFound(node.name(), leftover)));
@@ -134,7 +130,6 @@ risks.addAll(risks(node.name(), plan));
                         result.leftovers().noted(found.probe().memory().secrets()),
                         null,
                         null,
-                        
                         PlannedFolders.of(result, found.probe().ledger()),
                         null)
                 .with(rows);
@@ -217,7 +212,7 @@ risks.addAll(risks(node.name(), plan));
                     module, resource.id().toString(), row.place(), step.recorded(), row.title()));
             rows.add(row);
             byId.put(resource.id(), Step.of(resource));
-            
+
             context.listener()
                     .on(new RunEvent.ResourcePlanned(
                             node,

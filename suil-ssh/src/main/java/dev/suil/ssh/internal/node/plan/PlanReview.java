@@ -3,10 +3,8 @@ package dev.suil.ssh.internal.node.plan;
 import dev.suil.Node;
 import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.plan.review.StepDigests;
-import dev.suil.internal.secret.Redactor;
-import dev.suil.internal.state.memory.Probe;
 import dev.suil.internal.state.prune.Removing;
-import dev.suil.internal.support.problem.StoredFormat;
+import dev.suil.internal.state.stored.Probe;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.service.UnitFiles;
 import dev.suil.plan.HandlerRef;
@@ -14,26 +12,17 @@ import dev.suil.resource.Resource;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunEvent;
-import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.node.RunContext;
-import dev.suil.ssh.internal.node.SafeText;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.BiPredicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Compares a node's planned changes with the reviewed plan. */
@@ -45,12 +34,12 @@ final class PlanReview {
     private final Node node;
     private final NodeSession session;
     private final List<RunEvent> reported = new ArrayList<>();
-    
-PlanReview(NodeSession session, Node node) {
+
+    PlanReview(NodeSession session, Node node) {
         this.session = session;
         this.context = session.context();
         this.node = node;
-        }
+    }
 
     /** The context for reporting the changes. It also collects them for {@link #check}. */
     RunContext context() {
@@ -78,7 +67,7 @@ PlanReview(NodeSession session, Node node) {
         }
         StepDigests digests = new StepDigests(node, context.declarer(), planned.desired(), planned.facts());
         announce(hasWork ? digests.of(planned.plan()) : Map.of());
-if (plan == null || fails) {
+        if (plan == null || fails) {
             return;
         } else if (!hasWork) {
             requireReached(plan, planned, digests);
@@ -98,7 +87,7 @@ if (plan == null || fails) {
         if (!differences.isEmpty()) {
             throw refusal(differences);
         }
-unfinished.ifPresent(
+        unfinished.ifPresent(
                 part -> session.notice(NoticeCode.RETRY, Messages.text("PlanReview.resumes", part.time())));
     }
 
@@ -111,7 +100,14 @@ unfinished.ifPresent(
 
     /** No plan binds the reloads of systemd: the host decides on them. */
     private static PlannedNode withoutReload(PlannedNode plan) {
-        return new PlannedNode(plan.name(), plan.phase(), plan.result(), plan.message(), plan.commands(), plan.resources(), plan.handlers().stream()
+        return new PlannedNode(
+                plan.name(),
+                plan.phase(),
+                plan.result(),
+                plan.message(),
+                plan.commands(),
+                plan.resources(),
+                plan.handlers().stream()
                         .filter(one -> !new HandlerRef(one.module(), one.handler()).equals(UnitFiles.RELOAD))
                         .toList(),
                 plan.risks());
@@ -119,7 +115,7 @@ unfinished.ifPresent(
 
     private static NodeFailure refusal(List<String> differences) {
         int more = differences.size() - SHOWN;
-        
+
         return new NodeFailure(
                 FailureCode.PLAN_DIFFERS,
                 Messages.text(
@@ -130,8 +126,7 @@ unfinished.ifPresent(
     }
 
     /** A host has nothing to do if it is as the plan wants it, but also if this checkout lacks the plan's changes. */
-    private void requireReached(
-            SavedPlan plan, NodePlanner.Result planned, StepDigests digests)
+    private void requireReached(SavedPlan plan, NodePlanner.Result planned, StepDigests digests)
             throws NodeFailure, TransportException {
         Map<String, Resource> declared = new HashMap<>();
         planned.desired()

@@ -2,7 +2,6 @@ package dev.suil.ssh.internal.node.plan;
 
 import dev.suil.SuilException;
 import dev.suil.internal.host.SimulatedHost;
-import dev.suil.internal.plan.FormerOrder;
 import dev.suil.internal.plan.HandlerOrder;
 import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.plan.pitfall.Outlook;
@@ -78,7 +77,8 @@ public final class Planning {
                                 planned.plan(),
                                 planned.due(),
                                 planned.facts(),
-                                found.probe().ledger())).report(found, planned, consent.risks(), !work.isEmpty(), afterPending);
+                                found.probe().ledger()))
+                .report(found, planned, consent.risks(), !work.isEmpty(), afterPending);
         Assertions assertions = new Assertions(session, found, planned);
         Assertions.Judgement judged;
         try {

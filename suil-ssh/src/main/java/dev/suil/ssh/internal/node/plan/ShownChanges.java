@@ -43,7 +43,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -79,11 +78,11 @@ final class ShownChanges {
             Facts facts,
             Ledger ledger) {
         this.safe = safe;
-        
+
         this.files = new Disclosures(facts, ledger);
-        this.hadSecret =  OldSecrets.withNeighbours(hadSecret, desired, plan, facts);
+        this.hadSecret = OldSecrets.withNeighbours(hadSecret, desired, plan, facts);
         this.due = due.resources().stream().map(PlannedResource::id).collect(Collectors.toSet());
-        
+
         this.allDiffs = context.settings().allDiffs() || context.settings().plan() != null;
     }
 
@@ -94,7 +93,7 @@ final class ShownChanges {
         StepSummary summary = StepSummaries.of(module, step);
         List<ChangeRow> rows = new ArrayList<>();
         List<ShownChange> recorded = new ArrayList<>();
-        
+
         for (StepChange planned : files.changes(resource)) {
             if (planned.disclosure() == Disclosure.PRIVATE_PART) {
                 safe.hideInFailures(files.privateContents(resource));
@@ -108,7 +107,6 @@ final class ShownChanges {
             spent.merge(item, diff == null ? 0L : diff.length(), Long::sum);
             rows.add(one);
             recorded.add(new ShownChange(one.what(), one.from(), one.to(), diff, one.secret()));
-            
         }
         List<ShownChange> reported = rows.stream()
                 .map(one -> new ShownChange(one.what(), one.from(), one.to(), one.diff(), one.secret(), one.preview()))
@@ -122,7 +120,8 @@ final class ShownChanges {
         return new Forms(row, reported, reported.equals(recorded) ? reported : List.copyOf(recorded));
     }
 
-    private static ChangeRow row(ShownChange whole, Disclosure disclosure, StepChange.Aspect aspect, ChangeSummary summary) {
+    private static ChangeRow row(
+            ShownChange whole, Disclosure disclosure, StepChange.Aspect aspect, ChangeSummary summary) {
         String diff = whole.diff();
         String preview = whole.preview();
         boolean foreign = disclosure == Disclosure.PRIVATE_FOREIGN;
@@ -172,7 +171,7 @@ final class ShownChanges {
 
     /** Redacts at once. The record may truncate the diff in the middle of a secret, which redaction would then miss. */
     private String diff(ContentChange content) {
-        if (content instanceof TextChange edit ) {
+        if (content instanceof TextChange edit) {
             return PlainSecretMask.ofDiff(
                     safe.of(ContentDiff.of(edit).toString()), edit.contains(PlainSecretMask.PRIVATE_KEY));
         }

@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.node.plan;
 
-import dev.suil.resource.Resource;
 import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.plan.node.NodePlanner;
@@ -23,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -76,11 +74,7 @@ public final class UnfinishedPlan {
      * @param plan the plan that {@code now} shows
      * @param expressions the digests that its steps had if they waited for a fact. Only these bind such a step
      */
-    PlannedNode rest(
-            PlannedNode reviewed,
-            PlannedNode now,
-            NodePlanner.Result plan,
-            Map<String, String> expressions) {
+    PlannedNode rest(PlannedNode reviewed, PlannedNode now, NodePlanner.Result plan, Map<String, String> expressions) {
         Set<@Nullable String> saved = new HashSet<>();
         reviewed.resources().forEach(step -> saved.add(step.digest()));
         reviewed.handlers().forEach(handler -> saved.add(handler.digest()));
@@ -106,7 +100,14 @@ public final class UnfinishedPlan {
                     !plain || affected.contains(step.resource()) || StepDigest.isOfExpression(step.digest())
                             ? current
                             : step;
-            steps.add(new PlannedNode.Resource(step.module(), step.resource(), step.place(), shown.changes(), step.operations(), current.undecided(), step.digest()));
+            steps.add(new PlannedNode.Resource(
+                    step.module(),
+                    step.resource(),
+                    step.place(),
+                    shown.changes(),
+                    step.operations(),
+                    current.undecided(),
+                    step.digest()));
         }
         for (int i = 0; i < now.resources().size(); i++) {
             PlannedNode.Resource step = now.resources().get(i);

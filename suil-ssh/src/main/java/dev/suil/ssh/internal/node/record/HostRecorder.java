@@ -12,16 +12,16 @@ import dev.suil.internal.plan.node.OldSecrets;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.lookup.NodeLookup;
 import dev.suil.internal.state.memory.HostMemory;
-import dev.suil.internal.state.memory.Probe;
 import dev.suil.internal.state.memory.ReceivedFacts;
+import dev.suil.internal.state.memory.UpgradeReview;
 import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.state.prune.Ledger;
 import dev.suil.internal.state.prune.LedgerEntry;
 import dev.suil.internal.state.prune.Leftovers;
 import dev.suil.internal.state.prune.RemovalOrder;
 import dev.suil.internal.state.prune.Removing;
+import dev.suil.internal.state.stored.Probe;
 import dev.suil.internal.state.undo.Undo;
-import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.RunHandlers;
 import dev.suil.internal.types.source.FolderContents;
@@ -75,7 +75,7 @@ public final class HostRecorder {
     /** What the host has stored. */
     private HostMemory memory;
 
-    /** Whether that must be written even if it is the same: it has an older format, or there is a journal to replace. */
+    /** Whether that must be written even if it is the same: it is missing or converted, or there is a journal to replace. */
     private boolean stale;
 
     public HostRecorder(NodeSession session, CheckedPlan plan) {
@@ -86,7 +86,7 @@ public final class HostRecorder {
         this.node = plan.found().node();
         this.ledger = probe.ledger();
         this.memory = probe.memory();
-        this.stale = probe.format() < StoredFormat.NUMBER || !probe.journal().isEmpty();
+        this.stale = probe.source() != Probe.Source.CURRENT || !probe.journal().isEmpty();
     }
 
     HostMemory memory() {
@@ -109,6 +109,7 @@ public final class HostRecorder {
         Ledger now = succeeded(result, new Journal());
         // This login also proves that the last apply did not lock suil out.
         boolean worthLogging = isOutdated(result, now)
+                || probe.source() == Probe.Source.CONVERTED
                 || !plan.work().forgotten().isEmpty()
                 || probe.unconfirmed()
                 || !probe.journal().isEmpty()
@@ -158,8 +159,9 @@ public final class HostRecorder {
                         lookups,
                         memory.after(),
                         plan.asserts(),
-                        Optional.of(withEndedAccess()),
-                        received(false)),
+                        withEndedAccess(),
+                        received(false),
+                        memory.review()),
                 channel);
     }
 
@@ -252,7 +254,8 @@ public final class HostRecorder {
         return !new HostMemory(now.digests(), now.resources(), now.secrets(), memory.lookups(), false)
                         .withAsserts(now.asserts())
                         .withReceived(now.received())
-                        .equals(memory.withoutLedger())
+                        .withReview(now.review())
+                        .equals(memory.withLedger(Ledger.EMPTY))
                 || !next.isSame(ledger);
     }
 
@@ -267,9 +270,7 @@ public final class HostRecorder {
     /** Replaces the host's state, and tells it which paths are no longer suil's. */
     static void store(HostMemory old, HostMemory fresh, Inspection found, ApplyChannel channel)
             throws TransportException, ApplyRefusedException {
-        List<String> paths = old.ledger()
-                .orElse(Ledger.EMPTY)
-                .released(fresh.ledger().orElse(Ledger.EMPTY), found.probe().context(found.node()));
+        List<String> paths = old.ledger().released(fresh.ledger(), found.probe().context(found.node()));
         if (!paths.isEmpty()) {
             channel.releaseOriginals(paths);
         }
@@ -315,7 +316,13 @@ public final class HostRecorder {
                         lookups(touched),
                         memory.after())
                 .withAsserts(applied.asserts())
-                .withReceived(received(true));
+                .withReceived(received(true))
+                .withReview(coversAllModules() ? UpgradeReview.NONE : memory.review());
+    }
+
+    private boolean coversAllModules() {
+        return node.modules().stream().allMatch(module -> context.declarer().isTouched(module.name()))
+                && context.directory().run().job() == null;
     }
 
     private static Set<String> withResolved(Set<String> secrets, List<Desired> desired, Facts facts) {

@@ -1,10 +1,12 @@
-package dev.suil.internal.state.memory;
+package dev.suil.internal.state.stored;
 
 import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.Machine;
 import dev.suil.internal.host.Section;
+import dev.suil.internal.state.memory.HostMemory;
+import dev.suil.internal.state.memory.StateSize;
 import dev.suil.internal.state.prune.HostJournal;
 import dev.suil.internal.state.prune.Ledger;
 import dev.suil.internal.state.prune.LedgerEntry;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * The basic information that every run reads from a node first.
  *
  * @param memory the state from earlier applies; {@link HostMemory#NONE} if it is missing or corrupt
- * @param format the format of that state; {@link #NO_STATE} if it is missing or corrupt
+ * @param source where that state comes from
  * @param damagedCopy the name under which an apply keeps that state if it is corrupt; otherwise null
  * @param unconfirmed whether the last apply is unconfirmed. If so, the host has undone it, or will do so unless another
  *     apply starts
@@ -37,13 +39,19 @@ import org.jspecify.annotations.Nullable;
 public record Probe(
         Machine machine,
         HostMemory memory,
-        long format,
+        Source source,
         @Nullable String damagedCopy,
         boolean unconfirmed,
         @Nullable String undone,
         String journal) {
 
-    public static final long NO_STATE = -1;
+    public enum Source {
+        /** The host has no state, or a corrupt one. */
+        NONE,
+        /** The host has an older format, which its next apply replaces. */
+        CONVERTED,
+        CURRENT
+    }
 
     /** The sections to read. {@link #parse} expects the answers in the same order. */
     public static List<Section> sections() {
@@ -68,25 +76,24 @@ public record Probe(
      *
      * @throws dev.suil.SuilException if it is newer than the one that suil writes
      */
-    public static long checkFormat(byte[] state) {
-        if (state.length == 0) {
-            return NO_STATE;
-        }
+    public static StoredFormat checkFormat(byte[] state) {
         StoredFormat stored = StoredFormat.of(state);
         stored.check(StateFolder.MEMORY);
-        return stored.format();
+        return stored;
     }
 
     /** Returns a copy with the state that the run records give. Only format 0 kept the list of resources there. */
     public Probe withRecorded(HostMemory recorded) {
-        return new Probe(
-                machine,
-                recorded,
-                recorded.resources().isEmpty() ? NO_STATE : 0,
-                damagedCopy,
-                unconfirmed,
-                undone,
-                journal);
+        return recorded.resources().isEmpty()
+                ? new Probe(machine, recorded, Source.NONE, damagedCopy, unconfirmed, undone, journal)
+                : new Probe(
+                        machine,
+                        StateFile.ofRecords(recorded),
+                        Source.CONVERTED,
+                        damagedCopy,
+                        unconfirmed,
+                        undone,
+                        journal);
     }
 
     /** Returns the section that checks whether the host has undone, or will undo, an unconfirmed apply. */
@@ -112,13 +119,13 @@ public record Probe(
      */
     public static Probe parse(List<Answer> answers) {
         byte[] state = answers.get(3).output().toArray();
-        long format = checkFormat(state);
+        Source source = checkFormat(state).isOlder() ? Source.CONVERTED : Source.CURRENT;
         Optional<HostMemory> memory = answers.get(3).status() == 0 ? memory(state) : Optional.empty();
         Answer last = answers.get(4);
         return new Probe(
                 Machine.parse(answers),
                 memory.orElse(HostMemory.NONE),
-                memory.isPresent() ? format : NO_STATE,
+                memory.isPresent() && state.length > 0 ? source : Source.NONE,
                 memory.isPresent()
                         ? null
                         : "state.json.damaged-"
@@ -130,7 +137,7 @@ public record Probe(
 
     private static Optional<HostMemory> memory(byte[] state) {
         try {
-            return Optional.of(state.length == 0 ? HostMemory.NONE : HostMemory.parse(state));
+            return Optional.of(state.length == 0 ? HostMemory.NONE : StateFile.read(state));
         } catch (IOException e) {
             return Optional.empty();
         }
@@ -143,8 +150,11 @@ public record Probe(
 
     /** What suil has applied to the host, including the last apply if that did not record its end. */
     public Ledger ledger() {
-        Ledger stored = memory.ledger().orElseGet(() -> Ledger.ofIds(memory.resources()));
-        return journal.isEmpty() ? stored : HostJournal.replay(stored, journal);
+        if (journal.isEmpty()) {
+            return memory.ledger();
+        }
+        Ledger replayed = HostJournal.replay(memory.ledger(), journal);
+        return source == Source.CURRENT ? replayed : OlderLedger.withoutUntracked(replayed);
     }
 
     /**

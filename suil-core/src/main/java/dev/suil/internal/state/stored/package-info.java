@@ -1,0 +1,8 @@
+/**
+ * Reads the files that suil keeps on a host, in every format. Each kind of file has one reader, which converts it, so all
+ * other code knows only the current format.
+ */
+@NullMarked
+package dev.suil.internal.state.stored;
+
+import org.jspecify.annotations.NullMarked;
