@@ -108,6 +108,15 @@ public interface LoadedModule {
     }
 
     /**
+     * Whether a template or an expression that is not Jinja can decide a resource.
+     *
+     * @param place where the resource is declared; null for any resource of the module
+     */
+    default boolean rendersWithoutJinja(@Nullable Origin place) {
+        return false;
+    }
+
+    /**
      * Warnings about the names that a condition tests with {@code is defined}, and that nothing defines.
      *
      * @param ofNodes the keys that the nodes have in its configuration

@@ -52,6 +52,19 @@ public record Texts(List<Text> parts, boolean list, Origin place, KeyPath path) 
         }
     }
 
+    public boolean hasPlaceholder() {
+        return parts.stream().anyMatch(Texts::hasPlaceholder);
+    }
+
+    private static boolean hasPlaceholder(Text text) {
+        if (text instanceof Text.Assignment one) {
+            return hasPlaceholder(one.value());
+        } else if (text instanceof Text.Assignments all) {
+            return hasPlaceholder(all.text());
+        }
+        return !(text instanceof Text.Literal || text instanceof Text.Encrypted);
+    }
+
     /** Renders the strings. If one is an expression whose value is a list, the items of that list replace it. */
     public Optional<Rendered> render(Variables variables, Problems problems) {
         List<String> texts = new ArrayList<>();

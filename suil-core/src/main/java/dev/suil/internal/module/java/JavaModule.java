@@ -31,6 +31,8 @@ import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Fact;
 import dev.suil.resource.NodeContext;
 import dev.suil.resource.ResourceType.BadResource;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,6 +41,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A module written in Java.
@@ -61,6 +64,16 @@ record JavaModule(
     @Override
     public String name() {
         return folder.name();
+    }
+
+    /** Its code can put the text of a template into any resource. */
+    @Override
+    public boolean rendersWithoutJinja(@Nullable Origin place) {
+        try {
+            return !templates.isJinja() && !folder.names("templates").isEmpty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Override

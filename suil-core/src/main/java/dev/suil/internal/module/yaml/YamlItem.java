@@ -25,6 +25,30 @@ sealed interface YamlItem {
 
     Common common();
 
+    /**
+     * Whether a template or an expression decides a resource of this item.
+     *
+     * @param place that of the item that declares the resource; null for any
+     * @param inherited whether one decides a group around this item
+     */
+    default boolean renders(@Nullable Origin place, boolean inherited) {
+        Common common = common();
+        boolean shared = inherited
+                || common.each() != null
+                || common.when() != null
+                || Stream.ofNullable(common.as()).anyMatch(Texts::hasPlaceholder);
+        if (this instanceof Group group) {
+            boolean all = shared || group.fields().values().stream().anyMatch(Texts::hasPlaceholder);
+            return group.items().stream().anyMatch(item -> item.renders(place, all));
+        }
+        Typed typed = (Typed) this;
+        return (place == null || place.equals(typed.place()))
+                && (shared
+                        || typed.fields().containsKey("template")
+                        || typed.names().hasPlaceholder()
+                        || typed.fields().values().stream().anyMatch(Texts::hasPlaceholder));
+    }
+
     /** The items, each followed by those inside it. */
     static Stream<YamlItem> all(List<YamlItem> items) {
         return items.stream()

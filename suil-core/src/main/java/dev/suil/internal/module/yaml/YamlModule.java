@@ -182,6 +182,11 @@ record YamlModule(
     }
 
     @Override
+    public boolean rendersWithoutJinja(@Nullable Origin place) {
+        return !isJinja() && yaml.items().stream().anyMatch(item -> item.renders(place, false));
+    }
+
+    @Override
     public List<Problem> unknownGuards(Set<String> ofNodes, Predicate<String> inData) {
         Set<String> known = definitions
                 .names(new Mapping(Entries.empty(), Origin.file("")))

@@ -1,9 +1,9 @@
 package dev.suil.ssh.internal.node.plan;
 
-import dev.suil.ssh.RunEvent;
 import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.plan.node.PlannedFolders;
+import dev.suil.internal.plan.node.UpgradeRisks;
 import dev.suil.internal.step.FolderNames;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.support.text.Message;
@@ -11,12 +11,12 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.folder.SyncChanges;
 import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.plan.NodePlan;
+import dev.suil.resource.ResourceId;
 import dev.suil.ssh.NoticeCode;
-import dev.suil.ssh.PlannedNode;
+import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.RunSettings;
-import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.internal.git.WorkspaceCommit;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeSession;
@@ -30,6 +30,8 @@ import java.util.stream.Stream;
 /** Decides what the removals and risks of a plan ask of the user: consent, a reviewed plan, or the fix of a likely mistake. */
 public record Consent(NodeSession session, Inspection found, NodePlanner.Result planned) {
 
+    private static final int SHOWN = 10;
+
     /** What the checkout lacks of the applies to the host; empty if it lacks nothing. */
     private Optional<Message> behind() {
         String latest = found.probe().ledger().latest().get(DeploymentReader.workspace(found.node()));
@@ -40,12 +42,23 @@ public record Consent(NodeSession session, Inspection found, NodePlanner.Result 
                 .or(planned.leftovers()::newerWork);
     }
 
-    /** The risks of applying this checkout. A saved plan is refused unless it showed them. */
+    /** The risks of applying this checkout with this suil. A saved plan is refused unless it showed them. */
     List<RunEvent.RiskPlanned> risks() {
-        return Stream.of(behind().stream().toList(), returning(), suspectChanges())
-                .flatMap(List::stream)
-                .map(risk -> new RunEvent.RiskPlanned(session.name(), "(checkout)", risk.toString()))
+        return Stream.concat(
+                        Stream.of(behind().stream().toList(), returning(), suspectChanges())
+                                .flatMap(List::stream)
+                                .map(risk -> risk("(checkout)", risk)),
+                        afterUpgrade().keySet().stream().map(risk -> risk("(upgrade)", risk)))
                 .toList();
+    }
+
+    /** @param label stands for the module */
+    private RunEvent.RiskPlanned risk(String label, Message risk) {
+        return new RunEvent.RiskPlanned(session.name(), label, risk.toString());
+    }
+
+    private Map<Message, List<ResourceId>> afterUpgrade() {
+        return UpgradeRisks.of(found.declared(), session.context().declarer(), planned.due());
     }
 
     private List<Message> suspectChanges() {
@@ -85,6 +98,20 @@ public record Consent(NodeSession session, Inspection found, NodePlanner.Result 
         List<Message> suspectChanges = suspectChanges();
         if (!suspectChanges.isEmpty()) {
             refuse(String.join("\n", suspectChanges), Messages.text("Consent.doubtedHint", session.name()));
+        }
+        List<String> upgraded = afterUpgrade().values().stream()
+                .flatMap(List::stream)
+                .map(ResourceId::toString)
+                .distinct()
+                .toList();
+        if (!upgraded.isEmpty()) {
+            int more = upgraded.size() - SHOWN;
+            refuse(
+                    Messages.text(
+                            "Consent.upgraded",
+                            String.join("\n  ", upgraded.subList(0, Math.min(SHOWN, upgraded.size()))),
+                            more > 0 ? "\n  " + Messages.text("Consent.more", more) : ""),
+                    Messages.text("Consent.upgradedHint", session.name()));
         }
         List<String> risks = Remarks.needingReview(planned.desired(), planned.due(), planned.facts());
         if (!risks.isEmpty()) {
