@@ -1,12 +1,12 @@
 package dev.suil.cli.command;
 
-import dev.suil.ssh.internal.stored.PlanFile;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.render.ReportFormat;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.SavedPlan;
+import dev.suil.ssh.internal.stored.PlanFile;
 import dev.suil.ssh.report.Report;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -106,9 +106,11 @@ final class PlanOptions {
             invocation.pageData(ReportOptions.text(
                     invocation, ReportOptions.format(invocation).orElse(ReportFormat.MARKDOWN), Report.of(plan)));
             invocation.out().flush();
-            invocation.err().println(PlanFile.otherVersion(plan)
- .map(why -> Messages.text("PlanOptions.otherVersion", why, OUT))
- .orElse(Messages.text("PlanOptions.previewOnly")));
+            invocation
+                    .err()
+                    .println(PlanFile.otherVersion(plan)
+                            .map(why -> Messages.text("PlanOptions.otherVersion", why, OUT))
+                            .orElse(Messages.text("PlanOptions.previewOnly")));
         }
         return ExitCode.OK;
     }

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.lang.module.ModuleDescriptor.Version;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.channels.FileChannel;
@@ -82,14 +81,21 @@ public record BuiltSuil(Path checkout, ClassLoader classes) {
         return HostNetwork.run(bash.directory(Path.of("..").toFile())).strip();
     }
 
-    Version version() throws IOException {
-        return Version.parse(Files.readString(checkout.resolve("pom.xml")).split("</?version>", 3)[1]);
-    }
-
     /** Runs a script in bash, with this side as {@code suil}. */
     public SuilCommand.Result shell(SuilCommand where, String script) throws IOException {
         return where.bash(
                 checkout.startsWith(BUILDS) ? checkout.resolve(JAR).toString() : SuilCommand.classPath(), script);
+    }
+
+    /** Starts a release in a process of its own, so that a test can kill it. */
+    Process start(SuilCommand where, String... arguments) throws IOException {
+        ProcessBuilder process =
+                where.process(arguments).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        process.command()
+                .replaceAll(word -> word.equals(SuilCommand.classPath())
+                        ? checkout.resolve(JAR).toString()
+                        : word);
+        return process.start();
     }
 
     /** Runs a command in the folder and with the environment of {@code where}. */

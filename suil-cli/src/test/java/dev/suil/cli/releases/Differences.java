@@ -149,12 +149,12 @@ public final class Differences {
         return written;
     }
 
-    /** Fails unless each difference is an intended one. */
+    /** Fails unless each difference has a step in the changelog. */
     public void assertNone(Object input) throws IOException {
         List<Found> unexplained = new ArrayList<>(found);
         String output = printed.toString();
         for (Intended entry : Intended.all()) {
-            if (entry.isBetween(old.version(), next.version())) {
+            if (entry.isInChangelog()) {
                 entry.accepted()
                         .forEach(accepted -> unexplained.removeIf(
                                 one -> accepted.excuses(one.text(), input + ": " + one.command(), output)));

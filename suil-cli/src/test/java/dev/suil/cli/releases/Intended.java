@@ -1,7 +1,6 @@
 package dev.suil.cli.releases;
 
 import java.io.IOException;
-import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,16 +11,14 @@ import java.util.regex.Pattern;
 /**
  * An entry of {@code intended.txt}, whose first lines explain the form.
  *
- * @param page in {@code docs}
- * @param words a part of that page's row about it
+ * @param words a part of its step in the changelog
  * @param lines its indented lines
  */
-record Intended(String page, String words, List<Line> lines) {
+record Intended(String words, List<Line> lines) {
 
     private static final Path FILE = Path.of("src/test/releases/intended.txt");
-    private static final Pattern HEAD = Pattern.compile("(\\S+[.]md): (.+)");
-    private static final Pattern LINE = Pattern.compile("  (wrong|right|accept|for|with):(?: (.*))?");
-    private static final Pattern FROM = Pattern.compile("(?m)^#+ Upgrading from ([\\d.]+)$");
+    private static final Pattern HEAD = Pattern.compile("changelog: (.+)");
+    private static final Pattern LINE = Pattern.compile("  (accept|for|with): (.*)");
 
     record Line(String key, String value) {}
 
@@ -46,22 +43,15 @@ record Intended(String page, String words, List<Line> lines) {
             Matcher head = HEAD.matcher(line);
             Matcher part = LINE.matcher(line);
             if (head.matches()) {
-                entries.add(new Intended(head.group(1), head.group(2), new ArrayList<>()));
+                entries.add(new Intended(head.group(1), new ArrayList<>()));
             } else if (part.matches() && !entries.isEmpty()) {
-                String value = part.group(2) == null ? "" : part.group(2);
-                entries.get(entries.size() - 1).lines().add(new Line(part.group(1), value));
+
+                entries.get(entries.size() - 1).lines().add(new Line(part.group(1), part.group(2)));
             } else if (!line.isBlank() && !line.strip().startsWith("#")) {
                 throw new IllegalArgumentException(FILE + " has a line of no known form: " + line);
             }
         }
         return entries;
-    }
-
-    List<String> values(String key) {
-        return lines.stream()
-                .filter(line -> line.key().equals(key))
-                .map(Line::value)
-                .toList();
     }
 
     List<Accepted> accepted() {
@@ -82,18 +72,9 @@ record Intended(String page, String words, List<Line> lines) {
         return accepted;
     }
 
-    /** Whether this change came after {@code old}, and {@code next} has it. */
-    boolean isBetween(Version old, Version next) throws IOException {
-        Matcher from = FROM.matcher(Files.readString(Path.of("../docs", page)));
-        if (!from.find()) {
-            throw new IllegalArgumentException(page + " has no heading 'Upgrading from VERSION'");
-        }
-        Version lastWithout = Version.parse(from.group(1));
-        return old.compareTo(lastWithout) <= 0 && next.compareTo(lastWithout) > 0;
-    }
-
-    @Override
-    public String toString() {
-        return page + ": " + words;
+    boolean isInChangelog() throws IOException {
+        return Files.readString(Path.of("../docs/CHANGELOG.md"))
+                .replaceAll("\\s+", " ")
+                .contains(words);
     }
 }

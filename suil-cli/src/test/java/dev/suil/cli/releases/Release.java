@@ -12,7 +12,8 @@ enum Release {
     FOURTH("fa5a5e6c"),
     FIFTH("06bd0724"),
     SIXTH("153c214c"),
-    SEVENTH("87e2f607");
+    SEVENTH("87e2f607"),
+    EIGHTH("a7dedb5e");
 
     private final String commit;
 

@@ -9,18 +9,17 @@ import dev.suil.cli.testing.SuilCommand;
 import dev.suil.internal.json.RecordJson;
 import dev.suil.ssh.PastRun;
 import dev.suil.ssh.PastRuns;
+import dev.suil.ssh.PlannedNode;
+import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.internal.record.FactsFolder;
 import dev.suil.testing.Tier;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,7 +97,7 @@ final class ReleasedFilesTest {
             site.edit("data/nodes/web.yaml", "password: .*", "password: none");
             site.edit("data/roles/web.yaml", ", greeting", "");
 
-            assertThat(site.apply("--confirm"))
+            assertThat(site.applyReviewed())
                     .doesNotContain("old-Secret-123")
                     .contains(
                             release.compareTo(Release.THIRD) >= 0
@@ -112,25 +111,53 @@ final class ReleasedFilesTest {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "FIRST")
-    void everyStoredKeyIsStillWritten(Release release) throws IOException {
+    @EnumSource(from = "SECOND")
+    void plansAreShownWithAllTheirSteps(Release release) throws IOException {
+        List<Path> plans;
+        try (Stream<Path> files = Files.walk(release.file(""))) {
+            plans = files.filter(file -> file.toString().matches(".*(plan|plans/\\w+)[.]json"))
+                    .toList();
+        }
+        assertThat(plans).hasSizeGreaterThan(3).allSatisfy(file -> {
+            SavedPlan plan = SavedPlan.read(Files.readAllBytes(file));
+            PlannedNode node = plan.nodes().get(0);
+            ByteArrayOutputStream again = new ByteArrayOutputStream();
+            plan.write(again);
+            SuilCommand.Result shown = SuilCommand.in(folder, folder)
+                    .run("apply", "--plan", file.toAbsolutePath().toString());
+
+            assertThat(plan.steps(node.name()).orElseThrow().steps())
+                    .hasSize(node.resources().size() + node.handlers().size());
+            assertThat(SavedPlan.read(again.toByteArray())).isEqualTo(plan);
+            assertThat(shown.exit()).as(shown.all()).isZero();
+            assertThat(shown.out()).contains(node.name(), "cannot be applied");
+            assertThat(shown.err()).contains("applies only its own plans").doesNotContain("--confirm");
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource(from = "SECOND")
+    void planIsNotApplied(Release release) throws IOException {
         try (UpgradedSite site = new UpgradedSite(release, folder)) {
             site.changeData();
-            site.apply("--dry-run --out ../plan.json");
-            site.apply("--confirm");
+            site.copy("plan.json", folder.resolve("plan.json"));
 
-            for (String name : List.of("plan.json", "host/var/lib/suil/state.json", "host/var/lib/suil/log")) {
-                assertThat(keys(folder.resolve(name))).as(name).containsAll(keys(release.file(name)));
-            }
-            for (String name : List.of("run.json", "web/record.json")) {
-                assertThat(keys(lastRun(site.workspace).resolve(name)))
-                        .as(name)
-                        .containsAll(keys(lastRun(release.file("workspace")).resolve(name)));
-            }
-            // The other facts depend on the machine that runs the test.
-            assertThat(new FactsFolder(site.workspace).host("web"))
-                    .containsKeys("hostname", "kernel", "cpus", "memory");
+            SuilCommand.Result refused = site.suil.line("suil apply --plan ../plan.json --confirm");
+
+            assertThat(refused.exit()).isNotZero();
+            assertThat(refused.all()).containsIgnoringWhitespaces("saved this plan", "--dry-run --out");
+            assertThat(site.node.execs()).isZero();
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void recordsAreShown(Release release) {
+        SuilCommand suil = SuilCommand.in(release.file("workspace").toAbsolutePath(), folder);
+        List<PastRun> runs = PastRuns.of(release.file("workspace")).list();
+
+        assertThat(suil.run("runs", "show", runs.get(0).name()).out()).contains("started-");
+        assertThat(suil.run("runs", "show", runs.get(1).name()).all()).contains("failed", "cp");
     }
 
     /** The values of a stored file, without those that state its format. */
@@ -142,14 +169,6 @@ final class ReleasedFilesTest {
 
     private static Path lastRun(Path workspace) {
         return PastRuns.of(workspace).list().get(0).folders().get(0);
-    }
-
-    /** The paths of all values, without list positions and without the facts that only some systems have. */
-    private static Set<String> keys(Path file) throws IOException {
-        return values(file).keySet().stream()
-                .map(path -> path.replaceAll("/\\d+", ""))
-                .filter(path -> !path.equals("/os/codename"))
-                .collect(Collectors.toSet());
     }
 
     private static Map<String, String> values(Path file) throws IOException {

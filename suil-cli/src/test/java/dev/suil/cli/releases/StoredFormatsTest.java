@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Stored files state their format, and suil leaves newer ones alone. */
@@ -52,19 +53,21 @@ final class StoredFormatsTest {
         }
     }
 
-    @Test
-    void convergedHostKeepsItsOlderState() throws IOException {
-        try (UpgradedSite site = new UpgradedSite(Release.SECOND, folder)) {
-            site.apply("--confirm");
+    @ParameterizedTest
+    @EnumSource
+    void hostWithNothingToDoIsConvertedOnce(Release release) throws IOException {
+        try (UpgradedSite site = new UpgradedSite(release, folder)) {
+            Files.delete(site.host.resolve("var/lib/suil/owed"));
+
+            assertThat(site.apply("--confirm")).contains("nothing to do");
+
             Path state = folder.resolve(STATE);
-            String older = Files.readString(state).replaceFirst("\"format\":\\d+,\"suil\":\"[^\"]*\",", "");
-            Files.writeString(state, older);
+            String converted = Files.readString(state);
+            assertThat(StoredFormat.of(Files.readAllBytes(state))).isEqualTo(StoredFormat.CURRENT);
             int execs = site.node.execs();
-
             site.apply("--confirm");
-
             assertThat(site.node.execs()).isEqualTo(execs + 1);
-            assertThat(state).content().isEqualTo(older).doesNotContain("\"format\"");
+            assertThat(state).content().isEqualTo(converted).doesNotContain("review");
         }
     }
 

@@ -90,6 +90,11 @@ final class UpgradedSite implements AutoCloseable {
         return run("apply --role web --scope workspace " + options);
     }
 
+    /** Saves a plan and applies it. Returns the output of both. */
+    String applyReviewed() {
+        return apply("--dry-run --out ../reviewed.json") + run("apply --plan ../reviewed.json --confirm");
+    }
+
     @Override
     public void close() throws IOException {
         node.close();

@@ -301,22 +301,18 @@ final class MovedDownloadsTest extends PruningHost {
     @Tag(Subject.RELEASES)
     @Tag(Tier.SUBJECT)
     @Needs(programs = {"git", "mvn"})
-    void hostAndPlanOfTheReleaseWithoutDigestsGetACopy() throws IOException {
+    void hostOfTheReleaseWithoutDigestsGetsACopy() throws IOException {
         resources(item("one", ""));
         released("87e2f607", "apply --all --confirm");
         assertThat(apply()).contains("nothing to do");
         Files.writeString(file, "rows");
         resources(item("two", ""));
         assertThat(dryRun()).contains("Risks", COPY);
-        released("87e2f607", "apply --all --dry-run --out plan.json");
 
-        suil(0, "apply --plan plan.json --confirm");
+        apply();
 
         assertThat(file).hasContent("two");
         assertThat(copies()).containsExactly("rows");
-        assertThat(released("87e2f607", "apply --all --confirm"))
-                .contains("nothing to do")
-                .doesNotContain("no effect");
     }
 
     @ParameterizedTest
@@ -332,7 +328,6 @@ final class MovedDownloadsTest extends PruningHost {
         assertThat(applied("two", "")).doesNotContain("Risks");
         assertThat(file).hasContent("two");
         assertThat(copies()).isEmpty();
-        assertThat(released(release, "apply --all --confirm")).contains("nothing to do");
     }
 
     private String released(String release, String arguments) {

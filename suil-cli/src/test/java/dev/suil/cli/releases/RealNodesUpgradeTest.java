@@ -1,0 +1,255 @@
+package dev.suil.cli.releases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.suil.cli.testing.ExampleSite;
+import dev.suil.cli.testing.RealNodes;
+import dev.suil.cli.testing.SuilCommand;
+import dev.suil.internal.support.problem.StoredFormat;
+import dev.suil.ssh.PastRun;
+import dev.suil.ssh.PastRuns;
+import dev.suil.testing.Needs;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The first release of each format, and the last release, build hosts. This version takes them over. */
+@Tag(Tier.SUBJECT)
+@Tag(Subject.RELEASES)
+@Needs(
+        hosts = {"web-01", "web-02"},
+        programs = {"git", "mvn"},
+        packages = "logrotate")
+final class RealNodesUpgradeTest {
+
+    private static final String FIRST = "web-01.example.com";
+    private static final String SECOND = "web-02.example.com";
+    private static final String MODULE = "modules/shop/module.yaml";
+    private static final String WORK =
+            "cd /srv; grep -s '' migrated seeded triggered leader; systemctl show -p MainPID shop; grep ^bob: /etc/shadow || :";
+    private static final String STATE =
+            "cd /var/lib/suil; find . /srv -type f ! -name 'lock*' -exec sha256sum {} + | sort";
+
+    private final RealNodes nodes = RealNodes.of(FIRST, SECOND);
+
+    @TempDir
+    private Path scratch;
+
+    private ExampleSite site;
+    private BuiltSuil old;
+    private Release release;
+
+    @ParameterizedTest
+    @EnumSource(names = {"FIRST", "SECOND", "THIRD", "EIGHTH"})
+    void hostsAreConvertedAndNothingRunsTwice(Release built) throws Exception {
+        start(built);
+        // The second host runs the once items. The first one would run them again if their marks were lost.
+        site.file(MODULE, shop("1", "{file: /srv/old, content: old}", has(Release.THIRD) ? "{user: bob}" : ""));
+        node(SECOND);
+        released("apply --all --confirm");
+        node(FIRST);
+        released("apply --all --confirm");
+        site.file(MODULE, shop("1", "{file: /srv/old, content: old}"));
+        released("apply --all --confirm" + (has(Release.THIRD) ? " --prune" : ""));
+        site.file(MODULE, shop("2", "{file: /srv/old, content: old}"));
+        if (has(Release.SECOND)) {
+            released("apply --all --dry-run --out plan.json");
+        }
+        released("apply --all --confirm --handlers later");
+        site.file(
+                MODULE,
+                shop(
+                        "2",
+                        "{file: /srv/half, content: half}",
+                        "{command: touch /srv/waits; flock /srv/gate true, creates: /srv/waits}"));
+        killApply();
+        site.file(MODULE, shop("2"));
+        List<String> before = both(WORK);
+        assertThat(before.get(0)).doesNotContain("migrated", "seeded", "leader");
+        assertThat(before.get(1).contains("migrated")).isEqualTo(has(Release.THIRD));
+        SuilCommand untouched = ExampleSite.copy(
+                        site.folder(), Files.createDirectory(scratch.resolve("old")), nodes.host(FIRST))
+                .node(nodes.host(FIRST), "server", "deploy")
+                .suil();
+        List<String> stored = both(STATE);
+
+        assertThat(suil("apply --all --dry-run")).contains("count", "/srv/old").doesNotContain("upgrade", "command");
+        assertThat(both(STATE)).isEqualTo(stored);
+        suil("apply --node " + FIRST + " --confirm");
+        suil("apply --all --confirm");
+
+        assertThat(both(WORK)).isEqualTo(before);
+        assertThat(both("cat /srv/handled")).containsOnly("1\n2");
+        assertThat(both("head -c 12 /var/lib/suil/state.json")).containsOnly("{\"format\":3,");
+        assertThat(both("cat /var/lib/suil/steps 2>/dev/null || :"))
+                .noneMatch(steps -> steps.matches("(?s).*(format 1|carried).*"));
+        assertThat(suil("apply --all --confirm")).contains("nothing to do");
+        recordsAndPlanAreShown();
+        lastReleaseRefuses(untouched);
+        pruningKnowsWhatSuilMade();
+        assertThat(both(WORK)).isEqualTo(before);
+
+        if (has(Release.THIRD)) {
+            site.file(MODULE, shop("2").replace("triggers: v1", "triggers: v2"));
+            suil("apply --all --confirm");
+            assertThat(String.join("\n", both("cat /srv/migrated 2>/dev/null || :"))
+                            .strip()
+                            .lines())
+                    .hasSize(2);
+        }
+    }
+
+    /** A host that only knows of the item cannot tell that it was edited. */
+    @Test
+    void editOfAOnceItemArrivesWhileAnotherHostIsNotConverted() {
+        start(Release.EIGHTH);
+        site.file(MODULE, "resources: [{file: /srv/leader, content: one, once: yes}]\n");
+        node(FIRST);
+        node(SECOND);
+        released("apply --all --confirm");
+        suil("apply --node " + FIRST + " --confirm");
+        site.file(MODULE, "resources: [{file: /srv/leader, content: two, once: yes}]\n");
+
+        suil("apply --all --confirm");
+
+        assertThat(both("cat /srv/leader 2>/dev/null || :")).containsExactly("two", "");
+    }
+
+    @Test
+    void changeOfAReadyModuleNeedsAReview() {
+        start(Release.EIGHTH);
+        site.file("data/common.yaml", "{edition: 2, lookups: workspace}\n")
+                .file("data/roles/server.yaml", "modules: [users]\nusers: {people: {ann: {}}}\n");
+        node(FIRST);
+        released("apply --all --confirm");
+        site.file("data/roles/server.yaml", "modules: [users]\nusers: {people: {ann: {}, eve: {}}}\n");
+
+        SuilCommand.Result refused = site.suil().line("suil apply --all --confirm");
+
+        assertThat(refused.exit()).as(refused.all()).isOne();
+        assertThat(refused.all()).contains("user eve");
+        assertThat(nodes.shell(FIRST, "getent passwd eve || :")).isEmpty();
+        assertThat(suil("apply --all --dry-run --out plan.json")).containsIgnoringWhitespaces("the ready module users");
+        suil("apply --plan plan.json --confirm");
+        assertThat(nodes.shell(FIRST, "getent passwd eve")).startsWith("eve:");
+    }
+
+    private void recordsAndPlanAreShown() {
+        List<PastRun> runs = PastRuns.of(site.folder()).list();
+        assertThat(runs).hasSizeGreaterThan(6).allSatisfy(run -> suil("runs show " + run.name()));
+        assertThat(suil("runs show " + runs.get(runs.size() - 1).name())).contains("/srv/old", "shop.service");
+        if (has(Release.SECOND)) {
+            assertThat(suil("apply --plan plan.json")).contains("/srv/shop.conf", "cannot be applied");
+            assertThat(suil("history --node " + SECOND)).contains("changed");
+        }
+    }
+
+    /** @param untouched a workspace that has no file of the new format */
+    private void lastReleaseRefuses(SuilCommand untouched) throws IOException {
+        Files.writeString(untouched.folder().resolve(MODULE), "resources: [{file: /srv/shop.conf, content: other}]\n");
+        String before = nodes.shell(FIRST, STATE);
+
+        SuilCommand.Result refused =
+                BuiltSuil.of(Release.last().commit()).run(untouched, "apply", "--all", "--confirm");
+
+        assertThat(refused.exit()).isNotZero();
+        assertThat(refused.all())
+                .containsIgnoringWhitespaces(
+                        "/var/lib/suil/state.json has format 3, written by suil " + StoredFormat.VERSION);
+        assertThat(nodes.shell(FIRST, STATE)).isEqualTo(before);
+    }
+
+    private void pruningKnowsWhatSuilMade() {
+        node(FIRST, "  workspace: ours");
+        node(SECOND, "  workspace: ours");
+        String pruned = suil("apply --all --confirm --prune");
+        if (has(Release.THIRD)) {
+            assertThat(both("ls /srv")).as(pruned).noneMatch(files -> files.contains("old"));
+        } else {
+            assertThat(pruned).containsIgnoringWhitespaces("/srv/old", "does not say who created it");
+        }
+        assertThat(nodes.shell(FIRST, "ls /srv").contains("half")).as(pruned).isEqualTo(!has(Release.EIGHTH));
+    }
+
+    /** Kills the release while the first host runs a command. */
+    private void killApply() throws IOException, InterruptedException {
+        nodes.shell(FIRST, "systemd-run --unit gate flock /srv/gate sleep infinity");
+        RealNodes.await(
+                "the gate",
+                () -> nodes.shell(FIRST, "flock -n /srv/gate true || echo shut").equals("shut"));
+        Process apply = old.start(site.suil(), "apply", "--node", FIRST, "--confirm", "--handlers", "later");
+        RealNodes.await("the command", () -> nodes.shell(FIRST, "ls /srv").contains("waits"));
+        apply.destroyForcibly().waitFor();
+        nodes.shell(FIRST, "systemctl stop gate");
+        RealNodes.await(
+                "the end of the session",
+                () -> nodes.shell(FIRST, "pgrep -c -f '^sshd: deploy' || :").equals("0"));
+    }
+
+    private String shop(String version, String... more) {
+        List<String> items = new ArrayList<>(List.of(
+                "{file: /etc/systemd/system/shop.service, content: \"[Service]\\nExecStart=/bin/sleep infinity\\n\", notify: restart shop}",
+                "{service: shop, running: yes}",
+                "{file: /srv/shop.conf, content: \"" + version + "\\n\", notify: count}"));
+        if (has(Release.SECOND)) {
+            items.add("{command: echo ran >>/srv/triggered, triggers: one}");
+        }
+        if (has(Release.THIRD)) {
+            items.add("{command: echo ran >>/srv/migrated, triggers: v1, once: yes, irreversible: yes}");
+            items.add("{file: /srv/leader, content: here, once: yes}");
+        }
+        if (has(Release.EIGHTH)) {
+            items.add(
+                    "{command: echo ran >>/srv/seeded, once: yes, unless: '{% include \"suil/wrote.sh\" %} test -e /srv/seeded'}");
+        }
+        Stream.of(more).filter(item -> !item.isEmpty()).forEach(items::add);
+        return "resources:\n  - " + String.join("\n  - ", items)
+                + "\nhandlers:\n  count: {command: cat /srv/shop.conf >>/srv/handled}\n";
+    }
+
+    private void start(Release built) {
+        release = built;
+        old = BuiltSuil.of(built.commit());
+        nodes.reset(FIRST, SECOND);
+        site = ExampleSite.copy(Path.of("src/test/resources/nodes/ready/empty"), scratch, nodes.host(FIRST))
+                .file("data/common.yaml", "{}\n")
+                .file("data/roles/server.yaml", "modules: [shop]\n");
+    }
+
+    private boolean has(Release since) {
+        return release.compareTo(since) >= 0;
+    }
+
+    private void node(String host) {
+        node(host, has(Release.THIRD) ? "  workspace: ours" : "");
+    }
+
+    private void node(String host, String more) {
+        site.node(nodes.host(host), "server", "deploy", more);
+    }
+
+    private void released(String arguments) {
+        SuilCommand.Result result = old.run(site.suil(), arguments.split(" ", -1));
+        assertThat(result.exit()).as(result.all()).isZero();
+    }
+
+    private String suil(String arguments) {
+        SuilCommand.Result result = site.suil().line("suil " + arguments);
+        assertThat(result.exit()).as(result.all()).isZero();
+        return result.all();
+    }
+
+    private List<String> both(String line) {
+        return List.of(nodes.shell(FIRST, line), nodes.shell(SECOND, line));
+    }
+}
