@@ -74,27 +74,27 @@ public record StepItem(
 
     /**
      * The conditions of a command say if it is done. Its variables, such as a new password, do not. Hosts store the digest
-     * of this list, so any change to it runs migrations again.
+     * of these lists, so any change to their content or their nesting runs migrations again.
      */
-    private static List<@Nullable Object> conditions(CommandResource command) {
+    private static Object conditions(CommandResource command) {
         CommandResource.When when = command.when();
         List<@Nullable Object> all = new ArrayList<>(Arrays.asList(
                 when.creates(), words(when.unless()), words(when.onlyIf()), when.triggers(), when.pattern()));
         if (when.removes() != null) {
             all.add(when.removes());
         }
-        return all;
+        return List.of(all);
     }
 
     /** The scripts that suil gives to modules do not count, so that they can be corrected. */
     private static @Nullable Object words(@Nullable Command command) {
         return command == null
                 ? null
-                : List.of(
+                : List.of(List.of(
                         command.words().stream()
                                 .map(ModuleContent::withoutIncludes)
                                 .toList(),
-                        command.shell());
+                        command.shell()));
     }
 
     boolean isCommand() {
