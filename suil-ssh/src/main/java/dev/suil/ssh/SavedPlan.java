@@ -161,6 +161,11 @@ public record SavedPlan(
         return Optional.ofNullable(PlannedNodes.steps(this).get(node));
     }
 
+    /** Whether this version of suil saved the plan. Any other plan can be shown, but not applied. */
+    public boolean fromThisVersion() {
+        return PlanFile.otherVersion(this).isEmpty();
+    }
+
     /** The run for which the plan was made. */
     public Run selected() {
         return RunJson.read(run).orElseThrow();

@@ -6,7 +6,6 @@ import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.render.ReportFormat;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.SavedPlan;
-import dev.suil.ssh.internal.stored.PlanFile;
 import dev.suil.ssh.report.Report;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -108,9 +107,10 @@ final class PlanOptions {
             invocation.out().flush();
             invocation
                     .err()
-                    .println(PlanFile.otherVersion(plan)
-                            .map(why -> Messages.text("PlanOptions.otherVersion", why, OUT))
-                            .orElse(Messages.text("PlanOptions.previewOnly")));
+                    .println(
+                            plan.fromThisVersion()
+                                    ? Messages.text("PlanOptions.previewOnly")
+                                    : Messages.text("PlanOptions.otherVersion", OUT));
         }
         return ExitCode.OK;
     }
