@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,27 +55,25 @@ final class RealNodesUpgradeTest {
     void hostsAreConvertedAndNothingRunsTwice(Release built) throws Exception {
         start(built);
         // The second host runs the once items. The first one would run them again if their marks were lost.
-        site.file(MODULE, shop("1", "{file: /srv/old, content: old}", has(Release.THIRD) ? "{user: bob}" : ""));
+        site.file(MODULE, shop());
+        data(1, "old", "bob");
         node(SECOND);
         released("apply --all --confirm");
         node(FIRST);
         released("apply --all --confirm");
-        site.file(MODULE, shop("1", "{file: /srv/old, content: old}"));
+        data(1, "old");
         released("apply --all --confirm" + (has(Release.THIRD) ? " --prune" : ""));
-        site.file(MODULE, shop("2", "{file: /srv/old, content: old}"));
+        data(2, "old");
         if (has(Release.SECOND)) {
             released("apply --all --dry-run --out plan.json");
         }
         released("apply --all --confirm --handlers later");
-        site.file(
-                MODULE,
-                shop(
-                        "2",
-                        "{file: /srv/half, content: half}",
-                        "{command: touch /srv/waits; flock /srv/gate true, creates: /srv/waits}"));
+        data(2, "half");
         killApply();
-        site.file(MODULE, shop("2"));
+        data(2);
+        assertThat(both("cat /var/lib/suil/owed")).containsOnly("shop/count");
         List<String> before = both(WORK);
+        assertThat(before).allMatch(work -> work.contains("bob:!") == has(Release.THIRD));
         assertThat(before.get(0)).doesNotContain("migrated", "seeded", "leader");
         assertThat(before.get(1).contains("migrated")).isEqualTo(has(Release.THIRD));
         SuilCommand untouched = ExampleSite.copy(
@@ -83,7 +82,7 @@ final class RealNodesUpgradeTest {
                 .suil();
         List<String> stored = both(STATE);
 
-        assertThat(suil("apply --all --dry-run")).contains("count", "/srv/old").doesNotContain("upgrade", "command");
+        assertThat(suil("apply --all --dry-run")).contains("count", "/srv/old").doesNotContain("upgrade", "echo ran");
         assertThat(both(STATE)).isEqualTo(stored);
         suil("apply --node " + FIRST + " --confirm");
         suil("apply --all --confirm");
@@ -100,7 +99,7 @@ final class RealNodesUpgradeTest {
         assertThat(both(WORK)).isEqualTo(before);
 
         if (has(Release.THIRD)) {
-            site.file(MODULE, shop("2").replace("triggers: v1", "triggers: v2"));
+            site.file(MODULE, shop().replace("triggers: v1", "triggers: v2"));
             suil("apply --all --confirm");
             assertThat(String.join("\n", both("cat /srv/migrated 2>/dev/null || :"))
                             .strip()
@@ -129,10 +128,11 @@ final class RealNodesUpgradeTest {
     void changeOfAReadyModuleNeedsAReview() {
         start(Release.EIGHTH);
         site.file("data/common.yaml", "{edition: 2, lookups: workspace}\n")
-                .file("data/roles/server.yaml", "modules: [users]\nusers: {people: {ann: {}}}\n");
+                .file("data/roles/server.yaml", "modules: [users]\nusers: {accounts: {ann: {keys: []}}}\n");
         node(FIRST);
         released("apply --all --confirm");
-        site.file("data/roles/server.yaml", "modules: [users]\nusers: {people: {ann: {}, eve: {}}}\n");
+        site.file(
+                "data/roles/server.yaml", "modules: [users]\nusers: {accounts: {ann: {keys: []}, eve: {keys: []}}}\n");
 
         SuilCommand.Result refused = site.suil().line("suil apply --all --confirm");
 
@@ -178,7 +178,7 @@ final class RealNodesUpgradeTest {
         } else {
             assertThat(pruned).containsIgnoringWhitespaces("/srv/old", "does not say who created it");
         }
-        assertThat(nodes.shell(FIRST, "ls /srv").contains("half")).as(pruned).isEqualTo(!has(Release.EIGHTH));
+        assertThat(nodes.shell(FIRST, "ls /srv").contains("half")).as(pruned).isEqualTo(!has(Release.THIRD));
     }
 
     /** Kills the release while the first host runs a command. */
@@ -196,23 +196,35 @@ final class RealNodesUpgradeTest {
                 () -> nodes.shell(FIRST, "pgrep -c -f '^sshd: deploy' || :").equals("0"));
     }
 
-    private String shop(String version, String... more) {
+    /** The first release repeats every step of a module whose code has changed, so only the data changes. */
+    private void data(int version, String... on) {
+        String switches = Stream.of("old", "bob", "half")
+                .map(name -> ", " + name + ": " + List.of(on).contains(name))
+                .collect(Collectors.joining());
+        site.file("data/roles/server.yaml", "modules: [shop]\nshop: {version: " + version + switches + "}\n");
+    }
+
+    private String shop() {
         List<String> items = new ArrayList<>(List.of(
                 "{file: /etc/systemd/system/shop.service, content: \"[Service]\\nExecStart=/bin/sleep infinity\\n\", notify: restart shop}",
                 "{service: shop, running: yes}",
-                "{file: /srv/shop.conf, content: \"" + version + "\\n\", notify: count}"));
+                "{file: /srv/shop.conf, content: \"{{ version }}\\n\", notify: count}",
+                "{file: /srv/old, content: old, when: old}",
+                "{file: /srv/half, content: half, when: half}",
+                "{command: touch /srv/waits; flock /srv/gate true, creates: /srv/waits, when: half}"));
         if (has(Release.SECOND)) {
             items.add("{command: echo ran >>/srv/triggered, triggers: one}");
         }
         if (has(Release.THIRD)) {
             items.add("{command: echo ran >>/srv/migrated, triggers: v1, once: yes, irreversible: yes}");
+            items.add("{user: bob, when: bob}");
             items.add("{file: /srv/leader, content: here, once: yes}");
         }
         if (has(Release.EIGHTH)) {
             items.add(
                     "{command: echo ran >>/srv/seeded, once: yes, unless: '{% include \"suil/wrote.sh\" %} test -e /srv/seeded'}");
         }
-        Stream.of(more).filter(item -> !item.isEmpty()).forEach(items::add);
+
         return "resources:\n  - " + String.join("\n  - ", items)
                 + "\nhandlers:\n  count: {command: cat /srv/shop.conf >>/srv/handled}\n";
     }

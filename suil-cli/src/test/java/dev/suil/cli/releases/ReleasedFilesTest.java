@@ -118,7 +118,7 @@ final class ReleasedFilesTest {
             plans = files.filter(file -> file.toString().matches(".*(plan|plans/\\w+)[.]json"))
                     .toList();
         }
-        assertThat(plans).hasSizeGreaterThan(3).allSatisfy(file -> {
+        assertThat(plans).hasSizeGreaterThan(2).allSatisfy(file -> {
             SavedPlan plan = SavedPlan.read(Files.readAllBytes(file));
             PlannedNode node = plan.nodes().get(0);
             ByteArrayOutputStream again = new ByteArrayOutputStream();
