@@ -47,7 +47,7 @@
     <pebble.version>4.1.2</pebble.version>
     <java-diff-utils.version>4.18</java-diff-utils.version>
     <jagged.version>1.0.0</jagged.version>
-    <sshd.version>2.20.1</sshd.version>
+    <sshd.version>2.21.0</sshd.version>
     <slf4j.version>2.0.20</slf4j.version>
     <picocli.version>4.7.7</picocli.version>
     <jspecify.version>1.0.1</jspecify.version>

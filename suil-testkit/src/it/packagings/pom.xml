@@ -88,7 +88,7 @@
                 <artifactItem>
                   <groupId>org.apache.sshd</groupId>
                   <artifactId>sshd-osgi</artifactId>
-                  <version>2.20.1</version>
+                  <version>2.21.0</version>
                 </artifactItem>
               </artifactItems>
               <outputDirectory>${project.build.directory}/modules</outputDirectory>
