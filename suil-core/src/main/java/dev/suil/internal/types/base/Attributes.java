@@ -125,7 +125,7 @@ public record Attributes(
         return changes;
     }
 
-    /** Script lines that set these attributes for {@code word}, a shell word. */
+    /** Script lines that set these attributes for {@code word}, a shell word. The mode must be in octal digits. */
     public String script(String word) {
         StringBuilder script = new StringBuilder();
         if (owner != null || group != null) {
@@ -149,11 +149,11 @@ public record Attributes(
      */
     public FileState predict(FileState.Type type, FileState before, String newMode) {
         boolean kept = before.type() == type;
-        String predicted = mode != null ? mode : kept ? FileState.modeText(keptMode(before)) : newMode;
+        int is = kept ? keptMode(before) : Integer.parseInt(newMode, 8);
         Ident root = new Ident("root", 0L);
         return new FileState(
                 type,
-                Integer.parseInt(predicted, 8),
+                mode == null ? is : new Mode(mode).of(is, type == FileState.Type.DIRECTORY),
                 owner != null ? known(owner, before.owner(), kept) : kept ? before.owner() : root,
                 group != null ? known(group, before.group(), kept) : kept ? before.group() : root,
                 kept ? before.size() : 0,

@@ -2,10 +2,12 @@ package dev.suil.internal.types.base;
 
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Mode;
 import dev.suil.resource.Resource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Tells from permissions whether every user of a host can read a file. */
 public final class FilePrivacy {
@@ -27,15 +29,23 @@ public final class FilePrivacy {
                 .map(FilesSource::attributes);
     }
 
-    /** The paths whose mode one of the resources sets, each as a folder with that mode. They stand for a host. */
+    /**
+     * The paths whose mode one of the resources sets, each as a folder with that mode. They stand for a host. A symbolic
+     * mode counts only if it decides whether other users can enter the folder.
+     */
     public static Facts declaredModes(Stream<Resource> resources) {
         Map<Fact<?, ?>, Object> states = new HashMap<>();
         resources
                 .flatMap(resource -> PathAttributes.of(resource).stream())
-                .filter(set -> set.attributes().mode() != null && set.path().startsWith("/"))
+                .filter(set ->
+                        decidesEntry(set.attributes().mode()) && set.path().startsWith("/"))
                 .forEach(set -> states.put(
                         FilesSource.attributes(set.path()),
                         set.attributes().predict(FileState.Type.DIRECTORY, FileState.ABSENT, "0755")));
         return Facts.of(states);
+    }
+
+    private static boolean decidesEntry(@Nullable String mode) {
+        return mode != null && (new Mode(mode).of(0, true) & 01) == (new Mode(mode).of(0777, true) & 01);
     }
 }

@@ -121,7 +121,7 @@ public record SelfSignedCertificate(
                         ? is.making().maker() != Maker.SUIL
                         : is.making().otherKey() == OtherKey.READABLE);
         List<Operation> operations = new ArrayList<>(keepsKey ? others.operations() : List.of());
-        operations.add(making(keepsKey));
+        operations.add(making(keepsKey, keyFile));
         Making making = new Making(keepsKey ? Maker.SUIL_FOR_FOUND_KEY : Maker.SUIL, "", OtherKey.NONE);
         return new Work(
                 changes,
@@ -199,7 +199,7 @@ public record SelfSignedCertificate(
      * Generates the key in the private folder where every new file gets its owner and mode, or uses the existing key
      * from there. Then generates the certificate.
      */
-    private Operation making(boolean keepsKey) {
+    private Operation making(boolean keepsKey, FileState keyFile) {
         String alternatives = names.stream()
                 .map(each -> (Check.address(each).isPresent() ? "IP:" : "DNS:") + each)
                 .collect(Collectors.joining(","));
@@ -212,9 +212,11 @@ public record SelfSignedCertificate(
                 + " -addext " + Sh.quote("subjectAltName=" + alternatives)
                 + (keepsKey ? " -key \"$was\"" : NEW_KEY)
                 + " -out ./certificate 2>./why || { cat ./why >&2; exit 1; }\n";
+        Attributes renewed = attributes.on(keyFile, Type.FILE, KEY_MODE);
+        Attributes fresh = attributes.on(FileState.ABSENT, Type.FILE, KEY_MODE).or(KEY_MODE);
         Operation made = keepsKey
                 ? Operation.of(key, FileScripts.enter(key) + PIN_KEY + make)
-                : Effect.PlacedFile.of(key, new NewContent.Produced(make), attributes, attributes.or(KEY_MODE))
+                : Effect.PlacedFile.of(key, new NewContent.Produced(make), renewed, fresh)
                         .operation(key);
         Operation write = Effect.PlacedFile.of(
                         path, new NewContent.Sent(Bytes.of("")), Attributes.ANY, Attributes.ANY.or(MODE))

@@ -69,6 +69,19 @@ class CertificateOnNodeTest {
     }
 
     @OnEveryNode
+    void symbolicModeChangesTheModeOfANewKeyAndOfARenewedOne(LocalNode any) throws IOException {
+        LocalNode node = withOpenssl(any);
+        Path key = folder.resolve("keys/a.key");
+
+        node.apply(certificate(List.of("a"), 30, "g+r"));
+        assertThat(Files.getPosixFilePermissions(key)).isEqualTo(PosixFilePermissions.fromString("rw-r-----"));
+
+        node.apply(certificate(List.of("b"), 30, "u-w"));
+        assertThat(Files.getPosixFilePermissions(key)).isEqualTo(PosixFilePermissions.fromString("r--r-----"));
+        assertThat(node.apply(certificate(List.of("b"), 30, "u-w"))).isEqualTo(Plan.nothing());
+    }
+
+    @OnEveryNode
     void failureLeavesTheOldKeyAndCertificate(LocalNode any) throws IOException {
         LocalNode node = withOpenssl(any);
         node.apply(certificate(List.of("a"), 30, "0600"));
