@@ -56,7 +56,8 @@ final class SnippetsTest {
                 "git init -q",
                 "git add .",
                 "git -c user.name=ann -c user.email=ann@example.com commit -qm web",
-                "perl -pi -e s/8080/9000/ " + ROLE);
+                "sed -i.bak s/8080/9000/ " + ROLE,
+                "rm " + ROLE + ".bak");
         FollowedPage readme =
                 FollowedPage.of(page).section(title).with(Map.of("$ suil diff", "$ " + edit + " && suil diff"));
         printed(suil, "suil init");
