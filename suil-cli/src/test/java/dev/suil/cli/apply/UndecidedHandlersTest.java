@@ -2,11 +2,9 @@ package dev.suil.cli.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.cli.releases.BuiltSuil;
 import dev.suil.cli.testing.PruningHost;
 import dev.suil.cli.testing.SuilCommand;
 import dev.suil.testing.Needs;
-import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,14 +15,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Handlers whose order depends on which items change. */
 @Tag(Tier.VERIFY)
 @Needs(linux = true, programs = "git")
 final class UndecidedHandlersTest extends PruningHost {
-
-    private static final String WARNING = "suil 0.5.0 ran them the other way round";
 
     /** The first item never changes. */
     private static final String MODULE = """
@@ -32,7 +27,6 @@ final class UndecidedHandlersTest extends PruningHost {
               - {file: HOST/a, content: a, notify: %s}
               - {file: HOST/b, content: '{{ v }}', notify: %s}
               - {file: HOST/c, content: '{{ v }}', notify: %s}
-              %s
             handlers:
               build: {command: 'true'}
               test: {command: 'true'}""";
@@ -48,8 +42,8 @@ final class UndecidedHandlersTest extends PruningHost {
     }
 
     /** Returns what {@code diff} and a dry run say about the next version. */
-    private List<String> review(String a, String b, String c, String more) throws IOException {
-        module("m", MODULE.formatted(a, b, c, more));
+    private List<String> review(String a, String b, String c) throws IOException {
+        module("m", MODULE.formatted(a, b, c));
         Files.writeString(host.resolve("a"), "a");
         Files.writeString(host.resolve("b"), "old");
         Files.writeString(host.resolve("c"), "old");
@@ -74,58 +68,21 @@ final class UndecidedHandlersTest extends PruningHost {
         reload db | restart shop | reload db      | restart shop | reload db | [reload db, restart shop]
         n/pack    | restart shop | [n/pack, test] | restart shop | pack      | [n/pack, restart shop, test]
         """)
-    void orderThatNothingDecidesHoldsAndIsNamedWithItsList(
+    void changedItemsDecideTheOrderUntilAListDoes(
             String a, String b, String c, String first, String second, String list) throws IOException {
-        assertThat(review(a, b, c, ""))
-                .allSatisfy(text ->
-                        assertThat(text).containsOnlyOnce(WARNING).contains("module.yaml:4", "'notify: " + list + "'"));
+        assertThat(review(a, b, c))
+                .allSatisfy(text -> assertThat(text).contains(first, second).doesNotContain("warning", "runs before"));
         assertThat(handlers()).containsSubsequence(first, second);
         suil(0, "validate --strict");
 
-        assertThat(review(a, b, list, "")).noneMatch(text -> text.contains(WARNING));
+        review(a, b, list);
         assertThat(handlers()).containsSubsequence(second, first);
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-        build                 | build                 | restart shop | ''
-        test                  | build                 | test         | ''
-        build                 | test                  | build        | ''
-        [build, restart shop] | restart shop          | build        | ''
-        build                 | [restart shop, build] | build        | ''
-        reboot                | build                 | reboot       | ''
-        reload shop           | restart shop          | reload shop  | ''
-        build                 | restart shop          | restart shop | ''
-        build                 | restart shop          | restart shop | - {command: 'true', creates: HOST/a, notify: build}
-        build                 | restart shop          | []           | - {file: HOST/d, absent: yes, notify: [build]}
-        """)
-    void orderThatIsDecidedOrUnchangedGetsNoWarning(String a, String b, String c, String more) throws IOException {
-        assertThat(review(a, b, c, more)).noneMatch(text -> text.contains(WARNING));
-    }
-
     @Test
-    void newHostGetsNoWarning() throws IOException {
-        module("m", MODULE.formatted("build", "restart shop", "build", ""));
+    void onANewHostTheFirstItemDecides() throws IOException {
+        module("m", MODULE.formatted("build", "restart shop", "build"));
 
-        assertThat(suil(0, "apply --all --dry-run"))
-                .containsSubsequence("> build", "> restart shop")
-                .doesNotContain(WARNING);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"153c214c", "87e2f607"})
-    @Tag(Tier.SUBJECT)
-    @Tag(Subject.RELEASES)
-    @Needs(programs = {"git", "mvn"})
-    void goldenFileOfAReleasePassesUntilAHandlerIsLost(String release) throws IOException {
-        module("m", MODULE.formatted("build", "restart shop", "build", ""));
-        write("modules/m/tests/main.yaml", "edit: {config: {v: new}, state: {file: {" + host + "/a: {content: a}}}}");
-        SuilCommand.Result written = BuiltSuil.of(release).run(SuilCommand.in(workspace(), folder), "test", "--update");
-        assertThat(written.exit()).as(written.all()).isZero();
-
-        suil(0, "test");
-
-        module("m", MODULE.formatted("build", "restart shop", "restart shop", ""));
-        assertThat(suil(1, "test")).contains("-handler m/build");
+        assertThat(suil(0, "apply --all --dry-run")).containsSubsequence("> build", "> restart shop");
     }
 }

@@ -80,20 +80,58 @@ class ModuleTestsTest {
     }
 
     @Test
-    void goldenFileMayLackTheModeOfAFileThatAnEditCreates() throws IOException {
-        module("resources:", "  - {line: /a, text: x, create: yes}", "  - {file: /b, content: y}");
+    void goldenFileMustHaveTheModeOfAFileThatAnEditCreates() throws IOException {
+        module("resources:", "  - {line: /a, text: x, create: yes}");
         test("new: {}");
         suil.run("test", "--update");
         Path golden = workspace.resolve("modules/m/tests/main.golden");
         String written = Files.readString(golden);
         assertThat(written).startsWith("== new\nline /a: x\n    mode: nothing -> 0644\n");
-
-        Files.writeString(golden, written.replaceFirst("    mode: .*\n", ""));
         assertThat(suil.run("test").exit()).isZero();
 
-        Files.writeString(golden, written.replaceAll("    mode: .*\n", ""));
-        module("resources:", "  - {line: /a, text: x, create: yes}", "  - {file: /b, content: y, mode: '0600'}");
-        assertThat(suil.run("test").exit()).isEqualTo(1);
+        Files.writeString(golden, written.replaceFirst("    mode: .*\n", ""));
+
+        assertThat(suil.run("test").out()).contains("differs from main.golden", "+    mode: nothing -> 0644");
+    }
+
+    /** No list orders the two handlers. If /a is right, the first item that changes notifies {@code migrate}. */
+    private void moduleWithTwoHandlers() {
+        module(
+                "resources:",
+                "  - {file: /a, content: a, notify: restart shop}",
+                "  - {file: /b, content: b, notify: migrate}",
+                "  - {file: /c, content: c, notify: restart shop}",
+                "handlers: {migrate: {command: migrate}}");
+    }
+
+    @Test
+    void wantedHandlersPassOnlyInTheOrderOfTheApply() {
+        moduleWithTwoHandlers();
+        String test = "edit: {state: {file: {/a: {content: a}}}, want: {handlers: [%s]}}";
+
+        assertThat(test(test.formatted("migrate, restart shop")).all()).isEqualTo("1 test passed\n");
+
+        Result swapped = test(test.formatted("restart shop, migrate"));
+        assertThat(swapped.exit()).isEqualTo(1);
+        assertThat(swapped.out()).contains("order", "migrate, restart shop");
+    }
+
+    @Test
+    void goldenFilePassesOnlyWithTheHandlersInTheOrderOfTheApply() throws IOException {
+        moduleWithTwoHandlers();
+        test("edit: {state: {file: {/a: {content: a}}}}");
+        suil.run("test", "--update");
+        assertThat(suil.run("test").exit()).isZero();
+        Path golden = workspace.resolve("modules/m/tests/main.golden");
+        String[] parts = Files.readString(golden).split("(?m)^(?=handler )", -1);
+        assertThat(parts).hasSize(3);
+        assertThat(parts[1]).startsWith("handler m/migrate");
+
+        Files.writeString(golden, parts[0] + parts[2] + parts[1]);
+
+        Result swapped = suil.run("test");
+        assertThat(swapped.exit()).isEqualTo(1);
+        assertThat(swapped.out()).contains("differs from main.golden");
     }
 
     @ParameterizedTest

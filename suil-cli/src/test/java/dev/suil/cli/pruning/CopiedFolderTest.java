@@ -296,37 +296,21 @@ final class CopiedFolderTest extends PruningHost {
         assertThat(applyPlan(0, plan)).contains("1 changed");
     }
 
-    /** The golden file is from 0.6.0. */
     @Test
-    void moduleTestsOfAReleasePassWithItsOrder() throws IOException {
+    void moduleTestPassesOnlyWithTheOrderOfTheApply() throws IOException {
         resources("{directory: /srv/site, source: site}");
         write("modules/m/files/site/index.html", "page");
         write("modules/m/files/site/main.js", "script");
-        write("modules/m/tests/main.yaml", """
-                release:
-                  state: &old {file: {/srv/site: {type: directory}, /srv/site/index.html: {content: "old\\n"}}}
-                as released:
-                  state: *old
-                  want: {changes: [file /srv/site/index.html, file /srv/site/main.js]}
-                as applied:
-                  state: *old
-                  want: {changes: [file /srv/site/main.js, file /srv/site/index.html]}""");
-        write("modules/m/tests/main.golden", """
-                == release
-                file /srv/site/index.html
-                    content:
-                    @@ -1,1 +1,1 @@
-                    -old
-                    +page
-                    > write 2 files in /srv/site
-                file /srv/site/main.js
-                    type: absent -> file
-                    mode: nothing -> 0644
-                    content:
-                    @@ -0,0 +1,1 @@
-                    +script""");
+        String test = """
+                edit:
+                  state: {file: {/srv/site: {type: directory}, /srv/site/index.html: {content: old}}}
+                  want: {changes: [file /srv/site/%s, file /srv/site/%s]}""";
 
-        assertThat(suil(0, "test")).contains("3 tests passed");
+        write("modules/m/tests/main.yaml", test.formatted("main.js", "index.html"));
+        assertThat(suil(0, "test")).contains("1 test passed");
+
+        write("modules/m/tests/main.yaml", test.formatted("index.html", "main.js"));
+        assertThat(suil(1, "test")).contains("order");
     }
 
     private void source(String content, String... names) throws IOException {

@@ -2,11 +2,9 @@ package dev.suil.cli.types;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.cli.releases.BuiltSuil;
 import dev.suil.cli.testing.PruningHost;
 import dev.suil.cli.testing.SuilCommand;
 import dev.suil.testing.Needs;
-import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -114,33 +112,5 @@ final class PathsInAReplacedFolderTest extends PruningHost {
         assertThat(suil(0, "apply --all --dry-run -v")).containsSubsequence("archive HOST/app", "HOST/app/data");
         apply();
         assertThat(apply()).contains("nothing to do");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"153c214c", "87e2f607"})
-    @Tag(Tier.SUBJECT)
-    @Tag(Subject.RELEASES)
-    @Needs(programs = {"git", "mvn"})
-    void planAndGoldenFileOfAReleaseHoldForADirectoryBeforeAnArchive(String release) throws IOException {
-        version(1, FOLDER, ARCHIVE);
-        released(release, "apply --all --confirm");
-        version(2, FOLDER, ARCHIVE);
-        write(
-                "modules/m/tests/main.yaml",
-                "used: {state: {file: {%s/app: {type: directory}, %<s/app/data: {type: directory, mode: '0700'}}}}"
-                        .formatted(host));
-        released(release, "test --update");
-        released(release, "apply --all --dry-run --out plan.json");
-
-        suil(0, "test");
-        suil(0, "apply --plan plan.json --confirm");
-
-        assertThat(host.resolve("live")).hasContent("2");
-    }
-
-    private void released(String release, String arguments) {
-        SuilCommand.Result result =
-                BuiltSuil.of(release).run(SuilCommand.in(workspace(), folder), arguments.split(" ", -1));
-        assertThat(result.exit()).as(result.all()).isZero();
     }
 }

@@ -70,7 +70,7 @@ public final class HandlerOrder {
     }
 
     /** What the lists and the definitions say about the order of these handlers. */
-    ListOrder<Object> decided(
+    private ListOrder<Object> decided(
             List<PlannedHandler> due, Collection<List<HandlerRef>> changed, Collection<List<HandlerRef>> all) {
         ListOrder<Object> order = new ListOrder<>();
         changed.forEach(list -> order.add(names(byDefinition(list))));
@@ -83,12 +83,12 @@ public final class HandlerOrder {
     }
 
     /** Gives the own handlers of modules the order of their definition. */
-    List<PlannedHandler> defined(List<PlannedHandler> due) {
+    private List<PlannedHandler> defined(List<PlannedHandler> due) {
         return inTheirPlaces(due, one -> definitions.containsKey(one.handler()), one -> definition(one.handler()));
     }
 
     /** Puts a reboot and its check last. */
-    List<PlannedHandler> staged(List<PlannedHandler> due) {
+    private List<PlannedHandler> staged(List<PlannedHandler> due) {
         return due.stream()
                 .sorted(Comparator.comparingInt(one -> stage(one.handler())))
                 .toList();
@@ -174,7 +174,7 @@ public final class HandlerOrder {
     }
 
     /** A restart replaces the reload of its service, so it takes the place of that too. */
-    static Object name(HandlerRef handler) {
+    private static Object name(HandlerRef handler) {
         return Objects.requireNonNullElse(BuiltInHandlers.service(handler.name()), handler);
     }
 }

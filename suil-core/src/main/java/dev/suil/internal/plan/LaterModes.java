@@ -34,7 +34,6 @@ final class LaterModes {
     private static final int STICKY = 01000;
 
     private final List<Desired> modules;
-    private final boolean asReleased;
     private final Lazy<NavigableMap<String, List<Setter>>> byPath = new Lazy<>(this::index);
 
     /** @param resource the declaration whose work the creation then does; null if that still has its own step */
@@ -42,10 +41,8 @@ final class LaterModes {
 
     private record Setter(int module, int item, ResourceId resource, Attributes attributes) {}
 
-    /** @param asReleased true to take only the modes that 0.6.0 took, for its golden files */
-    LaterModes(List<Desired> modules, boolean asReleased) {
+    LaterModes(List<Desired> modules) {
         this.modules = modules;
-        this.asReleased = asReleased;
     }
 
     /** Empty unless {@code resource} finds its path missing. */
@@ -98,8 +95,7 @@ final class LaterModes {
         Attributes wanted = setter.attributes();
         int position = position(module);
         boolean laterModule = setter.module() > position;
-        boolean hides = !asReleased
-                && wanted.hidesFile()
+        boolean hides = wanted.hidesFile()
                 && (laterModule || setter.module() == position && index(resource, module) < setter.item())
                 && !isNeededBefore(setter, resource, module, facts);
         boolean exact = laterModule && isExact(wanted);

@@ -63,7 +63,7 @@ public final class Planner {
     private final List<ModulePart> parts;
     private final HandlerSchedule handlers;
     private final ClaimedPaths claimed;
-    private LaterModes laterModes;
+    private final LaterModes laterModes;
     private final Lazy<PathFacts> paths;
     private final Lazy<Set<String>> withSecrets;
     private final Rechecks rechecks = new Rechecks();
@@ -103,11 +103,6 @@ public final class Planner {
     /** Whether an earlier step changes apt's sources or pins. */
     private boolean otherCandidates;
 
-    /** False to plan an earlier folder again after an archive. */
-    private boolean keepsFolders = true;
-
-    /** False to plan the entries of a copied folder in the order of their names. */
-    private boolean ordersFolders = true;
     /** Null to take every condition as it was read. */
     private @Nullable OpenConditions conditions;
 
@@ -123,7 +118,7 @@ public final class Planner {
             boolean applied) {
         this.desired = desired;
         this.parts = parts;
-        this.laterModes = new LaterModes(desired, false);
+        this.laterModes = new LaterModes(desired);
         this.paths = new Lazy<>(() -> new PathFacts(facts, Desired.resources(desired)));
         this.withSecrets = new Lazy<>(() -> SecretChanges.paths(desired));
         this.handlers = new HandlerSchedule(desired, parts, pending);
@@ -189,22 +184,6 @@ public final class Planner {
         return planner.plan();
     }
 
-    /** The plan with the entries of each copied folder in the order of their names, as older golden files have them. */
-    public static NodePlan inDeclaredOrder(List<Desired> desired, Facts facts) {
-        Planner planner = new Planner(desired, ModulePart.of(desired), facts, Set.of(), null, false);
-        planner.ordersFolders = false;
-        return planner.plan();
-    }
-
-    /** The plan as 0.6.0 wrote it into golden files, with a step for each folder that precedes an archive above it, and for each mode of a new file. */
-    public static NodePlan withFoldersAgain(List<Desired> desired, Facts facts) {
-        Planner planner = new Planner(desired, ModulePart.of(desired), facts, Set.of(), null, false);
-        planner.keepsFolders = false;
-        planner.ordersFolders = false;
-        planner.laterModes = new LaterModes(desired, true);
-        return planner.plan();
-    }
-
     /**
      * Plans all modules again after an apply has changed the node.
      *
@@ -247,7 +226,7 @@ public final class Planner {
     private List<PlannedResource> resources(ModulePart part, int position) {
         Batcher resources = new Batcher();
         List<Desired.Item> right = new ArrayList<>();
-        for (Desired.Item item : ordersFolders ? FolderOrder.of(part.resources(), () -> open) : part.resources()) {
+        for (Desired.Item item : FolderOrder.of(part.resources(), () -> open)) {
             if (only != null && !only.contains(item.id()) || !planned.add(item.id())) {
                 continue;
             }
@@ -260,7 +239,7 @@ public final class Planner {
             for (Desired.Item earlier : replaced.isEmpty() ? List.<Desired.Item>of() : List.copyOf(right)) {
                 if (!Collections.disjoint(earlier.declared().resource().reads(), replaced)
                         && part.module().mustHold(earlier.declared())) {
-                    if (keepsFolders && DirectoryResource.outlasts(earlier.applied(), item.applied())) {
+                    if (DirectoryResource.outlasts(earlier.applied(), item.applied())) {
                         keep(earlier.applied().reads());
                     } else {
                         right.remove(earlier);

@@ -32,7 +32,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
@@ -58,8 +57,6 @@ public final class FleetComparison {
     private final ProblemCollector oldProblems = new ProblemCollector();
     private final Map<DiffStep, Joined> joined = new LinkedHashMap<>();
     private final Map<String, NodeGroup> groups = new ConcurrentHashMap<>();
-    /** The warnings about the order of handlers, by node. */
-    private final Map<String, List<Problem>> disorder = new ConcurrentSkipListMap<>();
 
     /** The modules of each node that has a difference in one. */
     private final Map<String, Set<String>> edited = new ConcurrentHashMap<>();
@@ -145,7 +142,6 @@ public final class FleetComparison {
                         .noneMatch(known -> known.message().equals(warning.message())
                                 && Objects.equals(known.place(), warning.place())))
                 .forEach(ofNew::add);
-        disorder.values().forEach(ofNew::addAll);
         ofNew.addAll(uncompared.warnings());
         List<Problem> warnings = new ArrayList<>(oldProblems.list());
         warnings.addAll(ofNew);
@@ -259,7 +255,6 @@ public final class FleetComparison {
         if (!results.isEmpty()) {
             BothRevisions both = modules.both(now, old == null, was, is, results, facts.get());
             found.addAll(NodeForecast.of(results, both, edits));
-            disorder.put(now.name(), NodeForecast.warnings(found, both));
             edited.put(now.name(), Set.copyOf(is.keySet()));
             // New values alone cause a conflict only in an object that several items declare.
             boolean values = results.stream()

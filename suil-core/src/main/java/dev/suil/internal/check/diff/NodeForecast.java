@@ -4,7 +4,6 @@ import dev.suil.diff.Difference;
 import dev.suil.internal.check.diff.DiffStep.Scope;
 import dev.suil.internal.declared.BuiltInHandlers;
 import dev.suil.internal.module.declare.Handlers;
-import dev.suil.internal.plan.FormerOrder;
 import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.secret.EnvironmentSecret;
 import dev.suil.internal.secret.PlainSecretMask;
@@ -13,8 +12,6 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.StepInfo.Certainty;
 import dev.suil.plan.StepInfo.Kind;
-import dev.suil.problem.Problem;
-import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -58,25 +55,6 @@ final class NodeForecast {
                 .filter(step -> acting.add(step.summary().resource()))
                 .forEach(all::add);
         return all;
-    }
-
-    /** The warnings of {@link FormerOrder} for the handlers of these steps. */
-    static List<Problem> warnings(List<DiffStep> steps, BothRevisions node) {
-        Predicate<String> isReady = module ->
-                node.is.containsKey(module) && node.is.get(module).code().isReady();
-        List<DiffStep> notifying = steps.stream()
-                .filter(step -> !step.handlers().isEmpty() && step.summary().certainty() != Certainty.RECHECKED)
-                .toList();
-        if (node.isNew()
-                || notifying.stream()
-                        .allMatch(step -> isReady.test(step.summary().module()))) {
-            return List.of();
-        }
-        Set<ResourceId> changing = notifying.stream()
-                .flatMap(step -> node.now.of(step.difference().subject(), "").stream())
-                .map(item -> item.planned().id())
-                .collect(Collectors.toSet());
-        return FormerOrder.warnings(node.now.desired(), changing, module -> isReady.test(module.module()));
     }
 
     private List<DiffStep> steps(ComparedModule module, List<Difference> differences) {

@@ -15,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /**
  * The golden file for a test file, with a section for each case. Cases without {@code want} are compared with it.
@@ -60,17 +59,13 @@ record Golden(FileTree module, String path, Map<String, String> plans) {
         return text.startsWith("\r", plain.indexOf('\n')) ? plain : text;
     }
 
-    /**
-     * @param released other texts that stand for the same plan
-     * @param resources the ids of what the module declares in this case
-     */
-    List<String> failures(String name, String came, List<Supplier<String>> released, Set<String> resources) {
+    /** @param resources the ids of what the module declares in this case */
+    List<String> failures(String name, String came, Set<String> resources) {
         String wanted = plans.get(name);
         if (wanted == null) {
             return List.of(Messages.text("ModuleTests.noExpectation", name(path)));
         }
         return GoldenComparison.agree(wanted, came, resources)
-                        || released.stream().anyMatch(text -> GoldenComparison.agree(wanted, text.get(), resources))
                 ? List.of()
                 : List.of(Messages.text(
                         "ModuleTests.differsFromGolden",

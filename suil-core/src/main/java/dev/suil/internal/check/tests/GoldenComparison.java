@@ -9,14 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Compares a case with its section of a golden file, which any release may have written. */
+/** Compares a case with its section of a golden file. A plan must be equal, line by line. */
 final class GoldenComparison {
-
-    /** Before 0.5.0, a plan did not show the mode of a file that an edit creates. */
-    private static final Pattern DEFAULT_MODE = Pattern.compile(" {4}(\\S+ )?mode: nothing -> 06(44|00)");
-
-    /** The steps whose mode a module can set. Every release shows it. */
-    private static final Pattern WITH_MODE = Pattern.compile("(file|directory|archive|certificate) .*");
 
     private GoldenComparison() {}
 
@@ -24,7 +18,7 @@ final class GoldenComparison {
     static boolean agree(String wanted, String came, Set<String> resources) {
         List<String> lines = lines(came);
         return code(lines.get(0)).isEmpty()
-                ? samePlan(lines(wanted), lines)
+                ? lines(wanted).equals(lines)
                 : sameProblems(problems(lines(wanted)), problems(lines), resources);
     }
 
@@ -32,22 +26,7 @@ final class GoldenComparison {
         return List.of(text.stripTrailing().split("\n", -1));
     }
 
-    private static boolean samePlan(List<String> wanted, List<String> came) {
-        int matched = 0;
-        String step = "";
-        for (String line : came) {
-            step = line.isEmpty() || line.startsWith(" ") ? step : line;
-            if (matched < wanted.size() && wanted.get(matched).equals(line)) {
-                matched++;
-            } else if (!DEFAULT_MODE.matcher(line).matches()
-                    || WITH_MODE.matcher(step).matches()) {
-                return false;
-            }
-        }
-        return matched == wanted.size();
-    }
-
-    /** Messages change between releases, so only their codes and the resources that they name count. */
+    /** The words of a message are not part of a test, so only its code and the resources that it names count. */
     private static boolean sameProblems(List<String> wanted, List<String> came, Set<String> resources) {
         return wanted.size() == came.size()
                 && IntStream.range(0, came.size()).allMatch(i -> {

@@ -20,7 +20,6 @@ import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.declare.DeclarationChecks;
 import dev.suil.internal.module.declare.FixedItems;
 import dev.suil.internal.module.load.ModuleLoader;
-import dev.suil.internal.plan.FormerOrder;
 import dev.suil.internal.plan.PlanText;
 import dev.suil.internal.plan.Planner;
 import dev.suil.internal.resolve.merge.Merged;
@@ -59,7 +58,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -162,16 +160,10 @@ public final class ModuleTests {
             TestCase.Want want = test.want();
             if (want != null) {
                 failures.addAll(failures(want, outcome));
-                if (!failures.isEmpty()
-                        && outcome.released().stream()
-                                .anyMatch(plan -> failures(want, new Outcome(plan.get(), List.of()))
-                                        .isEmpty())) {
-                    failures.clear();
-                }
             } else {
                 plans.put(test.name(), outcome.text());
                 if (!update) {
-                    failures.addAll(golden.failures(test.name(), outcome.text(), outcome.releasedTexts(), resources));
+                    failures.addAll(golden.failures(test.name(), outcome.text(), resources));
                 }
             }
             results.add(KeptCauses.keep(
@@ -188,19 +180,8 @@ public final class ModuleTests {
      * What the module would do.
      *
      * @param problems why there is no plan
-     * @param released the plans that releases have made of the same items, as older tests and golden files have them
      */
-    record Outcome(NodePlan plan, List<Problem> problems, List<Supplier<NodePlan>> released) {
-
-        Outcome(NodePlan plan, List<Problem> problems) {
-            this(plan, problems, List.of());
-        }
-
-        List<Supplier<String>> releasedTexts() {
-            return released.stream()
-                    .<Supplier<String>>map(older -> () -> PlanText.of(older.get(), false))
-                    .toList();
-        }
+    record Outcome(NodePlan plan, List<Problem> problems) {
 
         String text() {
             if (problems.isEmpty()) {
@@ -247,15 +228,7 @@ public final class ModuleTests {
                 return new Outcome(nothing, checked.problems());
             }
             Facts facts = facts(test, asked, first.resources(), problems);
-            NodePlan plan = Planner.plan(checked.modules(), facts, Set.of()).orThrow();
-            Supplier<NodePlan> unordered = () -> Planner.inDeclaredOrder(checked.modules(), facts);
-            return new Outcome(
-                    plan,
-                    List.of(),
-                    List.of(
-                            unordered,
-                            () -> new FormerOrder(checked.modules()).of(unordered.get()),
-                            () -> Planner.withFoldersAgain(checked.modules(), facts)));
+            return new Outcome(Planner.plan(checked.modules(), facts, Set.of()).orThrow(), List.of());
         } catch (SuilException e) {
             return new Outcome(nothing, e.problems());
         }

@@ -30,11 +30,6 @@ public final class ListOrder<T> {
         return lost;
     }
 
-    /** Whether the lists put one of these items before the other. */
-    public boolean relates(T one, T other) {
-        return before(one).contains(other) || before(other).contains(one);
-    }
-
     /** Moves an item forward only as far as the lists ask. */
     public <E> List<E> sorted(List<E> items, Function<E, T> name) {
         Set<E> sorted = new LinkedHashSet<>();
