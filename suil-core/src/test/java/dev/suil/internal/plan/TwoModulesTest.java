@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -98,9 +99,17 @@ final class TwoModulesTest {
         service: a, running: yes, daemon_reload: yes
         """)
     void reloadOfSystemdIsNotNeeded(String item) throws IOException {
-        assertThat(problems(item, "file: /b, notify: app/read the unit files"))
+        assertThat(problems(item, "file: /b"))
                 .singleElement()
                 .satisfies(problem -> assertThat(problem.hint()).contains("suil reloads systemd by itself"));
+    }
+
+    @Test
+    void handlerOfAModuleThatTheNodeLacksIsUnknown() throws IOException {
+        assertThat(problems("file: /a", "file: /b, notify: app/read the unit files"))
+                .singleElement()
+                .asString()
+                .contains("the node has no module 'app' to notify");
     }
 
     private List<Problem> problems(String first, String second) throws IOException {

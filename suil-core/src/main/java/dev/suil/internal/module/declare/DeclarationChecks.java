@@ -4,7 +4,6 @@ import dev.suil.internal.declared.Desired;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.edit.EditResource;
-import dev.suil.internal.types.service.UnitFiles;
 import dev.suil.plan.HandlerRef;
 import dev.suil.problem.Problem;
 import dev.suil.resource.DeclaredResource;
@@ -51,8 +50,7 @@ public final class DeclarationChecks {
                     if (handlers.find(module.module(), notify).isEmpty()
                             && HandlerRef.parse(notify)
                                     .filter(other -> undeclared.contains(other.module()))
-                                    .isEmpty()
-                            && !notify.equals(UnitFiles.RELOAD_OF_APP.toString())) {
+                                    .isEmpty()) {
                         problems.add(handlers.unknown(module.module(), notify, declared.place()));
                     }
                 }

@@ -15,9 +15,6 @@ public final class UnitFiles {
     /** The handler that a host reports as pending if an apply was cut off between such a change and the reload. */
     public static final HandlerRef RELOAD = new HandlerRef("systemd", "daemon-reload");
 
-    /** Up to 0.4.0 the ready module {@code app} had its own handler for the reload. Saved plans and workspaces can name it. */
-    public static final HandlerRef RELOAD_OF_APP = new HandlerRef("app", "read the unit files");
-
     private static final Pattern UNIT =
             Pattern.compile("\\.(service|socket|timer|path|mount|automount|swap|target|slice)(\\.d/.*)?$");
 
