@@ -53,18 +53,9 @@ public record LineEdit(@Nullable String text, @Nullable String match, Search sea
                     Messages.text("LineEdit.lineNeedsText", absent ? Messages.text("LineEdit.orMatchFields") : ""));
         } else if (text != null && match != null && absent) {
             throw new BadResource(Messages.text("LineEdit.ambiguousRemoval", search.field()));
-        } else if (text != null
-                && !matching.test(TextLines.bytesOf(checked("text", text)))
-                && !matchesBytes(match, search, text)) {
+        } else if (text != null && !matching.test(TextLines.bytesOf(checked("text", text)))) {
             throw new BadResource(Messages.text("LineEdit.mustAlsoMatchText", search.field()));
         }
-    }
-
-    /** Released workspaces can have a dot for each byte of a character. The line is then found by its text. */
-    private static boolean matchesBytes(@Nullable String match, Search search, String text) {
-        return match != null
-                && !search.plain()
-                && Ere.compile("match", TextLines.bytesOf(match)).asPredicate().test(TextLines.bytesOf(text));
     }
 
     /** Checks a field that takes a line, or a part of one. */

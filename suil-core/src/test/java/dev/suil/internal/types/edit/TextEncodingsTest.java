@@ -2,6 +2,7 @@ package dev.suil.internal.types.edit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.FileEdit;
@@ -53,8 +54,9 @@ final class TextEncodingsTest {
     }
 
     @Test
-    void aDotForEachByteStillFindsItsOwnLine() {
-        assertThat(edited(line("city=Köln", "^city=K..ln"), "city=Köln\n")).isEqualTo("city=Köln\n");
+    void matchNeedsOneDotForEachCharacterOfItsText() {
+        assertThat(edited(line("city=Köln", "^city=K.ln"), "city=Köln\n")).isEqualTo("city=Köln\n");
+        assertThatThrownBy(() -> line("city=Köln", "^city=K..ln")).hasMessageContaining("must also match text");
     }
 
     @Test
