@@ -19,16 +19,6 @@ import java.util.stream.Stream;
  */
 final class Manual {
 
-    /** Names that a release explained, each with the name of that text now. */
-    private static final Map<String, String> MOVED = Map.of(
-            "questions", "migration",
-            "going-back", "rollback",
-            "from-0.1.0", "upgrading",
-            "from-early-0.2.0", "upgrading",
-            "from-0.2.0", "upgrading",
-            "from-0.3.0", "upgrading",
-            "from-0.4.0", "upgrading");
-
     /** If a name has several meanings, the first kind is the likeliest. */
     static final List<String> KINDS = List.of(
             "type", "module", "code", "topic", "tag", "term", "filter", "key", "test", "function", "variable", "field");
@@ -151,7 +141,7 @@ final class Manual {
 
     /** The meanings of a name, the likeliest first. */
     List<Entry> named(String name) {
-        return byName.getOrDefault(MOVED.getOrDefault(plain(name), plain(name)), List.of());
+        return byName.getOrDefault(plain(name), List.of());
     }
 
     /** The meanings of {@code NAME}, {@code KIND NAME}, {@code PAGE SECTION} or {@code TYPE FIELD}, also with a dot. */

@@ -384,11 +384,4 @@ final class ManualHelpTest {
                 .map(line -> line.split("\t", -1)[0])
                 .toList();
     }
-
-    @Test
-    void namesOfTheLastReleaseStillLeadSomewhere() {
-        assertThat(explained("questions")).isEqualTo(explained("migration"));
-        assertThat(explained("from-early-0.2.0")).isEqualTo(explained("upgrading"));
-        assertThat(explained("failed-applies going-back")).isEqualTo(explained("failed-applies rollback"));
-    }
 }
