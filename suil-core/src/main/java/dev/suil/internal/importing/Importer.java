@@ -146,8 +146,6 @@ public final class Importer {
             throw Rejections.usage(Messages.text("Importer.noSuchPath", name), null);
         }
         List<String> hierarchy = fresh ? List.of() : hierarchy();
-        // Older releases imported groups into the label 'group'.
-        String rest = hierarchy.contains("groups/{label.group}.yaml") ? "group" : "groups";
         if (Stream.concat(playbooks.stream(), drafting.playbooks().stream())
                 .anyMatch(path -> !path.getFileSystem().equals(inventory.getFileSystem()))) {
             throw Rejections.usage(Messages.text("Importer.twoFileSystems"), null);
@@ -160,7 +158,6 @@ public final class Importer {
                 inventory,
                 playbooks.or(() -> drafting.playbooks().stream().findFirst().map(Path::getParent)),
                 labels,
-                rest,
                 new Vault(vaultPasswords, recipients),
                 fresh ? SecretSyntax.YAML : SecretSyntaxKey.of(workspace),
                 new RoleDrafts.Request(

@@ -58,7 +58,6 @@ public final class AnsibleImport {
      * @param inventory a file, or a folder of inventory files
      * @param playbooks the playbook folder; empty to search for it
      * @param labels the group names that the user chose for each label or as roles
-     * @param rest the label for all other groups
      * @param vault decrypts the values that Ansible Vault encrypted
      * @param syntax how secrets are written
      * @param roles the playbooks whose roles become modules
@@ -70,7 +69,6 @@ public final class AnsibleImport {
             Path inventory,
             Optional<Path> playbooks,
             Map<String, List<String>> labels,
-            String rest,
             Vault vault,
             SecretSyntax syntax,
             RoleDrafts.Request roles,
@@ -138,7 +136,7 @@ public final class AnsibleImport {
         if (!variables.environments().isEmpty()) {
             labels.put(RolesAndLabels.ENVIRONMENT, variables.environments());
         }
-        this.groups = new RolesAndLabels(inventory, project.played(), labels, source.rest());
+        this.groups = new RolesAndLabels(inventory, project.played(), labels);
         this.all = lowestLayer(source);
     }
 

@@ -34,6 +34,10 @@ final class RolesAndLabels {
     static final String ROLE = "role";
 
     static final String ENVIRONMENT = "env";
+
+    /** The label for the groups that are neither a role nor chosen for another label. */
+    private static final String REST = "groups";
+
     static final Set<String> ENVIRONMENTS = Set.of(
             "prod",
             "production",
@@ -52,17 +56,14 @@ final class RolesAndLabels {
 
     private final Map<Group, Set<Host>> members = new LinkedHashMap<>();
     private final Map<String, List<Group>> kinds = new LinkedHashMap<>();
-    private final String rest;
     private final Map<Host, Group> roles = new HashMap<>();
 
     /**
      * @param played the names of groups that plays target
      * @param wanted the names of groups that the user chose, by kind
-     * @param rest the label for all other groups
      * @throws SuilException if {@code wanted} has a group that does not exist, or two roles that share a host
      */
-    RolesAndLabels(Inventory inventory, Set<String> played, Map<String, List<String>> wanted, String rest) {
-        this.rest = rest;
+    RolesAndLabels(Inventory inventory, Set<String> played, Map<String, List<String>> wanted) {
         for (Host host : inventory.hosts()) {
             Inventory.groupsOf(host)
                     .forEach(group -> members.computeIfAbsent(group, key -> new LinkedHashSet<>())
@@ -81,7 +82,7 @@ final class RolesAndLabels {
         left.sort(Comparator.comparing((Group group) -> !played.contains(group.name()))
                 .thenComparing(Group::depth, Comparator.reverseOrder()));
         for (Group group : left) {
-            add(fits(ROLE, group) ? ROLE : rest, group);
+            add(fits(ROLE, group) ? ROLE : REST, group);
         }
         inventory.hosts().forEach(host -> roles.put(host, choose(host)));
     }
@@ -149,7 +150,7 @@ final class RolesAndLabels {
 
     /** Whether the label is written as a list: it is the one for all other groups, or a host has several values. */
     boolean isList(String kind) {
-        return kind.equals(rest)
+        return kind.equals(REST)
                 || groups(kind).stream()
                                 .mapToLong(group -> members(group).size())
                                 .sum()
@@ -175,7 +176,7 @@ final class RolesAndLabels {
     }
 
     private Group choose(Host host) {
-        return Stream.concat(Stream.of(ROLE, rest), kinds.keySet().stream())
+        return Stream.concat(Stream.of(ROLE, REST), kinds.keySet().stream())
                 .flatMap(kind -> groups(kind).stream())
                 .filter(group -> members(group).contains(host))
                 .findFirst()
