@@ -18,6 +18,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A module from a repository with a jar. The jar contains a new resource type and a Java module. */
 @Tag(Tier.VERIFY)
@@ -129,6 +131,27 @@ class ForeignJarTest {
 
         assertThat(valid.exit()).as(valid.all()).isZero();
         assertThat(valid.all()).doesNotContain("data only");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Link, link", "Risk, risk", "SelinuxBoolean, selinux_boolean"})
+    void typeWithTheNameOfABuiltInTypeIsRefused(String record, String name) throws IOException {
+        Path workspace = TestWorkspace.empty()
+                .role("web", "modules: [types, user]")
+                .node("a.example.com", "role: web")
+                .module("types", "README.md", "Marks.")
+                .module("user", "module.yaml", "resources: []")
+                .writeTo(folder.resolve("workspace"));
+        ForeignJar.write(
+                workspace.resolve("modules/types/types.jar"),
+                folder,
+                Map.of(record + "Type", TYPE.replace("MarkType", record + "Type")),
+                List.of(List.of("dev.suil.resource.ResourceType", "acme." + record + "Type")));
+
+        Result refused = SuilCommand.in(workspace, folder.resolve("home")).run("validate");
+
+        assertThat(refused.exit()).as(refused.all()).isEqualTo(3);
+        assertThat(refused.err()).contains("there is already a resource type '" + name + "'");
     }
 
     /** The embedded node's data file. The module in the jar marks one path; the workspace's module marks another. */

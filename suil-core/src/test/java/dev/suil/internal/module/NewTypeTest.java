@@ -38,7 +38,7 @@ class NewTypeTest {
         Matcher java = Pattern.compile("```java\n(package .*?)```", Pattern.DOTALL)
                 .matcher(Files.readString(Path.of("..", "docs", "resource-types.md")));
         assertThat(java.find()).isTrue();
-        Path source = Files.writeString(folder.resolve("SelinuxBooleanType.java"), java.group(1));
+        Path source = Files.writeString(folder.resolve("SeboolType.java"), java.group(1));
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
         int status = ToolProvider.getSystemJavaCompiler()
                 .run(
@@ -54,11 +54,9 @@ class NewTypeTest {
 
         try (URLClassLoader loader =
                 new URLClassLoader(new URL[] {folder.toUri().toURL()})) {
-            Class<?> type = loader.loadClass("com.example.SelinuxBooleanType");
+            Class<?> type = loader.loadClass("com.example.SeboolType");
             Workspace workspace = new Workspace(folder)
-                    .file(
-                            "modules/m/module.yaml",
-                            "resources:\n  - {selinux_boolean: httpd_can_sendmail, enabled: true}\n");
+                    .file("modules/m/module.yaml", "resources:\n  - {sebool: httpd_can_sendmail, enabled: true}\n");
             List<DeclaredResource> declared = new ModuleLoader(
                             ModuleHomes.read(folder, workspace.cache()),
                             List.of(TypeRecord.of(type.asSubclass(ResourceType.class))))

@@ -52,10 +52,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ModuleLoader {
 
-    /** Built-in types whose names were free in a release. A type in a jar keeps its name. */
-    private static final Set<String> YIELDING =
-            Set.of("assert", "risk", "compose", "selinux_boolean", "selinux_fcontext", "selinux_port");
-
     private final Map<String, TypeRecord> types;
     private final ModuleHomes homes;
     private final ModulesFile modules;
@@ -260,10 +256,7 @@ public final class ModuleLoader {
                 return;
             }
             for (TypeRecord type : JavaModules.types(homes.surroundings(), folder, jars, problems)) {
-                TypeRecord other = all.putIfAbsent(type.name(), type);
-                if (other != null && other.equals(types.get(type.name())) && YIELDING.contains(type.name())) {
-                    all.put(type.name(), type);
-                } else if (other != null) {
+                if (all.putIfAbsent(type.name(), type) != null) {
                     problems.add(Problem.of(
                                     ProblemCode.MODULE_CODE,
                                     folder.place(jars.get(0)),
