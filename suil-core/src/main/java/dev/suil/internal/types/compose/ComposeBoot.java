@@ -6,10 +6,7 @@ import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.Check;
-import dev.suil.internal.types.base.CommandCheck;
-import dev.suil.internal.types.base.CommandChecks;
 import dev.suil.internal.types.base.Effect;
-import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.Parts;
@@ -20,7 +17,6 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Sh;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -49,49 +45,25 @@ record ComposeBoot(ComposeProject project) {
             WantedBy=multi-user.target
             """;
 
-    /** The digest of the script that suil 0.2.0 wrote, without its first line. */
-    private static final String RELEASED = "1bef3ee6a7932f71fc8f57ce15cb78d200e4f1f00aba490cc8a41aa63b0ba781";
-
-    private static final Fact<CommandCheck, Boolean> PODMAN_COMPOSE =
-            CommandChecks.holds(Messages.text("Needs.installed", "podman-compose"), "command -v podman-compose");
-
     Set<Fact<?, ?>> reads() {
         Set<Fact<?, ?>> reads = Parts.reads(List.of(control(project.control()), unit(project.control()), service()));
         reads.add(place());
-        reads.add(PODMAN_COMPOSE);
         return reads;
     }
 
-    /** @param changing whether the application changes. Until it does, it keeps the script of an earlier release */
-    Work plan(Facts facts, boolean force, boolean changing) {
-        boolean released = !force && hasReleasedScript(facts);
+    /** The unit runs its script only to start, reload or stop. So a new script needs no restart. */
+    Work plan(Facts facts, boolean force) {
         String path = facts.has(place()) ? facts.get(place()).path() : project.control();
+        Work script = control(path, facts, force);
         Work plan = new Parts(facts, force)
-                .add("", released && !changing ? Work.nothing() : control(path, facts, force))
+                .add("", script)
                 .add("", unit(path))
                 .add("", service())
                 .plan();
-        StepChange change = released && changing
-                ? StepChange.of("unit", "outdated", "current")
+        StepChange change = plan.changes().size() == script.changes().size()
+                ? StepChange.of("boot script", "outdated", "current")
                 : StepChange.of("unit", null, project.unit());
         return plan.changes().isEmpty() ? plan : new Work(List.of(change), plan.operations(), plan.predicted());
-    }
-
-    List<String> warnings(Facts facts) {
-        return hasReleasedScript(facts)
-                        && facts.get(project.state()).engine().name().equals("podman")
-                        && !facts.get(PODMAN_COMPOSE)
-                ? List.of(Messages.text("ComposeBoot.slowStop", project.unit()))
-                : List.of();
-    }
-
-    private boolean hasReleasedScript(Facts facts) {
-        Fact<FileKey, FileState> file = new Fact<>(FilesSource.INSTANCE, FileKey.content(project.control(), null));
-        Bytes content = facts.get(file).content();
-        String script = content == null ? "" : new String(content.toArray(), StandardCharsets.UTF_8);
-        String first = "name=" + project.name() + " engine=\n";
-        return script.startsWith(first)
-                && Bytes.of(script.substring(first.length())).sha256().equals(RELEASED);
     }
 
     private Fact<String, ComposeControls.Control> place() {
@@ -121,14 +93,13 @@ record ComposeBoot(ComposeProject project) {
         return FileResource.of(path, script(path), Attributes.ANY);
     }
 
-    /** A unit does not get suil's environment, so its script names the folder. For the usual one, that is the released text. */
+    /** A unit does not get suil's environment, so its script names the folder. */
     Bytes script(String path) {
         ComposeProject any = new ComposeProject(project.name(), project.folder(), "");
         String script = any.controlFunctions() + Bundled.script(ComposeBoot.class, "compose-control.sh");
         String state = "state=" + Sh.quote(Check.parent(Check.parent(path))) + "/$name\n";
         return Bytes.of(script.replaceFirst("(?m)^state=.*\n.*\n", Matcher.quoteReplacement(state))
-                .replace("${SUIL_NODE_STATE:-/var/lib/suil}", "/var/lib/suil")
-                .replace("\"kept /var/lib/suil/rejected\"", "'kept /var/lib/suil/rejected'"));
+                .replace("${SUIL_NODE_STATE:-/var/lib/suil}", "/var/lib/suil"));
     }
 
     private FileResource unit(String control) {

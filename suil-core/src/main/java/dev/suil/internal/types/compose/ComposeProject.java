@@ -89,7 +89,7 @@ record ComposeProject(String name, String folder, String engine) {
         return controlFunctions() + Bundled.script(ComposeProject.class, "compose-crashing.sh");
     }
 
-    /** The functions in the {@link #control} script. If their text changes, {@link ComposeBoot} must know the released one. */
+    /** The functions in the {@link #control} script. Any edit of their text is a change on each host. */
     String controlFunctions() {
         return "name=" + name + " engine=" + engine + "\n" + FolderScripts.STAGE
                 + Bundled.script(ComposeProject.class, "compose-read.sh")

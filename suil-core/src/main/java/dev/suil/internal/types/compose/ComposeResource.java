@@ -112,7 +112,7 @@ record ComposeResource(
     public List<String> warnings(Facts facts) {
         Set<String> stopping = new TreeSet<>(file.unsupervised());
         settings.jobs().forEach(stopping::remove);
-        List<String> warnings = new ArrayList<>(systemd ? boot().warnings(facts) : List.of());
+        List<String> warnings = new ArrayList<>();
         if (!systemd && !stopping.isEmpty()) {
             warnings.add(Messages.text("ComposeResource.notAtBoot", String.join(", ", stopping)));
         }
@@ -145,7 +145,7 @@ record ComposeResource(
                     .add("", files)
                     .add("", new Work(changes, List.of(up()), then));
         }
-        Work plan = parts.add("", systemd ? boot().plan(facts, force, changing) : Work.nothing())
+        Work plan = parts.add("", systemd ? boot().plan(facts, force) : Work.nothing())
                 .plan();
         return plan.operations().isEmpty()
                 ? plan

@@ -114,11 +114,6 @@ suil_return_new() {
 suil_remove_unit() {
   unit=suil-compose-$name.service
   if [ -e "/etc/systemd/system/$unit" ]; then
-    # The script of suil 0.2.0 would wait for podman's socket until systemd's limit.
-    if [ "$engine" = podman ] && ! suil_has podman-compose && ! grep -qs suil_stop_application "$state/control"; then
-      rm -f "$state/control"
-      : >"$state/control"
-    fi
     systemctl --no-ask-password -q disable --now "$unit" || :
     rm -f "/etc/systemd/system/$unit"
     systemctl daemon-reload

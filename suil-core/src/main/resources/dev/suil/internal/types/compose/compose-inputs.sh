@@ -60,7 +60,8 @@ suil_only_services_differ() {
   [ -e "$state/applied/compose.yaml" ] && [ -e "$folder/compose.yaml" ] &&
     [ "$(awk "$rest" "$state/applied/compose.yaml")" = "$(awk "$rest" "$folder/compose.yaml")" ]
 }
-# Suil 0.2.0 kept no digests. There, a file has changed if it is newer than the last apply and the start of the unit.
+# There are no digests before the first apply, or after going back to an application that suil took over. Then a file
+# has changed if it is newer than the last apply and the start of the unit.
 suil_newer_parts() (
   set -- ! -type d
   if [ -e "$state/applied/sums" ]; then

@@ -9,6 +9,13 @@ final class ComposeBootTest {
     private final ComposeProject project = new ComposeProject("shop", "/opt/shop", "");
 
     @Test
+    void scriptInTheUsualFolderNeedsNoEnvironment() {
+        assertThat(script(project.control()))
+                .contains("\nstate=/var/lib/suil/compose/$name\n")
+                .doesNotContain("SUIL_NODE_STATE");
+    }
+
+    @Test
     void scriptInAnotherFolderNeedsNoEnvironment() {
         assertThat(script("/srv/state/compose/shop/control"))
                 .contains("\nstate=/srv/state/compose/$name\n")

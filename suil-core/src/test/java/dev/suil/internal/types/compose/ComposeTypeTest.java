@@ -102,6 +102,19 @@ final class ComposeTypeTest {
     }
 
     @Test
+    void otherBootScriptIsRewrittenAndNothingRestarts() {
+        Facts facts = applied(List.of(shop))
+                .with(Fixtures.file(PROJECT.control(), Fixtures.regular(0644, "name=shop engine=\nother\n")));
+
+        Plan plan = shop.plan(facts, false);
+
+        assertThat(plan.operations()).extracting(Operation::summary).containsExactly("write " + PROJECT.control());
+        assertThat(plan.changes()).containsExactly(new Change.Attribute("boot script", "outdated", "current"));
+        assertThat(plan.risks()).isEmpty();
+        assertThat(shop.plan(facts.with(plan.predicted()), false)).isEqualTo(Plan.nothing());
+    }
+
+    @Test
     void secretInAConfigReachesNoScript() {
         String file = "{services: {web: {image: shop, configs: [key]}}, configs: {key: {content: %s}}}";
         Facts facts = applied(ComposeCases.declare(Map.of("content", file.formatted("old"))));
