@@ -27,14 +27,10 @@ open module dev.suil.core {
     exports dev.suil.data;
     exports dev.suil.diff;
     exports dev.suil.explain;
-    exports dev.suil.export;
-    exports dev.suil.json;
     exports dev.suil.module;
-    exports dev.suil.phase;
     exports dev.suil.plan;
     exports dev.suil.problem;
     exports dev.suil.resource;
-    exports dev.suil.workspace;
 
     uses dev.suil.module.Module;
 }

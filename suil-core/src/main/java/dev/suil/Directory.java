@@ -52,14 +52,6 @@ public interface Directory {
     Optional<Node> node(String name);
 
     /**
-     * The phases that have nodes, in order, each with its nodes in order.
-     *
-     * @deprecated use {@link #phases} and {@link #node}
-     */
-    @Deprecated(since = "0.4.0")
-    Map<Phase, List<Node>> plan();
-
-    /**
      * Resolves a node in this {@code Directory} again for {@code os}, which was just read from its host. This
      * recomputes its layers, modules, lookups and phase. It reads no other node, and changes neither the other nodes
      * nor this object.
@@ -73,12 +65,5 @@ public interface Directory {
     @JsonValue
     default Map<String, @Nullable Object> toJava() {
         return JsonTrees.object(json -> DirectoryJson.fields(this, false, json));
-    }
-
-    /** @deprecated use {@link #probed(String, OsFacts)} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    default Node probed(String name, dev.suil.workspace.OsFacts os) {
-        return probed(name, os.current());
     }
 }

@@ -4,12 +4,10 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.Secret;
 import dev.suil.data.Value;
 import dev.suil.explain.Explanation;
-import dev.suil.module.Module;
 import dev.suil.plan.NodePlan;
 import dev.suil.problem.Problem;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -128,15 +126,6 @@ public interface OpenWorkspace {
     }
 
     /**
-     * Returns this workspace with {@code code} as the code of a module. This lets a program supply modules from its own
-     * class path. If the module also has a folder, its data, templates and files are used.
-     *
-     * @deprecated use {@link WorkspaceOptions#withModule}
-     */
-    @Deprecated(since = "0.4.0")
-    OpenWorkspace with(String module, Module<?> code);
-
-    /**
      * Returns the current state of the workspace: this object if no file that it has read changed, otherwise a new one,
      * which reuses all unchanged files. What this object has read stays as it is.
      *
@@ -168,18 +157,6 @@ public interface OpenWorkspace {
      * @throws CancelledException if this thread is interrupted
      */
     Directory resolve(Run run, Map<String, OsFacts> probed);
-
-    /**
-     * @param none leave this out; it only separates the two overloads
-     * @deprecated use {@link #resolve(Run, Map)}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    default Directory resolve(Run run, Map<String, dev.suil.workspace.OsFacts> probed, Void... none) {
-        Map<String, OsFacts> current = new HashMap<>();
-        probed.forEach((node, os) -> current.put(node, os.current()));
-        return resolve(run, current);
-    }
 
     /**
      * Resolves all nodes in a run that have no problems, for a program that only reads data. {@link Directory#problems}

@@ -273,21 +273,4 @@ public record Run(
         longer.add(item);
         return longer;
     }
-
-    /** @deprecated use {@code scope(Scope.WORKSPACE)} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public Run seeingWorkspace() {
-        return scope(Scope.WORKSPACE);
-    }
-
-    /**
-     * @param none leave this out; it only separates the two overloads
-     * @deprecated use {@link #phases(List)}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public Run phases(List<dev.suil.phase.PhaseRule> rules, Void... none) {
-        return phases(rules.stream().map(dev.suil.phase.PhaseRule::current).toList());
-    }
 }

@@ -43,8 +43,8 @@ public final class Suil {
      * @throws SuilException if {@code data/common.yaml} is missing or invalid
      */
     public static OpenWorkspace open(Path workspace, WorkspaceOptions options) {
-        return options.addModules(
-                new WorkspaceFacade(new LayeredWorkspace(workspace, options.of(workspace), MistakeSearch::ofRun)));
+        return new WorkspaceFacade(
+                options.addModules(new LayeredWorkspace(workspace, options.of(workspace), MistakeSearch::ofRun)));
     }
 
     /**
@@ -63,48 +63,6 @@ public final class Suil {
      */
     public static OpenWorkspace openLayers(LayerSource layers, WorkspaceOptions options) {
         return open(MemoryLayers.noFolder(), options.withSource(layers));
-    }
-
-    /**
-     * Opens a workspace with a custom cache folder.
-     *
-     * @param cache the folder that contains the modules from Git repositories
-     * @throws SuilException if {@code data/common.yaml} is missing or invalid
-     * @deprecated use {@link WorkspaceOptions#withCache}
-     */
-    @Deprecated(since = "0.4.0")
-    @SuppressWarnings("InlineMeSuggester")
-    public static OpenWorkspace open(Path workspace, Path cache) {
-        return open(workspace, cache, List.of());
-    }
-
-    /**
-     * @param none leave this out; it only separates the two overloads
-     * @deprecated use {@link WorkspaceOptions#withSource}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public static OpenWorkspace open(
-            Path workspace, Path cache, List<dev.suil.workspace.LayerSource> sources, Void... none) {
-        return open(workspace, cache, List.<LayerSource>copyOf(sources));
-    }
-
-    /**
-     * Opens a workspace with layers from other sources. It is an error if two sources, or a source and a file, provide
-     * the same layer.
-     *
-     * @param cache the folder that contains the modules from Git repositories
-     * @param sources provide layers in addition to the files
-     * @throws SuilException if {@code data/common.yaml} is missing or invalid
-     * @deprecated use {@link WorkspaceOptions#withSource}
-     */
-    @Deprecated(since = "0.4.0")
-    public static OpenWorkspace open(Path workspace, Path cache, List<LayerSource> sources) {
-        WorkspaceOptions options = WorkspaceOptions.defaults().withCache(cache);
-        for (LayerSource source : sources) {
-            options = options.withSource(source);
-        }
-        return open(workspace, options);
     }
 
     /**

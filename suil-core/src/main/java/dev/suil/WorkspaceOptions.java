@@ -2,6 +2,7 @@ package dev.suil;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.data.KeyPath;
+import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.secret.SecretVariables;
 import dev.suil.internal.secret.SuppliedSecret;
 import dev.suil.internal.support.text.Messages;
@@ -175,9 +176,8 @@ public final class WorkspaceOptions {
         return with(copy -> copy.modules = more);
     }
 
-    @SuppressWarnings("deprecation") // only for callers
-    OpenWorkspace addModules(OpenWorkspace workspace) {
-        OpenWorkspace all = workspace;
+    LayeredWorkspace addModules(LayeredWorkspace workspace) {
+        LayeredWorkspace all = workspace;
         for (Map.Entry<String, Module<?>> module : modules.entrySet()) {
             all = all.with(module.getKey(), module.getValue());
         }

@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -187,8 +186,10 @@ class DirectoryTest {
 
     private static List<String> names(Directory directory) {
         List<String> names = new ArrayList<>();
-        for (Map.Entry<Directory.Phase, List<Node>> phase : directory.plan().entrySet()) {
-            phase.getValue().forEach(node -> names.add(phase.getKey().name() + ": " + node.name()));
+        for (Directory.Phase phase : directory.phases()) {
+            phase.nodes().stream()
+                    .flatMap(name -> directory.node(name).stream())
+                    .forEach(node -> names.add(phase.name() + ": " + node.name()));
         }
         return names;
     }

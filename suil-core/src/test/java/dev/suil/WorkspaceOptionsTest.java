@@ -143,8 +143,7 @@ class WorkspaceOptionsTest {
         write("data/nodes/a.yaml", "role: web\nm: {port: 1}");
         write("facts/a/suil.yaml", "{family: debian, release: '12'}");
         List<Site> declared = new ArrayList<>();
-        OpenWorkspace.Checked checked = open(options -> options)
-                .with("m", new dev.suil.module.Module<Site>() {
+        OpenWorkspace.Checked checked = open(options -> options.withModule("m", new dev.suil.module.Module<Site>() {
                     @Override
                     public Class<Site> configuration() {
                         return Site.class;
@@ -154,7 +153,7 @@ class WorkspaceOptionsTest {
                     public void declare(Site site, Resources resources) {
                         declared.add(site);
                     }
-                })
+                }))
                 .check();
 
         assertThat(checked.problems()).isEmpty();

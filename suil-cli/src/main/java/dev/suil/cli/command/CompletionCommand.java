@@ -1,6 +1,7 @@
 package dev.suil.cli.command;
 
 import dev.suil.Suil;
+import dev.suil.WorkspaceOptions;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.completion.Candidate;
 import dev.suil.cli.completion.Completion;
@@ -70,8 +71,9 @@ final class CompletionCommand implements Subcommand {
                 workspace,
                 () -> Suil.open(
                         workspace,
-                        Settings.read(invocation.context().env(), workspace, workspace)
-                                .cache()));
+                        WorkspaceOptions.defaults()
+                                .withCache(Settings.read(invocation.context().env(), workspace, workspace)
+                                        .cache())));
     }
 
     private static String script(String shell) {

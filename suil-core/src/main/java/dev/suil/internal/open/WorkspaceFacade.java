@@ -24,7 +24,6 @@ import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.internal.workspace.Names;
-import dev.suil.module.Module;
 import dev.suil.plan.NodePlan;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -164,12 +163,6 @@ public final class WorkspaceFacade implements OpenWorkspace {
     public NodePlan plan(Run run, String node, Shell shell, List<String> ageKeys) throws IOException {
         return new ShellPlanner(layered, shell, LikelyMistakes::new)
                 .plan(run, node, layered.surroundings().identities(ageKeys));
-    }
-
-    @Override
-    @Deprecated
-    public OpenWorkspace with(String module, Module<?> code) {
-        return new WorkspaceFacade(layered.with(module, code));
     }
 
     @Override

@@ -15,7 +15,6 @@ import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -109,23 +108,6 @@ public final class ResolvedRun implements Directory {
     @Override
     public Optional<Node> node(String name) {
         return Optional.ofNullable(byName.get(name));
-    }
-
-    @Override
-    @Deprecated
-    public Map<Phase, List<Node>> plan() {
-        Map<Phase, List<Node>> plan = new LinkedHashMap<>();
-        for (Phase phase : phases) {
-            if (!phase.nodes().isEmpty()) {
-                plan.put(
-                        phase,
-                        phase.nodes().stream()
-                                .map(byName::get)
-                                .filter(Objects::nonNull)
-                                .toList());
-            }
-        }
-        return Collections.unmodifiableMap(plan);
     }
 
     @Override

@@ -133,11 +133,15 @@ class SecretInFactTest {
     @Test
     void aSecretInAProbeOfAJavaModuleIsAnError() {
         Workspace site = site("w");
-        OpenWorkspace open = Suil.open(site.root(), WorkspaceOptions.defaults().withCache(site.cache()));
+        WorkspaceOptions options = WorkspaceOptions.defaults().withCache(site.cache());
 
-        assertThat(open.with("m", new Asking(Account::login)).check().problems())
+        assertThat(Suil.open(site.root(), options.withModule("m", new Asking(Account::login)))
+                        .check()
+                        .problems())
                 .isEmpty();
-        assertThat(open.with("m", new Asking(Account::token)).check().problems())
+        assertThat(Suil.open(site.root(), options.withModule("m", new Asking(Account::token)))
+                        .check()
+                        .problems())
                 .singleElement()
                 .asString()
                 .contains("probes", "secret");
