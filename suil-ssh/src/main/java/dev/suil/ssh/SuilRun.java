@@ -4,7 +4,7 @@ import dev.suil.CancelledException;
 import dev.suil.Directory;
 import dev.suil.OpenWorkspace;
 import dev.suil.Run;
-import dev.suil.internal.support.problem.OldLibrary;
+import dev.suil.internal.support.problem.RequiredLibrary;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.threads.CallerThread;
 import dev.suil.plan.HandlerRef;
@@ -246,7 +246,7 @@ public final class SuilRun {
                     } catch (CancelledException e) {
                         return new RunResult(run, Map.of(), true, List.of());
                     } catch (LinkageError e) {
-                        throw OldLibrary.JACKSON.conflict().orElseThrow(() -> e);
+                        throw RequiredLibrary.JACKSON.conflict().orElseThrow(() -> e);
                     }
                 },
                 this::stop);

@@ -14,8 +14,8 @@ import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.support.data.Truth;
-import dev.suil.internal.support.problem.OldLibrary;
 import dev.suil.internal.support.problem.Problems;
+import dev.suil.internal.support.problem.RequiredLibrary;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.problem.Problem;
@@ -107,7 +107,7 @@ public final class ModuleSchemas {
         Origin place = folder.place(ConfigSchema.FILE);
         try {
             return folder.read(".", ConfigSchema.FILE)
-                    .flatMap(bytes -> OldLibrary.VALIDATOR.using(
+                    .flatMap(bytes -> RequiredLibrary.VALIDATOR.using(
                             () -> ConfigSchema.read(folder.name(), bytes, place.file(), folder.ready(), problems)));
         } catch (IOException e) {
             problems.add(Problem.of(

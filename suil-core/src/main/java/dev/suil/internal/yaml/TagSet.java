@@ -13,7 +13,7 @@ enum TagSet {
     EDITED,
     /** Files that are not merged: only encrypted secrets. */
     PLAIN,
-    /** Ansible files: tags that mark strings. Unquoted text is read by the rules of {@link OldScalars}. */
+    /** Ansible files: tags that mark strings. Unquoted text is read by the rules of {@link Yaml11Scalars}. */
     ANSIBLE;
 
     /** Marks a string that must be encrypted. */

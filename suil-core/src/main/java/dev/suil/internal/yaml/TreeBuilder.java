@@ -132,7 +132,7 @@ final class TreeBuilder {
         if (event instanceof ScalarEvent scalar) {
             Scalar.Type type = scalar.isPlain() ? ScalarTypes.of(scalar.getValue()) : Scalar.Type.TEXT;
             Scalar read = scalar(scalar, type, place);
-            return ofAnsible && scalar.isPlain() ? OldScalars.of(read) : read;
+            return ofAnsible && scalar.isPlain() ? Yaml11Scalars.of(read) : read;
         }
         if (depth >= MAX_DEPTH) {
             throw tooDeep(place);

@@ -15,8 +15,8 @@ import dev.suil.internal.module.config.TypeRecord;
 import dev.suil.internal.module.java.JavaModules;
 import dev.suil.internal.module.yaml.YamlModules;
 import dev.suil.internal.resolve.LayeredWorkspace;
-import dev.suil.internal.support.problem.OldLibrary;
 import dev.suil.internal.support.problem.Problems;
+import dev.suil.internal.support.problem.RequiredLibrary;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.YamlFiles;
 import dev.suil.internal.template.Variables;
@@ -413,7 +413,7 @@ public final class ModuleLoader {
         Optional<byte[]> bytes = folder.read(".", ConfigSchema.FILE);
         return bytes.isEmpty()
                 ? Optional.empty()
-                : OldLibrary.VALIDATOR.using(() -> ConfigSchema.read(
+                : RequiredLibrary.VALIDATOR.using(() -> ConfigSchema.read(
                         folder.name(),
                         bytes.get(),
                         folder.place(ConfigSchema.FILE).file(),

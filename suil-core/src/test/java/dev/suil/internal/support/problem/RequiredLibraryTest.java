@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class OldLibraryTest {
+final class RequiredLibraryTest {
 
     @ParameterizedTest
     @CsvSource({
@@ -23,7 +23,7 @@ final class OldLibraryTest {
         "JACKSON, jackson-core-2.9.10.jar, com/fasterxml/jackson/core/JsonFactory, true",
         "JACKSON, jackson-core-2.15.0.jar, com/fasterxml/jackson/core/JsonFactory, false"
     })
-    void onlyAnOlderJarIsNamed(OldLibrary library, String name, String type, boolean old, @TempDir Path folder)
+    void onlyAnOlderJarIsNamed(RequiredLibrary library, String name, String type, boolean old, @TempDir Path folder)
             throws IOException {
         try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(folder.resolve(name)))) {
             jar.putNextEntry(new ZipEntry(type + ".class"));

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * The libraries of which a program can bring a version that is too old. Ask only after a failure: a program that does not
  * reach the missing parts keeps working, and no run pays for the search.
  */
-public enum OldLibrary {
+public enum RequiredLibrary {
     JACKSON(
             "Jackson",
             "jackson-[a-z]+",
@@ -36,7 +36,7 @@ public enum OldLibrary {
     private final String classes;
 
     /** @param classes one class from each of its jars */
-    OldLibrary(String title, String artifact, int major, int minor, String classes) {
+    RequiredLibrary(String title, String artifact, int major, int minor, String classes) {
         this.title = title;
         this.jar = Pattern.compile("/(" + artifact + "-(\\d{1,4})\\.(\\d{1,4})[^/]*\\.jar)");
         this.major = major;
@@ -46,7 +46,7 @@ public enum OldLibrary {
 
     /** The error that names the jar; empty if the library is new enough, or its file name has no version. */
     public Optional<SuilException> conflict() {
-        return conflict(OldLibrary.class.getClassLoader());
+        return conflict(RequiredLibrary.class.getClassLoader());
     }
 
     Optional<SuilException> conflict(ClassLoader loader) {
@@ -58,8 +58,8 @@ public enum OldLibrary {
                 .map(found -> new SuilException(List.of(Problem.of(
                                 ProblemCode.LIBRARY_CONFLICT,
                                 null,
-                                Messages.text("OldLibrary.tooOld", found.group(1), title, major + "." + minor))
-                        .withHint(Messages.text("OldLibrary.tooOldHint")))));
+                                Messages.text("RequiredLibrary.tooOld", found.group(1), title, major + "." + minor))
+                        .withHint(Messages.text("RequiredLibrary.tooOldHint")))));
     }
 
     private boolean isOlder(int foundMajor, int foundMinor) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class OldScalarsTest {
+final class Yaml11ScalarsTest {
 
     @ParameterizedTest
     @CsvSource({

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * {@code 0644}, and base-60 numbers, such as {@code 12:30}, stay as written: they have type
  * {@link Scalar.Type#INTEGER}, but their authors rarely intend those numeric values.
  */
-final class OldScalars {
+final class Yaml11Scalars {
 
     private static final Pattern AS_WRITTEN =
             Pattern.compile("[-+]?(0[0-7_]+|[1-9][0-9_]*(:[0-5]?[0-9])+(\\.[0-9_]*)?)");
@@ -21,7 +21,7 @@ final class OldScalars {
     private static final Pattern FLOAT =
             Pattern.compile("[-+]?([0-9][0-9_]*\\.[0-9_]*|\\.[0-9][0-9_]*)([eE][-+][0-9]+)?");
 
-    private OldScalars() {}
+    private Yaml11Scalars() {}
 
     /** Converts unquoted text that was read by the rules of YAML 1.2. */
     static Scalar of(Scalar read) {
