@@ -87,7 +87,7 @@ final class ReleasedLedgerTest {
             return builder.start().getInputStream().readAllBytes();
         };
 
-        assertThat(Suil.open(stored.resolve("workspace"), folder).plan("shop", shell))
+        assertThat(Suil.open(stored.resolve("workspace"), dev.suil.WorkspaceOptions.defaults().withCache(folder)).plan("shop", shell))
                 .hasToString("nothing to do\n");
     }
 }

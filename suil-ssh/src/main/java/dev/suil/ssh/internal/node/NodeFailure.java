@@ -3,7 +3,7 @@ package dev.suil.ssh.internal.node;
 import dev.suil.SuilException;
 import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.support.problem.KeptCauses;
-import dev.suil.internal.support.problem.OldLibrary;
+import dev.suil.internal.support.problem.RequiredLibrary;
 import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
@@ -117,8 +117,8 @@ public final class NodeFailure extends Exception {
                     null,
                     data.problems());
         } else if (cause instanceof LinkageError
-                && OldLibrary.JACKSON.conflict().isPresent()) {
-            return of(OldLibrary.JACKSON.conflict().orElseThrow());
+                && RequiredLibrary.JACKSON.conflict().isPresent()) {
+            return of(RequiredLibrary.JACKSON.conflict().orElseThrow());
         } else if (cause instanceof OutOfMemoryError) {
             return new NodeFailure(
                     Messages.text("NodeFailure.outOfMemory"), Messages.text("NodeFailure.outOfMemoryHint"));

@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.run;
 
 import dev.suil.SuilException;
-import dev.suil.internal.support.problem.OldLibrary;
+import dev.suil.internal.support.problem.RequiredLibrary;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.Connection;
@@ -144,7 +144,7 @@ final class Connectors implements Transport {
                     ? call.with(ssh(deployment))
                     : fallback.connect(ssh, deployment, call);
         } catch (TransportException | RuntimeException | LinkageError e) {
-            Optional<SuilException> conflict = OldLibrary.MINA.conflict();
+            Optional<SuilException> conflict = RequiredLibrary.MINA.conflict();
             if (deployment.connector() == Deployment.Connector.SSH && conflict.isPresent()) {
                 throw conflict.get();
             }
