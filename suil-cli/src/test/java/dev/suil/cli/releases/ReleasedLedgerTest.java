@@ -9,6 +9,7 @@ import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,7 +71,7 @@ final class ReleasedLedgerTest {
     @ParameterizedTest
     @EnumSource(from = "THIRD")
     @Needs(linux = true)
-    void composeApplicationHasNothingToDo(Release release) throws IOException {
+    void composeApplicationKeepsRunning(Release release) throws IOException {
         Path stored = release.file("ledger").toAbsolutePath();
         Path engine = Path.of("src/test/releases/source/engine").toAbsolutePath();
         // The paths of the release lead to its files here. The stored settings name their folder themselves.
@@ -87,7 +88,14 @@ final class ReleasedLedgerTest {
             return builder.start().getInputStream().readAllBytes();
         };
 
-        assertThat(Suil.open(stored.resolve("workspace"), dev.suil.WorkspaceOptions.defaults().withCache(folder)).plan("shop", shell))
-                .hasToString("nothing to do\n");
+        assertThat(Suil.open(
+                                stored.resolve("workspace"),
+                                dev.suil.WorkspaceOptions.defaults().withCache(folder))
+                        .plan("shop", shell))
+                .satisfies(plan -> assertThat(plan.resources().stream()
+                                .flatMap(step -> step.changes().stream())
+                                .map(change -> change.change().what()))
+                        .containsExactlyElementsOf(release == Release.THIRD ? List.of("boot script") : List.of()))
+                .satisfies(plan -> assertThat(plan.isEmpty()).isEqualTo(release != Release.THIRD));
     }
 }

@@ -99,7 +99,10 @@ record ComposeBoot(ComposeProject project) {
         String script = any.controlFunctions() + Bundled.script(ComposeBoot.class, "compose-control.sh");
         String state = "state=" + Sh.quote(Check.parent(Check.parent(path))) + "/$name\n";
         return Bytes.of(script.replaceFirst("(?m)^state=.*\n.*\n", Matcher.quoteReplacement(state))
-                .replace("${SUIL_NODE_STATE:-/var/lib/suil}", "/var/lib/suil"));
+                .replace("${SUIL_NODE_STATE:-/var/lib/suil}", "/var/lib/suil")
+                // Hosts have the line in this spelling. Another one would be a change, and run the handlers of every
+                // application.
+                .replace("\"kept /var/lib/suil/rejected\"", "'kept /var/lib/suil/rejected'"));
     }
 
     private FileResource unit(String control) {
